@@ -46,16 +46,18 @@ public final class Manifests {
      * @param operators the class whose package contains the policy files
      */
     public static String ofAccess(Class<?> operators) {
-        String own = read(operators, "access.yaml");
-        return operators.getResource(LOCATION_POLICY) == null ? own : own + "---\n" + read(operators, LOCATION_POLICY);
+        String access = read(operators, "access.yaml");
+        return operators.getResource(LOCATION_POLICY) == null
+                ? access
+                : access + "---\n" + read(operators, LOCATION_POLICY);
     }
 
     private static String read(String plural) {
         return read(Manifests.class, "/META-INF/fabric8/" + plural + ".davit.io-v1.yml");
     }
 
-    private static String read(Class<?> beside, String file) {
-        try (InputStream manifest = beside.getResourceAsStream(file)) {
+    private static String read(Class<?> anchor, String file) {
+        try (InputStream manifest = anchor.getResourceAsStream(file)) {
             if (manifest == null) {
                 throw new IllegalStateException(file + " is missing");
             }

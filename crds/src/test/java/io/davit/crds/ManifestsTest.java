@@ -20,16 +20,16 @@ class ManifestsTest {
     private static final Path MANIFESTS = Path.of("manifests");
 
     @Test
-    void areMadeFromTheClasses(@TempDir Path folder) throws IOException {
+    void manifestsMatchTheGeneratedOnes(@TempDir Path folder) throws IOException {
         if (System.getProperty("davit.crds.update") != null) {
-            make(MANIFESTS);
+            generate(MANIFESTS);
         }
-        make(folder);
+        generate(folder);
 
         assertThat(texts(MANIFESTS)).isEqualTo(texts(folder)).hasSize(11);
     }
 
-    private static void make(Path definitions) {
+    private static void generate(Path definitions) {
         List<String> warnings = new ArrayList<>();
         Generation.run(Map.of("classes", "target/classes", "definitions", definitions.toString()), warnings::add);
         assertThat(warnings).isEmpty();

@@ -89,12 +89,12 @@ class RightsTest {
             spec: {template: {spec: {restartPolicy: Never, containers: [{name: report, image: busybox}]}}}
             """;
 
-    static final List<Class<? extends HasMetadata>> MADE = List.of(
+    static final List<Class<? extends HasMetadata>> DEPENDENT_KINDS = List.of(
             ConfigMap.class, Deployment.class, Service.class, Ingress.class, Secret.class,
             Namespace.class, ResourceQuota.class, RoleBinding.class, NetworkPolicy.class);
 
     @Test
-    void areAllNeeded(TestCluster cluster, KubernetesClient client) throws Exception {
+    void everyPermissionIsNeeded(TestCluster cluster, KubernetesClient client) throws Exception {
         cluster.apply(Issuer.named("ca"));
         cluster.apply(RESOURCES);
         cluster.apply(BADGE);
@@ -110,11 +110,11 @@ class RightsTest {
         cluster.apply(JOB.formatted(Long.parseLong(name(run).replace("report-", "")) + 5));
 
         // What an earlier release has called otherwise goes, too.
-        List<HasMetadata> old = made(client).stream().map(each -> client.resource(copy(client, each)).create()).toList();
+        List<HasMetadata> old = dependents(client).stream().map(each -> client.resource(copy(client, each)).create()).toList();
         old.forEach(cluster::awaitGone);
 
         // Somebody removes labels by which operators know their objects.
-        made(client).forEach(each -> client.resource(each).edit(unlabelled()));
+        dependents(client).forEach(each -> client.resource(each).edit(unlabelled()));
         cluster.advance(Duration.ofMinutes(5));
         cluster.awaitQuiet();
 
@@ -125,8 +125,8 @@ class RightsTest {
         assertThat(cluster.unusedPermissions()).isEmpty();
     }
 
-    private static List<HasMetadata> made(KubernetesClient client) {
-        return MADE.stream()
+    private static List<HasMetadata> dependents(KubernetesClient client) {
+        return DEPENDENT_KINDS.stream()
                 .flatMap(kind -> client.resources(kind).inAnyNamespace().list().getItems().stream())
                 .<HasMetadata>map(each -> each)
                 .filter(each -> each.getMetadata().getLabels() != null

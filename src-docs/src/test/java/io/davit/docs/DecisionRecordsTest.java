@@ -18,7 +18,7 @@ class DecisionRecordsTest {
 
     @ParameterizedTest
     @MethodSource("records")
-    void saysContextChoiceAndCostInAboutTenLines(Path record) throws IOException {
+    void stateContextChoiceAndCostInAboutTenLines(Path record) throws IOException {
         List<String> lines = Files.readAllLines(record);
 
         assertThat(lines.getFirst()).startsWith("# ");

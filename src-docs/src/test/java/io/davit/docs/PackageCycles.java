@@ -18,7 +18,7 @@ final class PackageCycles {
 
     private final Map<String, Set<String>> needs = new TreeMap<>();
 
-    /** A deprecated class only keeps a released name alive; {@code HouseTest} checks that Davit uses none. */
+    /** A deprecated class only keeps a released name alive; {@code ArchitectureTest} checks that Davit uses none. */
     void add(JavaClass item) {
         if (item.isAnnotatedWith(Deprecated.class)) {
             return;
@@ -38,7 +38,7 @@ final class PackageCycles {
         List<String> cycles = new ArrayList<>();
         Set<String> told = new TreeSet<>();
         for (String each : needs.keySet()) {
-            List<String> cycle = told.contains(each) ? null : shortest(each);
+            List<String> cycle = told.contains(each) ? null : shortestCycle(each);
             if (cycle != null) {
                 told.addAll(cycle);
                 cycles.add(String.join(" needs ", cycle) + " needs " + each);
@@ -47,14 +47,14 @@ final class PackageCycles {
         return cycles;
     }
 
-    private @Nullable List<String> shortest(String start) {
+    private @Nullable List<String> shortestCycle(String start) {
         Map<String, String> cameFrom = new HashMap<>();
         Deque<String> next = new ArrayDeque<>(List.of(start));
         while (!next.isEmpty()) {
             String at = next.remove();
             for (String to : needs.getOrDefault(at, Set.of())) {
                 if (to.equals(start)) {
-                    return way(start, at, cameFrom);
+                    return path(start, at, cameFrom);
                 }
                 if (cameFrom.putIfAbsent(to, at) == null) {
                     next.add(to);
@@ -64,12 +64,12 @@ final class PackageCycles {
         return null;
     }
 
-    private static List<String> way(String start, String end, Map<String, String> cameFrom) {
-        List<String> way = new ArrayList<>();
+    private static List<String> path(String start, String end, Map<String, String> cameFrom) {
+        List<String> path = new ArrayList<>();
         for (String at = end; !at.equals(start); at = cameFrom.getOrDefault(at, start)) {
-            way.addFirst(at);
+            path.addFirst(at);
         }
-        way.addFirst(start);
-        return way;
+        path.addFirst(start);
+        return path;
     }
 }

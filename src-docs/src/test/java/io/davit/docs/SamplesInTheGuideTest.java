@@ -23,7 +23,7 @@ class SamplesInTheGuideTest {
 
     private static final Path CHECKOUT = Path.of("..");
     /** Its blocks are edits, which {@code ProjectsIT} makes in a new project before it runs the tests there. */
-    private static final Path FOLLOWED = Path.of("guide/first-test.md");
+    private static final Path TUTORIAL = Path.of("guide/first-test.md");
 
     private static final Pattern BLOCK = Pattern.compile("(?s)```java\n(.*?)```");
     private static final Pattern LEFT_OUT = Pattern.compile("\n *// …\n");
@@ -50,7 +50,7 @@ class SamplesInTheGuideTest {
         try (Stream<Path> guide = Files.list(Path.of("guide"))) {
             for (Path page : Stream.concat(Stream.of(CHECKOUT.resolve("README.md")), guide.sorted())
                     .toList()) {
-                if (page.toString().endsWith(".md") && !page.equals(FOLLOWED)) {
+                if (page.toString().endsWith(".md") && !page.equals(TUTORIAL)) {
                     BLOCK.matcher(Files.readString(page))
                             .results()
                             .forEach(block -> blocks.add(Arguments.of(page, block.group(1))));
@@ -63,13 +63,13 @@ class SamplesInTheGuideTest {
     @ParameterizedTest(name = "{0}, block {index}")
     @MethodSource("blocks")
     void areExcerptsOfCodeThatRuns(Path page, String block) {
-        List<List<String>> pieces = LEFT_OUT.splitAsStream(block.replaceFirst("\\{ … }\n$", "{"))
+        List<List<String>> parts = LEFT_OUT.splitAsStream(block.replaceFirst("\\{ … }\n$", "{"))
                 .map(SamplesInTheGuideTest::lines)
                 .toList();
 
         assertThat(SOURCES.stream()
                         .anyMatch(source ->
-                                pieces.stream().allMatch(piece -> Collections.indexOfSubList(source, piece) >= 0)))
+                                parts.stream().allMatch(part -> Collections.indexOfSubList(source, part) >= 0)))
                 .withFailMessage(
                         "No sample or test has this block of %s; add one in src-docs/samples:%n%s", page, block)
                 .isTrue();

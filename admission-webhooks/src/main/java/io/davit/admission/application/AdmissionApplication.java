@@ -64,7 +64,7 @@ public class AdmissionApplication {
 
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionApplication.class);
     private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(30);
-    private static final Duration SHORTEST_SCAN_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration MIN_SCAN_INTERVAL = Duration.ofSeconds(30);
 
     public static void main(String... arguments) {
         if (arguments.length == 2 && arguments[0].equals("test")) {
@@ -141,13 +141,13 @@ public class AdmissionApplication {
                 .register(meters);
         Gauge.builder(
                         "davit.admission.cache.evicted.collections",
-                        () -> watched.known().evicted().size())
+                        () -> watched.knownObjects().evicted().size())
                 .description("Collections that policies cannot read because they exceed the memory budget")
                 .register(meters);
         try {
-            watched.watch(policies.get().needed());
+            watched.watch(policies.get().requiredObjects());
             return watched;
-        } catch (ClusterReader.Refused e) {
+        } catch (ClusterReader.RequestFailedException e) {
             watched.close();
             throw new FailureAnalyzedException(
                     "Cannot read the objects that the policies reference: " + e.getMessage(),
@@ -160,7 +160,7 @@ public class AdmissionApplication {
         return new PeriodicTask(
                 "parameter discovery",
                 DISCOVERY_INTERVAL,
-                () -> watched.refresh(policies.get().needed()));
+                () -> watched.refresh(policies.get().requiredObjects()));
     }
 
     @Bean
@@ -212,7 +212,7 @@ public class AdmissionApplication {
         try {
             controller.reconcile();
             return controller;
-        } catch (ClusterReader.Refused e) {
+        } catch (ClusterReader.RequestFailedException e) {
             controller.close();
             throw new FailureAnalyzedException(
                     "Cannot read the cluster's policies and exceptions: " + e.getMessage(),
@@ -231,7 +231,7 @@ public class AdmissionApplication {
     @Bean
     PolicyWebhook.Lookups lookups(ClusterClient api, WatchedObjects watched) {
         return new PolicyWebhook.Lookups(
-                watched.known(),
+                watched.knownObjects(),
                 watched::namespace,
                 user -> new AccessReviews(api, user),
                 new ClusterTypes(WatchedObjects.reader(api), Clock.systemUTC()),
@@ -290,7 +290,7 @@ public class AdmissionApplication {
     @Bean
     @ConditionalOnBooleanProperty(name = "davit.admission.scan.enabled", matchIfMissing = true)
     PeriodicTask scanning(BackgroundScan scan, ActivePolicies policies, AdmissionProperties properties) {
-        PeriodicTask task = new PeriodicTask("scan", properties.scan().interval(), SHORTEST_SCAN_INTERVAL, scan);
+        PeriodicTask task = new PeriodicTask("scan", properties.scan().interval(), MIN_SCAN_INTERVAL, scan);
         policies.onChange(task::trigger);
         return task;
     }

@@ -32,7 +32,7 @@ final class BackgroundScan implements Runnable {
     private final ScanReports.Limits limits;
     private final Clock clock;
     private final MultiGauge results;
-    private volatile @Nullable ScanReports last;
+    private volatile @Nullable ScanReports lastReports;
     private volatile Map<ScanReports.Tally, Long> tallies = Map.of();
 
     /** @param writer null if reports are not stored in the cluster */
@@ -55,19 +55,23 @@ final class BackgroundScan implements Runnable {
                 .register(meters);
         Gauge.builder(
                         "davit.admission.scan.timestamp",
-                        () -> last().map(each -> each.time().getEpochSecond()).orElse(0L))
+                        () -> lastReports()
+                                .map(each -> each.time().getEpochSecond())
+                                .orElse(0L))
                 .description("Start time of the last completed scan")
                 .baseUnit("seconds")
                 .register(meters);
         Gauge.builder(
                         "davit.admission.scan.missed.resources",
-                        () -> last().map(each -> each.missed().size()).orElse(0))
+                        () -> lastReports()
+                                .map(each -> each.recordSkipped().size())
+                                .orElse(0))
                 .description("Resources that the last scan could not list")
                 .register(meters);
     }
 
-    Optional<ScanReports> last() {
-        return Optional.ofNullable(last);
+    Optional<ScanReports> lastReports() {
+        return Optional.ofNullable(lastReports);
     }
 
     @Override
@@ -77,11 +81,11 @@ final class BackgroundScan implements Runnable {
         ClusterScan.run(
                 policies.get(),
                 cluster,
-                watched.known(),
+                watched.knownObjects(),
                 this::namespace,
                 reports,
                 writer == null ? (_, _) -> {} : workloads::add);
-        last = reports;
+        lastReports = reports;
         tallies = reports.tallies();
         // Reuse gauges across scans: a scrape during a replacement would see a duplicate and fail.
         results.register(tallies.keySet().stream()
@@ -89,7 +93,7 @@ final class BackgroundScan implements Runnable {
                         Tags.of("policy", each.policy(), "result", each.status().name()),
                         () -> tallies.getOrDefault(each, 0L)))
                 .toList());
-        reports.missed().forEach((resource, why) -> LOG.warn("The scan skipped {}: {}", resource, why));
+        reports.recordSkipped().forEach((resource, reason) -> LOG.warn("The scan skipped {}: {}", resource, reason));
         LOG.info("Scanned {} objects", reports.objects());
         if (writer != null) {
             writer.write(workloads.reports(reports));
@@ -100,7 +104,7 @@ final class BackgroundScan implements Runnable {
         try {
             return watched.namespace(name);
         } catch (ApiException deletedDuringScan) {
-            return watched.known().namespace(name);
+            return watched.knownObjects().namespace(name);
         }
     }
 }

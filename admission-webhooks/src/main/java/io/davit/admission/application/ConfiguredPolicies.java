@@ -35,9 +35,9 @@ final class ConfiguredPolicies {
     static PolicySet read(AdmissionProperties properties, List<JavaPolicy> beans, Clock clock, ImageVerifier images) {
         try {
             List<Manifest> manifests =
-                    new ArrayList<>(BuiltInPolicies.chosen(ready(properties), properties.parameters()));
+                    new ArrayList<>(BuiltInPolicies.manifestsFor(ready(properties), properties.parameters()));
             if (properties.directory() != null) {
-                manifests.addAll(PolicyResources.expanded(files(properties.directory()), properties.action()));
+                manifests.addAll(PolicyResources.expand(files(properties.directory()), properties.action()));
             }
             for (JavaPolicy bean : beans) {
                 if (manifests.stream()
@@ -53,7 +53,7 @@ final class ConfiguredPolicies {
             }
             List<JavaPolicy> java =
                     Stream.concat(BuiltInPolicies.JAVA.stream(), beans.stream()).toList();
-            return new PolicySet(validated(manifests, properties, java), java, clock, images);
+            return new PolicySet(validate(manifests, properties, java), java, clock, images);
         } catch (UnreadableManifestException e) {
             throw new FailureAnalyzedException(
                     String.valueOf(e.getMessage()),
@@ -67,17 +67,17 @@ final class ConfiguredPolicies {
      * @throws UnreadableManifestException if it is invalid
      */
     static PolicySet compile(Manifest resource, AdmissionProperties properties, Clock clock, ImageVerifier images) {
-        List<Manifest> manifests = PolicyResources.expanded(List.of(resource), properties.action());
+        List<Manifest> manifests = PolicyResources.expand(List.of(resource), properties.action());
         return new PolicySet(
-                resource.kind().equals(PolicyException.KIND) ? manifests : validated(manifests, properties, List.of()),
+                resource.kind().equals(PolicyException.KIND) ? manifests : validate(manifests, properties, List.of()),
                 List.of(),
                 clock,
                 images);
     }
 
-    private static List<Manifest> validated(
+    private static List<Manifest> validate(
             List<Manifest> manifests, AdmissionProperties properties, List<JavaPolicy> java) {
-        List<Manifest> valid = PolicyFiles.validated(PolicyObjects.allBound(manifests, properties.action()), java);
+        List<Manifest> valid = PolicyFiles.validate(PolicyObjects.allBound(manifests, properties.action()), java);
         for (Manifest each : valid) {
             Meta meta = Meta.of(each.object());
             if (properties.allowExistingViolations()
@@ -129,11 +129,11 @@ final class ConfiguredPolicies {
     }
 
     private static List<Manifest> required(Path file) {
-        List<Manifest> found = Manifests.read(file);
-        if (found.isEmpty()) {
+        List<Manifest> manifests = Manifests.read(file);
+        if (manifests.isEmpty()) {
             throw new UnreadableManifestException(
                     file.toString(), "contains no manifests: no document has apiVersion and kind");
         }
-        return found;
+        return manifests;
     }
 }

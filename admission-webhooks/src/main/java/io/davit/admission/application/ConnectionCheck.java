@@ -14,7 +14,7 @@ import java.util.Optional;
 final class ConnectionCheck {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private ConnectionCheck() {}
 
@@ -39,7 +39,7 @@ final class ConnectionCheck {
         long start = System.nanoTime();
         Optional<String> problem = problem(watchdog);
         while (problem.isPresent() && System.nanoTime() - start < timeout.toNanos()) {
-            Thread.sleep(PAUSE);
+            Thread.sleep(RETRY_DELAY);
             problem = problem(watchdog);
         }
         if (problem.isEmpty()) {

@@ -26,7 +26,7 @@ final class ExceptionMeters {
     synchronized void update() {
         ends = policies.get().exceptions().stream()
                 .collect(Collectors.toMap(
-                        PolicyException::name, each -> each.end().getEpochSecond(), Math::min));
+                        PolicyException::name, each -> each.expiresAt().getEpochSecond(), Math::min));
         gauges.register(ends.keySet().stream()
                 .<MultiGauge.Row<?>>map(
                         name -> MultiGauge.Row.of(Tags.of("exception", name), () -> ends.getOrDefault(name, 0L)))

@@ -15,29 +15,29 @@ import org.springframework.context.SmartLifecycle;
 final class PeriodicTask implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
-    private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
+    private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
     private final String name;
-    private final Duration pause;
+    private final Duration interval;
     private final Runnable task;
     private final Semaphore triggers = new Semaphore(0);
-    private final Duration shortestPause;
+    private final Duration minBackoff;
     private volatile @Nullable Thread thread;
 
-    PeriodicTask(String name, Duration pause, Runnable task) {
-        this(name, pause, Duration.ZERO, task);
+    PeriodicTask(String name, Duration interval, Runnable task) {
+        this(name, interval, Duration.ZERO, task);
     }
 
-    /** @param shortestPause limits how often a {@link #trigger} runs the task */
-    PeriodicTask(String name, Duration pause, Duration shortestPause, Runnable task) {
-        if (!pause.isPositive()) {
+    /** @param minBackoff limits how often a {@link #trigger} runs the task */
+    PeriodicTask(String name, Duration interval, Duration minBackoff, Runnable task) {
+        if (!interval.isPositive()) {
             throw new FailureAnalyzedException(
-                    "The interval of the " + name + " is " + pause.toSeconds() + "s.",
+                    "The interval of the " + name + " is " + interval.toSeconds() + "s.",
                     "Set a positive interval, such as 10m.");
         }
         this.name = name;
-        this.pause = pause;
-        this.shortestPause = shortestPause;
+        this.interval = interval;
+        this.minBackoff = minBackoff;
         this.task = task;
     }
 
@@ -57,10 +57,10 @@ final class PeriodicTask implements SmartLifecycle {
         try {
             while (isRunning()) {
                 triggers.drainPermits();
-                Duration whole = runOnce() ? pause : Collections.min(List.of(pause, AFTER_FAILURE));
-                Duration fixed = Collections.min(List.of(whole, shortestPause));
+                Duration nextDelay = runOnce() ? interval : Collections.min(List.of(interval, RETRY_DELAY));
+                Duration fixed = Collections.min(List.of(nextDelay, minBackoff));
                 Thread.sleep(fixed);
-                var _ = triggers.tryAcquire(whole.minus(fixed).toMillis(), TimeUnit.MILLISECONDS);
+                var _ = triggers.tryAcquire(nextDelay.minus(fixed).toMillis(), TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException e) {
             // The application is shutting down.

@@ -39,7 +39,7 @@ final class ReportRoutes implements ManagementRoute {
         if (!isLocal(client)) {
             return text(403, "reports are only served through kubectl port-forward");
         }
-        return scan.last()
+        return scan.lastReports()
                 .map(reports -> new WebEndpointResponse<>(Json.bytes(reports.toJson()), MediaType.APPLICATION_JSON))
                 .orElseGet(() -> text(503, "no scan has completed yet"));
     }

@@ -50,9 +50,9 @@ final class WebhookMonitor {
             failingSince = clock.instant();
             state = new WebhookState.Unknown();
         } else if (state instanceof WebhookState.Unknown && clock.instant().isAfter(failingSince.plus(GRACE_PERIOD))) {
-            current.problem().ifPresent(why -> {
-                state = new WebhookState.Unavailable(why);
-                events.warning("WebhookUnavailable", "Policies are not being evaluated: " + why);
+            current.problem().ifPresent(reason -> {
+                state = new WebhookState.Unavailable(reason);
+                events.warning("WebhookUnavailable", "Policies are not being evaluated: " + reason);
             });
         }
     }

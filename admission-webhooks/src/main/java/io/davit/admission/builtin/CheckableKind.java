@@ -24,8 +24,8 @@ public record CheckableKind(BuiltInKind kind, KindCodec codec) {
 
     public static Optional<CheckableKind> of(GroupVersionKind kind) {
         return Optional.ofNullable(KINDS.get(kind))
-                .flatMap(
-                        found -> Optional.ofNullable(KindCodec.of(kind)).map(codec -> new CheckableKind(found, codec)));
+                .flatMap(builtInKind ->
+                        Optional.ofNullable(KindCodec.of(kind)).map(codec -> new CheckableKind(builtInKind, codec)));
     }
 
     public boolean isNamespaced() {
@@ -49,7 +49,7 @@ public record CheckableKind(BuiltInKind kind, KindCodec codec) {
      *
      * @throws ApiException if the object has unknown fields or is invalid
      */
-    public ObjectNode validated(ObjectNode object) {
+    public ObjectNode validate(ObjectNode object) {
         Decoded decoded = codec.decode(object);
         decoded.requireNoProblems();
         ObjectNode read = decoded.object();
@@ -59,7 +59,7 @@ public record CheckableKind(BuiltInKind kind, KindCodec codec) {
         String name = Meta.of(read).name();
         kind.strategy()
                 .checkName(name, false)
-                .forEach(why -> errors.invalid(FieldPath.of("metadata", "name"), name, why));
+                .forEach(reason -> errors.invalid(FieldPath.of("metadata", "name"), name, reason));
         kind.strategy().validate(read, errors);
         if (!errors.isEmpty()) {
             throw ApiException.invalid(codec.kind().group(), codec.kind().kind(), name, errors.causes());

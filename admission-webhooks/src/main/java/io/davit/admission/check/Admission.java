@@ -1,7 +1,7 @@
 package io.davit.admission.check;
 
-import io.davit.admission.check.DryRunApiServer.Answer;
 import io.davit.admission.check.DryRunApiServer.Resource;
+import io.davit.admission.check.DryRunApiServer.Response;
 import io.davit.admission.cluster.ClusterTypes;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.RequiredObjects;
@@ -36,7 +36,7 @@ final class Admission {
 
     private final DryRunApiServer api;
     private final List<Manifest> manifests;
-    private final Map<Manifest, Answer> answers = new IdentityHashMap<>();
+    private final Map<Manifest, Response> responses = new IdentityHashMap<>();
 
     Admission(DryRunApiServer api, UnknownKinds unknown, List<Manifest> manifests) {
         this.api = api;
@@ -61,24 +61,27 @@ final class Admission {
     /** Parameters and lookups are the objects among the manifests, before mutation. */
     private MutationStep.Setup mutationSetup() {
         PolicySet policies = new PolicySet(
-                defaulted(kind -> isMutating(kind) || kind.equals(PolicyException.KIND)), List.of(), Clock.systemUTC());
+                withDefaults(kind -> isMutating(kind) || kind.equals(PolicyException.KIND)),
+                List.of(),
+                Clock.systemUTC());
         Set<GroupVersionKind> read =
-                policies.needed().stream().map(RequiredObjects::kind).collect(Collectors.toSet());
+                policies.requiredObjects().stream().map(RequiredObjects::kind).collect(Collectors.toSet());
         return new MutationStep.Setup(
                 policies,
-                KnownObjects.of(
-                        defaulted(read::contains).stream().map(Manifest::object).toList()),
+                KnownObjects.of(withDefaults(read::contains).stream()
+                        .map(Manifest::object)
+                        .toList()),
                 name -> api.namespace(name).body(),
                 new ClusterTypes(api.reader(), Clock.systemUTC()));
     }
 
     /** Returns the valid manifests of some kinds, with their defaults. */
-    private List<Manifest> defaulted(Predicate<GroupVersionKind> kinds) {
+    private List<Manifest> withDefaults(Predicate<GroupVersionKind> kinds) {
         return manifests.stream()
                 .filter(each -> kinds.test(each.kind()))
                 .flatMap(each -> Stream.of(send(each, true))
-                        .filter(Answer::isOk)
-                        .map(answer -> new Manifest(each.file(), each.line(), answer.body())))
+                        .filter(Response::isOk)
+                        .map(response -> new Manifest(each.file(), each.line(), response.body())))
                 .toList();
     }
 
@@ -98,22 +101,22 @@ final class Admission {
         manifests.stream()
                 .filter(each -> kinds.test(each.kind())
                         && !Meta.of(each.object()).name().isEmpty())
-                .forEach(each -> answers.computeIfAbsent(each, any -> send(each, false)));
+                .forEach(each -> responses.computeIfAbsent(each, any -> send(each, false)));
     }
 
     /** Returns the object as the server would store it, or the reason for rejecting it. */
-    Answer of(Manifest manifest) {
-        return answers.computeIfAbsent(manifest, any -> send(manifest, true));
+    Response of(Manifest manifest) {
+        return responses.computeIfAbsent(manifest, any -> send(manifest, true));
     }
 
-    private Answer send(Manifest manifest, boolean dryRun) {
+    private Response send(Manifest manifest, boolean dryRun) {
         GroupVersionKind kind = manifest.kind();
         if (kind.equals(PolicyException.KIND)) {
-            return Answer.accepted(manifest.object());
+            return Response.accepted(manifest.object());
         }
         Resource resource = api.resource(kind);
         if (resource == null) {
-            return Answer.UNKNOWN_KIND;
+            return Response.UNKNOWN_KIND;
         }
         ObjectNode object = manifest.object().deepCopy();
         if (object.get("metadata") instanceof ObjectNode metadata) {
@@ -123,7 +126,7 @@ final class Admission {
             return api.define(object);
         }
         String namespace = resource.namespaced() ? namespace(object) : "";
-        Answer home = namespace.isEmpty() ? Answer.accepted(Json.object()) : api.namespace(namespace);
+        Response home = namespace.isEmpty() ? Response.accepted(Json.object()) : api.namespace(namespace);
         if (!home.isOk()) {
             return home;
         }
@@ -132,10 +135,10 @@ final class Admission {
             return api.apply(path, object);
         }
         autoscale(object);
-        Answer answer = api.rehearse(path, object);
-        return !answer.isOk() && kind.equals(PortableService.KIND)
-                ? PortableService.check(object, each -> api.rehearse(path, each))
-                : answer;
+        Response response = api.dryRun(path, object);
+        return !response.isOk() && kind.equals(PortableService.KIND)
+                ? PortableService.check(object, each -> api.dryRun(path, each))
+                : response;
     }
 
     static String namespace(ObjectNode object) {

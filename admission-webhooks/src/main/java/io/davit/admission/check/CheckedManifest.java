@@ -26,12 +26,12 @@ public record CheckedManifest(Manifest manifest, List<Finding> findings, boolean
                 new Manifest(document.file(), document.line(), Json.object()),
                 List.of(
                         document.invalid()
-                                ? Finding.invalid(document.why())
-                                : Finding.notChecked("it " + document.why())));
+                                ? Finding.invalid(document.reason())
+                                : Finding.notChecked("it " + document.reason())));
     }
 
-    public boolean isRefused() {
-        return findings.stream().anyMatch(Finding::refused);
+    public boolean isRejected() {
+        return findings.stream().anyMatch(Finding::rejected);
     }
 
     public boolean isUnchecked() {

@@ -36,7 +36,7 @@ final class DavitKinds {
     }
 
     /** Returns the kinds that differ from one only in version or case. */
-    static List<GroupVersionKind> alike(GroupVersionKind kind) {
+    static List<GroupVersionKind> similarKinds(GroupVersionKind kind) {
         return Stream.concat(
                         DEFINITIONS.keySet().stream(),
                         Stream.of(PolicyResources.VALIDATING, PolicyResources.MUTATING, PolicyException.KIND))

@@ -44,18 +44,18 @@ final class DryRunApiServer implements AutoCloseable {
     private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final int CONFLICT = 409;
     private static final int NOT_FOUND = 404;
-    private static final int POLLS = 1_000;
+    private static final int MAX_POLLS = 1_000;
     private static final long POLL_NANOS = 10_000_000;
 
     /** Admission plugins that would reject pods for referencing a class that may exist in the real cluster. */
-    private static final List<String> OF_THE_CLUSTER = List.of("Priority", "RuntimeClass");
+    private static final List<String> CLUSTER_DEPENDENT_PLUGINS = List.of("Priority", "RuntimeClass");
 
     private final String token = UUID.randomUUID().toString();
     private final Store store = MemoryStore.create();
     private final MutationStep mutation = new MutationStep();
     private final DavitServer server;
     private final HttpClient client;
-    private final Map<GroupVersionKind, Resource> known = new HashMap<>();
+    private final Map<GroupVersionKind, Resource> resourcesByKind = new HashMap<>();
 
     DryRunApiServer() {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
@@ -63,7 +63,7 @@ final class DryRunApiServer implements AutoCloseable {
                 .withTokens(List.of(
                         new StaticToken(token, new Caller("check", "", List.of(Keyring.ADMINISTRATORS), Map.of()))))
                 .withAdmissionSteps(List.of(mutation))
-                .withAdmissionPlugins(List.of(), OF_THE_CLUSTER));
+                .withAdmissionPlugins(List.of(), CLUSTER_DEPENDENT_PLUGINS));
         client = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
                 .build();
@@ -80,16 +80,17 @@ final class DryRunApiServer implements AutoCloseable {
         }
     }
 
-    record Answer(int code, ObjectNode body) {
+    record Response(int code, ObjectNode body) {
 
-        static final Answer UNKNOWN_KIND = new Answer(NOT_FOUND, Json.object());
+        static final Response UNKNOWN_KIND = new Response(NOT_FOUND, Json.object());
 
-        static Answer accepted(ObjectNode object) {
-            return new Answer(HttpURLConnection.HTTP_OK, object);
+        static Response accepted(ObjectNode object) {
+            return new Response(HttpURLConnection.HTTP_OK, object);
         }
 
-        static Answer rejected(String message) {
-            return new Answer(HttpURLConnection.HTTP_BAD_REQUEST, Json.object().put("message", message));
+        static Response rejected(String message) {
+            return new Response(
+                    HttpURLConnection.HTTP_BAD_REQUEST, Json.object().put("message", message));
         }
 
         boolean isOk() {
@@ -111,18 +112,18 @@ final class DryRunApiServer implements AutoCloseable {
     /** Returns null for an unknown kind. */
     @Nullable
     Resource resource(GroupVersionKind kind) {
-        Resource found = known.get(kind);
-        if (found == null) {
-            found = discover(kind);
-            if (found != null) {
-                known.put(kind, found);
+        Resource resource = resourcesByKind.get(kind);
+        if (resource == null) {
+            resource = discover(kind);
+            if (resource != null) {
+                resourcesByKind.put(kind, resource);
             }
         }
-        return found;
+        return resource;
     }
 
     /** Returns the resources that can be listed, including those of CRDs. */
-    List<ServedResource> served() {
+    List<ServedResource> servedResources() {
         return ServedResource.discover(reader());
     }
 
@@ -148,54 +149,54 @@ final class DryRunApiServer implements AutoCloseable {
     }
 
     /** Creates the object as a dry run, or updates it if it exists, and returns it with defaults. */
-    Answer rehearse(String path, ObjectNode object) {
-        String rehearsal = "dryRun=All&fieldValidation=Strict";
-        Answer created = send("POST", path + "?" + rehearsal, CONTENT_TYPE, JSON, object);
-        return created.code() == CONFLICT ? apply(path, object, MANAGER, rehearsal) : created;
+    Response dryRun(String path, ObjectNode object) {
+        String dryRunQuery = "dryRun=All&fieldValidation=Strict";
+        Response created = send("POST", path + "?" + dryRunQuery, CONTENT_TYPE, JSON, object);
+        return created.code() == CONFLICT ? apply(path, object, MANAGER, dryRunQuery) : created;
     }
 
     /** Creates or updates the object. */
-    Answer apply(String path, ObjectNode object) {
+    Response apply(String path, ObjectNode object) {
         return apply(path, object, MANAGER, "fieldValidation=Strict");
     }
 
-    Answer apply(String path, ObjectNode object, String manager, String how) {
-        String one = path + "/" + segment(Meta.of(object).name()) + "?fieldManager=" + manager + "&force=true&" + how;
+    Response apply(String path, ObjectNode object, String manager, String query) {
+        String one = path + "/" + segment(Meta.of(object).name()) + "?fieldManager=" + manager + "&force=true&" + query;
         return send("PATCH", one, CONTENT_TYPE, "application/apply-patch+yaml", object);
     }
 
     /** Returns a namespace, creating it if necessary, because it may exist in the real cluster. */
-    Answer namespace(String name) {
-        Answer present = get("/api/v1/namespaces/" + segment(name));
-        if (present.isOk()) {
-            return present;
+    Response namespace(String name) {
+        Response existing = get("/api/v1/namespaces/" + segment(name));
+        if (existing.isOk()) {
+            return existing;
         }
-        ObjectNode wanted = Json.object().put("apiVersion", "v1").put("kind", "Namespace");
-        wanted.putObject("metadata").put("name", name);
-        return apply("/api/v1/namespaces", wanted);
+        ObjectNode desired = Json.object().put("apiVersion", "v1").put("kind", "Namespace");
+        desired.putObject("metadata").put("name", name);
+        return apply("/api/v1/namespaces", desired);
     }
 
     /** Creates a CRD without its conversion webhook, so that a manifest cannot trigger outbound requests. */
-    Answer define(ObjectNode definition) {
-        Answer answer = rehearse(DEFINITIONS, definition);
-        if (!answer.isOk()) {
-            return answer;
+    Response define(ObjectNode definition) {
+        Response response = dryRun(DEFINITIONS, definition);
+        if (!response.isOk()) {
+            return response;
         }
-        ObjectNode alone = definition.deepCopy();
-        if (alone.get("spec") instanceof ObjectNode spec) {
+        ObjectNode copy = definition.deepCopy();
+        if (copy.get("spec") instanceof ObjectNode spec) {
             spec.remove("conversion");
         }
-        Answer applied = apply(DEFINITIONS, alone);
+        Response applied = apply(DEFINITIONS, copy);
         return applied.isOk() ? awaitDefinition(Meta.of(definition).name()) : applied;
     }
 
     /** Waits for a new CRD to be established. If it never is, the response has the reason. */
-    private Answer awaitDefinition(String name) {
+    private Response awaitDefinition(String name) {
         String path = DEFINITIONS + "/" + segment(name);
-        Answer definition = get(path);
-        for (int poll = 0; poll < POLLS && !definition.has("Established", "True"); poll++) {
+        Response definition = get(path);
+        for (int poll = 0; poll < MAX_POLLS && !definition.has("Established", "True"); poll++) {
             if (definition.has("NamesAccepted", "False")) {
-                return new Answer(CONFLICT, Json.object().put("message", "its names conflict with another CRD"));
+                return new Response(CONFLICT, Json.object().put("message", "its names conflict with another CRD"));
             }
             LockSupport.parkNanos(POLL_NANOS);
             definition = get(path);
@@ -207,11 +208,11 @@ final class DryRunApiServer implements AutoCloseable {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    Answer get(String path) {
+    Response get(String path) {
         return send("GET", path, "Accept", JSON, null);
     }
 
-    private Answer send(String method, String path, String header, String type, @Nullable ObjectNode body) {
+    private Response send(String method, String path, String header, String type, @Nullable ObjectNode body) {
         HttpRequest request = HttpRequest.newBuilder(server.url().resolve(path))
                 .header("Authorization", "Bearer " + token)
                 .header(header, type)
@@ -219,7 +220,7 @@ final class DryRunApiServer implements AutoCloseable {
                 .build();
         try {
             HttpResponse<byte[]> response = client.send(request, BodyHandlers.ofByteArray());
-            return new Answer(response.statusCode(), body(response));
+            return new Response(response.statusCode(), body(response));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

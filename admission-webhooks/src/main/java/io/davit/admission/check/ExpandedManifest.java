@@ -13,11 +13,11 @@ import java.util.List;
 record ExpandedManifest(Manifest manifest, List<Manifest> parts) {
 
     static ExpandedManifest of(Manifest manifest) {
-        return new ExpandedManifest(manifest, PolicyResources.expanded(List.of(manifest), Action.Deny));
+        return new ExpandedManifest(manifest, PolicyResources.expand(List.of(manifest), Action.Deny));
     }
 
     /** Consumes the results of the parts, and returns that of the manifest. */
-    CheckedManifest merged(Iterator<CheckedManifest> results) {
+    CheckedManifest merge(Iterator<CheckedManifest> results) {
         List<Finding> findings = new ArrayList<>();
         parts.forEach(_ -> findings.addAll(results.next().findings()));
         return new CheckedManifest(manifest, findings);

@@ -25,16 +25,17 @@ final class IneffectivePolicies {
     private static final String ALL = "*";
 
     private final List<Manifest> manifests;
-    private final List<ServedResource> served;
+    private final List<ServedResource> servedResources;
     private final UnknownKinds unknown;
-    private final KnownObjects known;
+    private final KnownObjects knownObjects;
 
     /** @param manifests policies, bindings and possible parameters, with their defaults */
-    IneffectivePolicies(List<Manifest> manifests, List<ServedResource> served, UnknownKinds unknown) {
+    IneffectivePolicies(List<Manifest> manifests, List<ServedResource> servedResources, UnknownKinds unknown) {
         this.manifests = manifests;
-        this.served = served;
+        this.servedResources = servedResources;
         this.unknown = unknown;
-        this.known = KnownObjects.of(manifests.stream().map(Manifest::object).toList());
+        this.knownObjects =
+                KnownObjects.of(manifests.stream().map(Manifest::object).toList());
     }
 
     List<CheckedManifest> warnings() {
@@ -48,7 +49,7 @@ final class IneffectivePolicies {
                 List<Finding> findings = (binding ? ofBinding(each, policy) : ofRules(rules(each.object())))
                         .stream()
                                 .distinct()
-                                .map(why -> new Finding(policy, false, why))
+                                .map(reason -> new Finding(policy, false, reason))
                                 .toList();
                 if (!findings.isEmpty()) {
                     warnings.add(new CheckedManifest(each, findings, false));
@@ -65,7 +66,8 @@ final class IneffectivePolicies {
     private List<String> ofRules(List<ResourceRule> rules) {
         List<String> warnings = new ArrayList<>();
         for (ResourceRule rule : rules) {
-            rule.resources().forEach(resource -> unmatched(rule, resource).ifPresent(warnings::add));
+            rule.resources()
+                    .forEach(resource -> unmatchedWarning(rule, resource).ifPresent(warnings::add));
         }
         if (!rules.isEmpty() && rules.stream().noneMatch(IneffectivePolicies::matchesCreation)) {
             warnings.add("matches nothing in this check, which evaluates only the creation of objects");
@@ -79,9 +81,9 @@ final class IneffectivePolicies {
     }
 
     /** A resource that is missing from a custom group may exist in the cluster, so only evident mistakes count. */
-    private Optional<String> unmatched(ResourceRule rule, String resource) {
+    private Optional<String> unmatchedWarning(ResourceRule rule, String resource) {
         String name = resource.split("/", -1)[0];
-        List<ServedResource> inGroups = served.stream()
+        List<ServedResource> inGroups = servedResources.stream()
                 .filter(each -> has(rule.groups(), each.resource().group()))
                 .toList();
         if (inGroups.stream().anyMatch(each -> covers(rule, name, each))
@@ -90,7 +92,7 @@ final class IneffectivePolicies {
             return Optional.empty();
         }
         boolean closed = rule.groups().stream().allMatch(group -> !group.equals(ALL) && unknown.isClosed(group));
-        Optional<ServedResource> meant = (closed ? served : inGroups)
+        Optional<ServedResource> servedResource = (closed ? servedResources : inGroups)
                 .stream()
                         .filter(each -> name.equalsIgnoreCase(each.resource().resource())
                                 || name.equalsIgnoreCase(each.kind().kind()))
@@ -98,16 +100,17 @@ final class IneffectivePolicies {
                         .filter(each -> !unknown.hasPlaceholder(each.kind())
                                 || !name.equals(each.resource().resource()))
                         .findFirst();
-        if (!closed && meant.isEmpty() && name.equals(name.toLowerCase(Locale.ROOT))) {
+        if (!closed && servedResource.isEmpty() && name.equals(name.toLowerCase(Locale.ROOT))) {
             return Optional.empty();
         }
         return Optional.of("the rule for %s in apiGroups %s and apiVersions %s%s can match nothing%s"
                 .formatted(
                         resource,
-                        quoted(rule.groups()),
-                        quoted(rule.versions()),
+                        quote(rule.groups()),
+                        quote(rule.versions()),
                         rule.scope().equals(ALL) ? "" : " with scope " + rule.scope(),
-                        meant.map(each -> "; did you mean the %s resource %s in %s?"
+                        servedResource
+                                .map(each -> "; did you mean the %s resource %s in %s?"
                                         .formatted(
                                                 each.namespaced() ? "namespaced" : "cluster-scoped",
                                                 each.resource().resource(),
@@ -134,17 +137,17 @@ final class IneffectivePolicies {
                     : List.of("can match nothing: the " + kind + " " + policyName + " is not among the files");
         }
         PolicyBinding binding = PolicyBinding.of(manifest.object());
-        List<ResourceRule> own = binding.constraint().rules();
-        List<String> warnings = new ArrayList<>(ofRules(own));
-        if (!own.isEmpty()
+        List<ResourceRule> bindingRules = binding.constraint().rules();
+        List<String> warnings = new ArrayList<>(ofRules(bindingRules));
+        if (!bindingRules.isEmpty()
                 && rules(policy.get()).stream()
-                        .noneMatch(rule -> own.stream().anyMatch(other -> overlap(rule, other)))) {
+                        .noneMatch(rule -> bindingRules.stream().anyMatch(other -> overlap(rule, other)))) {
             warnings.add("can match nothing: its resourceRules select none of the policy's resources");
         }
         GroupVersionKind paramKind = Manifest.kindOf(policy.get().at("/spec/paramKind"));
         ParamReference reference = binding.params();
         if (reference != null
-                && !reference.needed()
+                && !reference.required()
                 && !paramKind.kind().isEmpty()
                 && isMissing(paramKind, reference)) {
             warnings.add(
@@ -160,8 +163,8 @@ final class IneffectivePolicies {
                         .filter(each -> each.kind().equals(kind))
                         .map(each -> Meta.of(each.object()).namespace())
                 : Stream.of(reference.namespace());
-        return namespaces.noneMatch(namespace -> ParamResolver.isGiven(
-                known, kind, new ParamReference(reference.name(), namespace, reference.selector(), false)));
+        return namespaces.noneMatch(namespace -> ParamResolver.isSupplied(
+                knownObjects, kind, new ParamReference(reference.name(), namespace, reference.selector(), false)));
     }
 
     private static boolean overlap(ResourceRule one, ResourceRule other) {
@@ -173,11 +176,11 @@ final class IneffectivePolicies {
                 || one.stream().anyMatch(other::contains);
     }
 
-    private static boolean has(List<String> values, String wanted) {
-        return values.contains(ALL) || values.contains(wanted);
+    private static boolean has(List<String> values, String desired) {
+        return values.contains(ALL) || values.contains(desired);
     }
 
-    private static List<String> quoted(List<String> values) {
+    private static List<String> quote(List<String> values) {
         return values.stream().map(each -> '"' + each + '"').toList();
     }
 }

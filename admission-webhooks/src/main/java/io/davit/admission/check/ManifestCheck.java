@@ -1,7 +1,7 @@
 package io.davit.admission.check;
 
-import io.davit.admission.check.DryRunApiServer.Answer;
 import io.davit.admission.check.DryRunApiServer.Resource;
+import io.davit.admission.check.DryRunApiServer.Response;
 import io.davit.admission.cluster.ServedResource;
 import io.davit.admission.image.ImageVerifier;
 import io.davit.admission.known.KnownObjects;
@@ -49,68 +49,69 @@ public final class ManifestCheck implements AutoCloseable {
         List<ExpandedManifest> inputs =
                 manifests.stream().map(ExpandedManifest::of).toList();
         Iterator<CheckedManifest> parts = checkExpanded(
-                        PolicyResources.expanded(policies, Action.Deny),
+                        PolicyResources.expand(policies, Action.Deny),
                         inputs.stream().flatMap(each -> each.parts().stream()).toList())
                 .iterator();
         List<CheckedManifest> checked = new ArrayList<>();
-        inputs.forEach(each -> checked.add(each.merged(parts)));
+        inputs.forEach(each -> checked.add(each.merge(parts)));
         parts.forEachRemaining(checked::add);
         return checked;
     }
 
     private List<CheckedManifest> checkExpanded(List<Manifest> policies, List<Manifest> manifests) {
-        List<Manifest> given =
+        List<Manifest> all =
                 Stream.concat(policies.stream(), manifests.stream()).toList();
-        List<Manifest> bindings = PolicyObjects.missingBindings(given, Action.Deny);
+        List<Manifest> bindings = PolicyObjects.missingBindings(all, Action.Deny);
         Admission admission = new Admission(
-                api, unknown, Stream.concat(given.stream(), bindings.stream()).toList());
-        List<Manifest> judging = new ArrayList<>();
-        policies.forEach(each -> required(each, admission.of(each)).ifPresent(judging::add));
+                api, unknown, Stream.concat(all.stream(), bindings.stream()).toList());
+        List<Manifest> activePolicies = new ArrayList<>();
+        policies.forEach(each -> required(each, admission.of(each)).ifPresent(activePolicies::add));
         List<Manifest> accepted = manifests.stream()
                 .filter(each -> admission.of(each).isOk())
                 .map(each -> withObject(each, admission.of(each).body()))
                 .toList();
-        judging.addAll(accepted);
-        List<ServedResource> served = api.served();
+        activePolicies.addAll(accepted);
+        List<ServedResource> servedResources = api.servedResources();
         Evaluation evaluation = new Evaluation(
                 new PolicySet(
-                        Stream.concat(judging.stream(), bindings.stream()).toList(),
+                        Stream.concat(activePolicies.stream(), bindings.stream())
+                                .toList(),
                         BuiltInPolicies.JAVA,
                         Clock.systemUTC()),
                 KnownObjects.of(accepted.stream().map(Manifest::object).toList()),
-                served);
+                servedResources);
         return Stream.concat(
                         manifests.stream()
                                 .map(each -> new CheckedManifest(each, findings(each, admission.of(each), evaluation))),
-                        new IneffectivePolicies(judging, served, unknown).warnings().stream())
+                        new IneffectivePolicies(activePolicies, servedResources, unknown).warnings().stream())
                 .toList();
     }
 
-    private record Evaluation(PolicySet policies, KnownObjects known, List<ServedResource> served) {}
+    private record Evaluation(PolicySet policies, KnownObjects knownObjects, List<ServedResource> servedResources) {}
 
     private static Manifest withObject(Manifest manifest, ObjectNode object) {
         return new Manifest(manifest.file(), manifest.line(), object);
     }
 
     /** Returns a policy, binding or parameter with its defaults, which affect its meaning. */
-    private Optional<Manifest> required(Manifest policy, Answer answer) {
+    private Optional<Manifest> required(Manifest policy, Response response) {
         if (api.resource(policy.kind()) == null || unknown.hasPlaceholder(policy.kind())) {
-            PolicyFiles.refuseMisspelled(policy);
-            if (!answer.isOk()) {
+            PolicyFiles.rejectMisspelled(policy);
+            if (!response.isOk()) {
                 Finding finding = unknown.finding(policy.kind());
-                if (finding.refused() && !unknown.hasPlaceholder(policy.kind())) {
-                    throw policy.refused(finding.message());
+                if (finding.rejected() && !unknown.hasPlaceholder(policy.kind())) {
+                    throw policy.rejected(finding.message());
                 }
                 return Optional.empty();
             }
         }
-        if (!answer.isOk()) {
-            throw policy.refused(answer.message());
+        if (!response.isOk()) {
+            throw policy.rejected(response.message());
         }
-        return Optional.of(withObject(policy, answer.body()));
+        return Optional.of(withObject(policy, response.body()));
     }
 
-    private List<Finding> findings(Manifest manifest, Answer answer, Evaluation evaluation) {
+    private List<Finding> findings(Manifest manifest, Response response, Evaluation evaluation) {
         if (manifest.kind().equals(PolicyException.KIND)) {
             return List.of();
         }
@@ -119,24 +120,24 @@ public final class ManifestCheck implements AutoCloseable {
             return List.of(unknown.finding(manifest.kind()));
         }
         List<Finding> findings = new ArrayList<>();
-        ObjectNode object = answer.body();
+        ObjectNode object = response.body();
         if (unknown.hasPlaceholder(manifest.kind())) {
             // Without a CRD, this may not even be meant for a cluster, so only a policy can reject it.
             findings.add(Finding.partlyChecked("unknown kind " + manifest.kind().kind() + " in "
                     + manifest.kind().apiVersion() + "; add its CustomResourceDefinition"
-                    + (answer.isOk() ? "" : " (" + answer.message() + ")")));
-            if (!answer.isOk()) {
+                    + (response.isOk() ? "" : " (" + response.message() + ")")));
+            if (!response.isOk()) {
                 object = manifest.object().deepCopy();
                 Meta.of(object).namespace(resource.namespaced() ? Admission.namespace(object) : "");
             }
-        } else if (!answer.isOk()) {
+        } else if (!response.isOk()) {
             return List.of(
                     manifest.object().path("sops").has("mac")
                             ? Finding.notChecked("it is encrypted with SOPS")
-                            : Finding.invalid(answer.message()));
+                            : Finding.invalid(response.message()));
         }
-        evaluation.policies().judge(creating(resource.resource(), object), evaluation.known()).stream()
-                .flatMap(result -> result.counting().stream()
+        evaluation.policies().validate(createRequest(resource.resource(), object), evaluation.knownObjects()).stream()
+                .flatMap(result -> result.nonExemptViolations().stream()
                         .map(each -> each.message().contains(ImageVerifier.OFFLINE)
                                         && evaluation
                                                 .policies()
@@ -146,23 +147,23 @@ public final class ManifestCheck implements AutoCloseable {
                                 : new Finding(result.policy(), each.action() == Action.Deny, each.message())))
                 .distinct()
                 .forEach(findings::add);
-        findings.addAll(inOtherVersions(resource.resource(), object, evaluation));
+        findings.addAll(conversionFindings(resource.resource(), object, evaluation));
         return findings;
     }
 
-    private ReviewedRequest creating(GroupVersionResource resource, ObjectNode object) {
-        return ReviewedRequest.creating(
+    private ReviewedRequest createRequest(GroupVersionResource resource, ObjectNode object) {
+        return ReviewedRequest.forCreate(
                 resource, object, namespace -> api.namespace(namespace).body());
     }
 
     /** Names the policies for which a cluster would convert the object to another version. */
-    private List<Finding> inOtherVersions(GroupVersionResource resource, ObjectNode object, Evaluation evaluation) {
+    private List<Finding> conversionFindings(GroupVersionResource resource, ObjectNode object, Evaluation evaluation) {
         List<Finding> findings = new ArrayList<>();
-        for (ServedResource other : evaluation.served()) {
+        for (ServedResource other : evaluation.servedResources()) {
             if (other.resource().groupResource().equals(resource.groupResource())
                     && !other.resource().equals(resource)) {
                 Map<String, MatchConstraints> unconverted =
-                        new TreeMap<>(evaluation.policies().validating());
+                        new TreeMap<>(evaluation.policies().validatingConstraints());
                 if (api.mutation().isInUse()) {
                     evaluation
                             .policies()
@@ -170,7 +171,8 @@ public final class ManifestCheck implements AutoCloseable {
                             .forEach(each -> unconverted.putIfAbsent(each.name(), each.constraints()));
                 }
                 unconverted.forEach((name, constraints) -> {
-                    if (matchesOnly(constraints, creating(other.resource(), object), creating(resource, object))) {
+                    if (matchesOnly(
+                            constraints, createRequest(other.resource(), object), createRequest(resource, object))) {
                         findings.add(Finding.partlyChecked("the policy " + name + " is written for "
                                 + other.kind().apiVersion() + ", and the check does not convert objects"));
                     }

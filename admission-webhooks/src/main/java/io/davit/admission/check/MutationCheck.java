@@ -1,6 +1,6 @@
 package io.davit.admission.check;
 
-import io.davit.admission.check.DryRunApiServer.Answer;
+import io.davit.admission.check.DryRunApiServer.Response;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.mutation.JsonPatchDiff;
 import io.davit.admission.verdict.Action;
@@ -31,9 +31,9 @@ public final class MutationCheck {
         if (expected.isEmpty()) {
             return List.of();
         }
-        List<Manifest> expanded = PolicyResources.expanded(policies, Action.Deny);
-        List<Answer> actual = admitted(PolicyObjects.allBound(expanded, Action.Deny), inputs);
-        List<Answer> wanted = admitted(
+        List<Manifest> expanded = PolicyResources.expand(policies, Action.Deny);
+        List<Response> actual = admit(PolicyObjects.allBound(expanded, Action.Deny), inputs);
+        List<Response> desired = admit(
                 expanded.stream()
                         .filter(each -> !PolicyObjects.contain(each.kind()))
                         .toList(),
@@ -46,7 +46,7 @@ public final class MutationCheck {
             List<String> differences = List.of("no good example has this kind, namespace and name");
             if (input >= 0) {
                 unpaired.set(input, "");
-                differences = differences(actual.get(input), wanted.get(i));
+                differences = differences(actual.get(input), desired.get(i));
             }
             results.add(new CheckedManifest(
                     expected.get(i), differences.stream().map(Finding::invalid).toList()));
@@ -64,7 +64,7 @@ public final class MutationCheck {
                 meta.generateName());
     }
 
-    private static List<Answer> admitted(List<Manifest> context, List<Manifest> objects) {
+    private static List<Response> admit(List<Manifest> context, List<Manifest> objects) {
         try (DryRunApiServer api = new DryRunApiServer()) {
             Admission admission = new Admission(
                     api,
@@ -74,7 +74,7 @@ public final class MutationCheck {
         }
     }
 
-    private static List<String> differences(Answer actual, Answer expected) {
+    private static List<String> differences(Response actual, Response expected) {
         if (!actual.isOk()) {
             return List.of("the good example is rejected: " + actual.message());
         }
@@ -82,11 +82,11 @@ public final class MutationCheck {
             return List.of("the expected object is invalid: " + expected.message());
         }
         ObjectNode found = comparable(actual.body());
-        ObjectNode wanted = comparable(expected.body());
-        return JsonPatchDiff.between(found, wanted)
+        ObjectNode desired = comparable(expected.body());
+        return JsonPatchDiff.between(found, desired)
                 .valueStream()
                 .map(operation -> operation.path("path").asString(""))
-                .map(path -> path + " is " + shown(found.at(path)) + ", expected " + shown(wanted.at(path)))
+                .map(path -> path + " is " + format(found.at(path)) + ", expected " + format(desired.at(path)))
                 .toList();
     }
 
@@ -106,7 +106,7 @@ public final class MutationCheck {
         return copy;
     }
 
-    private static String shown(JsonNode value) {
+    private static String format(JsonNode value) {
         return value.isMissingNode() ? "unset" : Json.text(value);
     }
 }

@@ -27,7 +27,7 @@ final class MutationStep implements AdmissionStep {
     /** The policies, and what they read. */
     record Setup(
             PolicySet policies,
-            KnownObjects known,
+            KnownObjects knownObjects,
             Function<String, ObjectNode> namespaces,
             MutatingPolicyChain.Types types) {}
 
@@ -61,12 +61,13 @@ final class MutationStep implements AdmissionStep {
             return;
         }
         ReviewedRequest request =
-                ReviewedRequest.creating(write.resource(), write.object().deepCopy(), current.namespaces());
-        for (Result result : MutatingPolicyChain.apply(current.policies(), request, current.known(), current.types())) {
+                ReviewedRequest.forCreate(write.resource(), write.object().deepCopy(), current.namespaces());
+        for (Result result :
+                MutatingPolicyChain.apply(current.policies(), request, current.knownObjects(), current.types())) {
             if (result.outcome() == Result.Outcome.DENY) {
                 throw write.refusal(String.join("; ", result.messages()) + " (" + result.policy() + ")");
             }
         }
-        write.object().removeAll().setAll(Objects.requireNonNull(request.object(request.sent())));
+        write.object().removeAll().setAll(Objects.requireNonNull(request.object(request.sentVersion())));
     }
 }

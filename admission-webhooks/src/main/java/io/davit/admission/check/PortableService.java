@@ -1,7 +1,7 @@
 package io.davit.admission.check;
 
 import io.davit.admission.builtin.CheckableKind;
-import io.davit.admission.check.DryRunApiServer.Answer;
+import io.davit.admission.check.DryRunApiServer.Response;
 import io.davit.builtin.services.ServiceAllocation;
 import io.davit.builtin.services.ServiceAllocators;
 import io.davit.model.GroupVersionKind;
@@ -24,7 +24,7 @@ final class PortableService {
     private PortableService() {}
 
     /** @param dryRun admits the Service without its allocated values, which are validated afterwards */
-    static Answer check(ObjectNode service, Function<ObjectNode, Answer> dryRun) {
+    static Response check(ObjectNode service, Function<ObjectNode, Response> dryRun) {
         ObjectNode unallocated = service.deepCopy();
         if (unallocated.get("spec") instanceof ObjectNode spec) {
             // A headless Service is validated by other rules.
@@ -35,12 +35,12 @@ final class PortableService {
             }
             spec.path("ports").forEach(port -> copy(NODE_PORT, Json.object(), port));
         }
-        Answer answer = dryRun.apply(unallocated);
-        if (!answer.isOk()) {
-            return answer;
+        Response response = dryRun.apply(unallocated);
+        if (!response.isOk()) {
+            return response;
         }
         JsonNode written = service.path("spec");
-        JsonNode admitted = answer.body().path("spec");
+        JsonNode admitted = response.body().path("spec");
         ALLOCATED.forEach(field -> copy(field, written, admitted));
         for (int i = 0; i < admitted.path("ports").size(); i++) {
             copy(
@@ -50,11 +50,11 @@ final class PortableService {
         }
         try {
             CheckableKind kind = CheckableKind.of(KIND).orElseThrow();
-            ObjectNode allocated = kind.withDefaults(answer.body());
+            ObjectNode allocated = kind.withDefaults(response.body());
             ServiceAllocation.create(allocated, new AnyRange());
-            return Answer.accepted(kind.validated(allocated));
+            return Response.accepted(kind.validate(allocated));
         } catch (ApiException e) {
-            return Answer.rejected(e.message());
+            return Response.rejected(e.message());
         }
     }
 
@@ -78,22 +78,22 @@ final class PortableService {
         }
 
         @Override
-        public String takeAddress(String family) {
+        public String allocateNextAddress(String family) {
             return family.equals("IPv4") ? "10.96.0.2" : "fd00::2";
         }
 
         @Override
-        public String takeAddressNamed(String address) {
+        public String allocateAddress(String address) {
             return "";
         }
 
         @Override
-        public int takePort() {
+        public int allocateNextPort() {
             return nextPort--;
         }
 
         @Override
-        public String takePortNamed(int port) {
+        public String allocatePort(int port) {
             return "";
         }
     }

@@ -39,7 +39,7 @@ final class UnknownKinds {
     /** @param api a server without CRDs */
     UnknownKinds(DryRunApiServer api) {
         this.api = api;
-        this.builtIn = api.served();
+        this.builtIn = api.servedResources();
         this.builtInGroups = Stream.concat(
                         builtIn.stream().map(each -> each.kind().group()),
                         Stream.of("extensions", "authentication.k8s.io", "authorization.k8s.io"))
@@ -67,7 +67,7 @@ final class UnknownKinds {
         if (unknown.isEmpty()) {
             return;
         }
-        List<ServedResource> served = api.served();
+        List<ServedResource> served = api.servedResources();
         unknown.forEach((key, objects) -> {
             GroupVersionKind kind = objects.getFirst().kind();
             if (kind.group().equals(DavitKinds.GROUP)) {
@@ -75,7 +75,8 @@ final class UnknownKinds {
                         .flatMap(each -> DavitKinds.definition(each.kind()).stream())
                         .findFirst()
                         .ifPresent(api::define);
-            } else if (hasPlaceholder(kind) || alike(kind, served).stream().noneMatch(each -> inGroupOf(kind, each))) {
+            } else if (hasPlaceholder(kind)
+                    || similarKinds(kind, served).stream().noneMatch(each -> inGroupOf(kind, each))) {
                 ObjectNode definition = placeholders.containsKey(key)
                         ? placeholders.get(key).deepCopy()
                         : placeholder(kind, objects, manifests);
@@ -174,8 +175,8 @@ final class UnknownKinds {
         }
     }
 
-    private static List<GroupVersionKind> alike(GroupVersionKind kind, List<ServedResource> among) {
-        return among.stream()
+    private static List<GroupVersionKind> similarKinds(GroupVersionKind kind, List<ServedResource> candidates) {
+        return candidates.stream()
                 .map(ServedResource::kind)
                 .filter(each -> each.kind().equalsIgnoreCase(kind.kind()))
                 .toList();
@@ -187,22 +188,22 @@ final class UnknownKinds {
         if (kind.equals(KUBECONFIG)) {
             return Finding.notChecked("it is a kubeconfig file");
         }
-        boolean own = kind.group().equals(DavitKinds.GROUP);
-        List<GroupVersionKind> meant = own
-                ? DavitKinds.alike(kind)
+        boolean isDavitKind = kind.group().equals(DavitKinds.GROUP);
+        List<GroupVersionKind> kinds = isDavitKind
+                ? DavitKinds.similarKinds(kind)
                 : isClosed(kind.group())
-                        ? alike(kind, builtIn)
-                        : alike(kind, api.served()).stream()
+                        ? similarKinds(kind, builtIn)
+                        : similarKinds(kind, api.servedResources()).stream()
                                 .filter(each -> inGroupOf(kind, each))
                                 .toList();
-        String remedy = meant.isEmpty()
+        String remedy = kinds.isEmpty()
                 ? ""
-                : "; use kind " + meant.getFirst().kind() + " in "
-                        + meant.getFirst().apiVersion();
+                : "; use kind " + kinds.getFirst().kind() + " in "
+                        + kinds.getFirst().apiVersion();
         if (kind.version().matches("v\\d+(alpha|beta)\\d+") && KindCodec.of(kind) != null) {
             return Finding.notChecked(kind.apiVersion() + " is not enabled by default" + remedy);
         }
-        return meant.isEmpty() && !own && !builtInGroups.contains(kind.group())
+        return kinds.isEmpty() && !isDavitKind && !builtInGroups.contains(kind.group())
                 ? Finding.notChecked(unknown)
                 : Finding.invalid(unknown + remedy);
     }

@@ -10,18 +10,18 @@ import tools.jackson.databind.node.ObjectNode;
 public interface ClusterReader {
 
     /**
-     * @throws Refused if the server responds with an error
+     * @throws RequestFailedException if the server responds with an error
      */
     ObjectNode get(String path, String accept);
 
     /** An error response from the API server. */
-    final class Refused extends RuntimeException {
+    final class RequestFailedException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
         private final int code;
 
-        public Refused(int code, String message) {
+        public RequestFailedException(int code, String message) {
             super(message);
             this.code = code;
         }
@@ -59,7 +59,7 @@ public interface ClusterReader {
             next = page(
                     resource.path(namespace) + "?limit=250&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8)
                             + selection,
-                    item -> action.accept(resource.typed(item)));
+                    item -> action.accept(resource.withTypeMeta(item)));
         } while (!next.isEmpty());
     }
 

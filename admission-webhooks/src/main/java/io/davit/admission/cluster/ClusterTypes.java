@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Provides the schemas of built-in kinds and of a cluster's CRDs, which are cached for up to a minute. */
 public final class ClusterTypes implements MutatingPolicyChain.Types {
 
-    private static final Duration KEPT = Duration.ofMinutes(1);
+    private static final Duration CACHE_TTL = Duration.ofMinutes(1);
     private static final Schema METADATA =
             Objects.requireNonNull(BuiltInSchemas.of(new GroupVersionKind("meta.k8s.io", "v1", "PartialObjectMetadata"))
                     .property("metadata"));
@@ -44,16 +44,16 @@ public final class ClusterTypes implements MutatingPolicyChain.Types {
         if (KindCodec.of(version.kind()) != null) {
             return Optional.of(Type.builtIn(BuiltInSchemas.of(version.kind())));
         }
-        Read known = read.get(version.resource());
-        if (known != null && known.at().plus(KEPT).isAfter(clock.instant())) {
-            return Optional.of(known.type());
+        Read cached = read.get(version.resource());
+        if (cached != null && cached.at().plus(CACHE_TTL).isAfter(clock.instant())) {
+            return Optional.of(cached.type());
         }
-        Optional<Type> type = defined(version.resource());
+        Optional<Type> type = typeFromCrd(version.resource());
         type.ifPresent(found -> read.put(version.resource(), new Read(found, clock.instant())));
         return type;
     }
 
-    private Optional<Type> defined(GroupVersionResource resource) {
+    private Optional<Type> typeFromCrd(GroupVersionResource resource) {
         String name = URLEncoder.encode(resource.resource() + "." + resource.group(), StandardCharsets.UTF_8);
         try {
             return cluster.get("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + name)
@@ -64,7 +64,7 @@ public final class ClusterTypes implements MutatingPolicyChain.Types {
                     .filter(JsonNode::isObject)
                     .map(schema -> Type.custom(Schema.read((ObjectNode) schema), METADATA, false))
                     .findFirst();
-        } catch (ClusterReader.Refused e) {
+        } catch (ClusterReader.RequestFailedException e) {
             if (e.isNotFound()) {
                 return Optional.empty();
             }

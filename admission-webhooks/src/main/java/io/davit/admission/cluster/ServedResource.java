@@ -46,8 +46,8 @@ public record ServedResource(GroupVersionResource resource, GroupVersionKind kin
         return all;
     }
 
-    public static Optional<ServedResource> of(GroupVersionKind kind, List<ServedResource> among) {
-        return among.stream().filter(each -> each.kind().equals(kind)).findFirst();
+    public static Optional<ServedResource> of(GroupVersionKind kind, List<ServedResource> resources) {
+        return resources.stream().filter(each -> each.kind().equals(kind)).findFirst();
     }
 
     /** @param namespace empty for all */
@@ -63,7 +63,7 @@ public record ServedResource(GroupVersionResource resource, GroupVersionKind kin
     }
 
     /** Sets {@code apiVersion} and {@code kind}, which lists of built-in kinds omit from their items. */
-    ObjectNode typed(ObjectNode item) {
+    ObjectNode withTypeMeta(ObjectNode item) {
         return item.put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
     }
 }

@@ -15,7 +15,7 @@ public record StoredPullSecrets(ClusterReader cluster) implements PullSecrets.So
         try {
             return cluster.get("/api/v1/namespaces/%s/%s/%s"
                     .formatted(URLEncoder.encode(namespace, StandardCharsets.UTF_8), resource, name));
-        } catch (ClusterReader.Refused e) {
+        } catch (ClusterReader.RequestFailedException e) {
             if (e.isNotFound()) {
                 return Json.object();
             }

@@ -29,7 +29,7 @@ public final class StoredWorkloads implements Owners.Source {
         }
         try {
             return Optional.of(cluster.get(ServedResource.path(resource, namespace) + "/" + name));
-        } catch (ClusterReader.Refused e) {
+        } catch (ClusterReader.RequestFailedException e) {
             if (e.isForbidden() ? forbidden.add(resource) : !e.isNotFound()) {
                 LOG.warn(
                         "Cannot read an owner, so its exceptions and violations are not inherited: {}", e.getMessage());

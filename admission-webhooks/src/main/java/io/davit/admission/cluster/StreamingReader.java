@@ -25,7 +25,7 @@ record StreamingReader(ClusterClient api) implements ClusterReader {
         try {
             return Json.parseObject(api.readBytes(path, accept));
         } catch (KubernetesClientException e) {
-            throw new Refused(e.getCode(), String.valueOf(e.getMessage()));
+            throw new RequestFailedException(e.getCode(), String.valueOf(e.getMessage()));
         }
     }
 
@@ -50,9 +50,9 @@ record StreamingReader(ClusterClient api) implements ClusterReader {
             body.transferTo(OutputStream.nullOutputStream());
             return next;
         } catch (KubernetesClientException e) {
-            throw new Refused(e.getCode(), String.valueOf(e.getMessage()));
+            throw new RequestFailedException(e.getCode(), String.valueOf(e.getMessage()));
         } catch (IOException | JacksonException e) {
-            throw new Refused(0, "cannot read the list: " + e.getMessage());
+            throw new RequestFailedException(0, "cannot read the list: " + e.getMessage());
         }
     }
 }

@@ -40,22 +40,22 @@ import tools.jackson.databind.node.ObjectNode;
 public final class WatchedObjects implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WatchedObjects.class);
-    private static final Duration FIRST_LIST = Duration.ofMinutes(2);
-    private static final Duration RETRY_UNTRACKED = Duration.ofMinutes(5);
+    private static final Duration INITIAL_SYNC_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration UNTRACKED_RETRY_INTERVAL = Duration.ofMinutes(5);
 
     private final ClusterClient api;
     private final ClusterReader cluster;
-    private final KnownObjects known = new KnownObjects();
+    private final KnownObjects knownObjects = new KnownObjects();
     private final Map<RequiredObjects, Informer<GenericKubernetesResource>> watches = new ConcurrentHashMap<>();
     private final Map<GroupVersionKind, Instant> suspended = new ConcurrentHashMap<>();
     private final CacheBudget budget;
     private final Clock clock;
-    private final Set<GroupVersionKind> unserved = ConcurrentHashMap.newKeySet();
+    private final Set<GroupVersionKind> unservedKinds = ConcurrentHashMap.newKeySet();
     private volatile Runnable listener = () -> {};
 
     /** @param maxBytes the {@linkplain CacheBudget memory budget} */
     public WatchedObjects(ClusterClient api, long maxBytes, Clock clock) {
-        this.budget = new CacheBudget(known, maxBytes);
+        this.budget = new CacheBudget(knownObjects, maxBytes);
         this.clock = clock;
         this.api = api;
         this.cluster = reader(api);
@@ -70,8 +70,8 @@ public final class WatchedObjects implements AutoCloseable {
         return budget.bytes();
     }
 
-    public KnownObjects known() {
-        return known;
+    public KnownObjects knownObjects() {
+        return knownObjects;
     }
 
     /** Sets the listener that is called after each change to the cache. */
@@ -81,17 +81,17 @@ public final class WatchedObjects implements AutoCloseable {
 
     /** Returns whether the cluster did not serve the kind when it was last required. */
     public boolean isUnserved(GroupVersionKind kind) {
-        return unserved.contains(kind);
+        return unservedKinds.contains(kind);
     }
 
     /**
      * Starts the missing watches and waits for them to sync. A kind that the cluster does not serve has no objects
      * until a later call discovers it.
      *
-     * @throws ClusterReader.Refused if the cluster is unreachable or a permission is missing
+     * @throws ClusterReader.RequestFailedException if the cluster is unreachable or a permission is missing
      */
-    public synchronized void watch(Collection<RequiredObjects> needed) {
-        List<RequiredObjects> missing = needed.stream()
+    public synchronized void watch(Collection<RequiredObjects> required) {
+        List<RequiredObjects> missing = required.stream()
                 .filter(each -> !watches.containsKey(each) && !suspended.containsKey(each.kind()))
                 .toList();
         if (missing.isEmpty()) {
@@ -104,26 +104,26 @@ public final class WatchedObjects implements AutoCloseable {
             if (resource.isPresent()) {
                 requireWatchable(resource.get().path(each.namespace()));
                 found.put(each, resource.get());
-            } else if (unserved.add(each.kind())) {
+            } else if (unservedKinds.add(each.kind())) {
                 LOG.warn("No objects of kind {} are available until the cluster serves it", each.kind());
             }
         }
         found.forEach((each, resource) -> {
             watch(each, resource);
-            unserved.remove(each.kind());
+            unservedKinds.remove(each.kind());
         });
     }
 
     /** Like {@link #watch}, and also reloads the evicted objects that may fit again. */
-    public synchronized void refresh(Collection<RequiredObjects> needed) {
+    public synchronized void refresh(Collection<RequiredObjects> required) {
         suspended.forEach((kind, until) -> {
             if (!clock.instant().isBefore(until)) {
                 budget.track(kind);
                 suspended.remove(kind);
             }
         });
-        watch(needed);
-        List.copyOf(known.evicted()).forEach(each -> budget.synced(each.kind()));
+        watch(required);
+        List.copyOf(knownObjects.evicted()).forEach(each -> budget.markSynced(each.kind()));
         budget.restore((collection, action) -> ServedResource.of(collection.kind(), ServedResource.discover(cluster))
                 .ifPresent(resource -> cluster.list(resource, collection.namespace(), object -> {
                     Meta.of(object).node().remove("managedFields");
@@ -132,16 +132,16 @@ public final class WatchedObjects implements AutoCloseable {
     }
 
     /** Stops all other watches, and drops the objects that only they cached. */
-    public synchronized void retain(Set<RequiredObjects> needed) {
+    public synchronized void retain(Set<RequiredObjects> required) {
         for (RequiredObjects each : List.copyOf(watches.keySet())) {
-            if (!needed.contains(each)) {
+            if (!required.contains(each)) {
                 // A narrower watch takes over before the wider one ends.
-                List<RequiredObjects> remaining = needed.stream()
+                List<RequiredObjects> remaining = required.stream()
                         .filter(other -> other.kind().equals(each.kind()))
                         .toList();
                 try {
                     watch(remaining);
-                } catch (ClusterReader.Refused e) {
+                } catch (ClusterReader.RequestFailedException e) {
                     LOG.warn("Failed to narrow the watch of kind {}: {}", each.kind(), e.getMessage());
                     continue;
                 }
@@ -166,9 +166,9 @@ public final class WatchedObjects implements AutoCloseable {
             api.open(path + "?watch=true&timeoutSeconds=1&resourceVersion=" + version)
                     .close();
         } catch (KubernetesClientException e) {
-            throw new ClusterReader.Refused(e.getCode(), String.valueOf(e.getMessage()));
+            throw new ClusterReader.RequestFailedException(e.getCode(), String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new ClusterReader.Refused(0, path + " cannot be watched: " + e.getMessage());
+            throw new ClusterReader.RequestFailedException(0, path + " cannot be watched: " + e.getMessage());
         }
     }
 
@@ -181,11 +181,13 @@ public final class WatchedObjects implements AutoCloseable {
                 change -> store(resource, change.object(), change.after() == null));
         watches.put(objects, watch);
         try {
-            watch.start().orTimeout(FIRST_LIST.toSeconds(), TimeUnit.SECONDS).join();
+            watch.start()
+                    .orTimeout(INITIAL_SYNC_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .join();
         } catch (CompletionException e) {
             stop(objects);
             if (!suspended.containsKey(objects.kind())) {
-                throw new ClusterReader.Refused(0, path + " cannot be watched: " + watch.problem());
+                throw new ClusterReader.RequestFailedException(0, path + " cannot be watched: " + watch.problem());
             }
         }
     }
@@ -197,7 +199,7 @@ public final class WatchedObjects implements AutoCloseable {
         } finally {
             keepOnlyIdentity(read);
         }
-        ObjectNode object = resource.typed(Json.parseObject(json));
+        ObjectNode object = resource.withTypeMeta(Json.parseObject(json));
         if (deleted) {
             budget.remove(object);
         } else {
@@ -218,7 +220,7 @@ public final class WatchedObjects implements AutoCloseable {
     }
 
     private void suspend(GroupVersionKind kind) {
-        suspended.putIfAbsent(kind, clock.instant().plus(RETRY_UNTRACKED));
+        suspended.putIfAbsent(kind, clock.instant().plus(UNTRACKED_RETRY_INTERVAL));
         watches.keySet().stream().filter(each -> each.kind().equals(kind)).forEach(this::stop);
     }
 
@@ -233,7 +235,7 @@ public final class WatchedObjects implements AutoCloseable {
      * @throws ApiException if the namespace does not exist
      */
     public ObjectNode namespace(String name) {
-        ObjectNode watched = known.get(KnownObjects.NAMESPACE, "", name);
+        ObjectNode watched = knownObjects.get(KnownObjects.NAMESPACE, "", name);
         if (watched != null) {
             return watched;
         }
@@ -242,7 +244,7 @@ public final class WatchedObjects implements AutoCloseable {
         }
         try {
             return cluster.get("/api/v1/namespaces/" + name);
-        } catch (ClusterReader.Refused e) {
+        } catch (ClusterReader.RequestFailedException e) {
             throw e.isNotFound() ? notFound(name) : e;
         }
     }

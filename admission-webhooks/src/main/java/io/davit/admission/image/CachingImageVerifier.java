@@ -75,9 +75,9 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
     public CompletableFuture<Verification> verify(
             ImageReference image, List<Signer> signers, String namespace, JsonNode podSpec) {
         Key key = new Key(image, signers, secrets.scope(namespace, podSpec));
-        Verification known = verifiedDigests.getIfPresent(key);
-        if (known != null) {
-            return CompletableFuture.completedFuture(known);
+        Verification cached = verifiedDigests.getIfPresent(key);
+        if (cached != null) {
+            return CompletableFuture.completedFuture(cached);
         }
         Optional<String> entry = transport.allowed().entryFor(image.registry());
         if (entry.isEmpty()) {
@@ -92,24 +92,24 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
                         TimeUnit.SECONDS,
                         new LinkedBlockingQueue<>(MAX_QUEUED),
                         Thread.ofVirtual().name("image-verification").factory()));
-        long began = clock.millis();
+        long startTime = clock.millis();
         try {
-            return attempts.get(key, (_, _) -> CompletableFuture.supplyAsync(() -> attempt(key, began), executor))
+            return attempts.get(key, (_, _) -> CompletableFuture.supplyAsync(() -> attempt(key, startTime), executor))
                     .thenApply(Attempt::result);
         } catch (RejectedExecutionException e) {
             return failed("too many images of this registry are being verified; try again");
         }
     }
 
-    private static CompletableFuture<Verification> failed(String why) {
-        return CompletableFuture.completedFuture(new Verification.Failed(why));
+    private static CompletableFuture<Verification> failed(String reason) {
+        return CompletableFuture.completedFuture(new Verification.Failed(reason));
     }
 
     /** Tags move and failures get fixed, but the result of a slow attempt must last until the client retries. */
-    private Attempt attempt(Key key, long began) {
+    private Attempt attempt(Key key, long startTime) {
         Verification result = fetch(key);
         return new Attempt(
-                result, clock.instant().plusMillis(Math.clamp(10 * (clock.millis() - began), 1_000, 30_000)));
+                result, clock.instant().plusMillis(Math.clamp(10 * (clock.millis() - startTime), 1_000, 30_000)));
     }
 
     private Verification fetch(Key key) {

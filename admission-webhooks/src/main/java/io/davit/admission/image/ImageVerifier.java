@@ -27,7 +27,7 @@ public interface ImageVerifier {
     }
 
     /** Returns a verifier that contacts no registry, and fails every image. */
-    static ImageVerifier failing(Function<ImageReference, String> why) {
-        return (image, _, _, _) -> CompletableFuture.completedFuture(new Verification.Failed(why.apply(image)));
+    static ImageVerifier failing(Function<ImageReference, String> reason) {
+        return (image, _, _, _) -> CompletableFuture.completedFuture(new Verification.Failed(reason.apply(image)));
     }
 }

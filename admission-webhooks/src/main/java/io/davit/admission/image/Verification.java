@@ -7,5 +7,5 @@ public sealed interface Verification {
     record Verified(String digest) implements Verification {}
 
     /** The image has no trusted signature, or none could be read. */
-    record Failed(String why) implements Verification {}
+    record Failed(String reason) implements Verification {}
 }

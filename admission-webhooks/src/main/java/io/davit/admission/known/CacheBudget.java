@@ -32,7 +32,7 @@ public final class CacheBudget {
     /** What this class and an informer hold for each object, even an evicted one, apart from its name. */
     private static final int TRACKING_BYTES = 600;
 
-    private final KnownObjects known;
+    private final KnownObjects knownObjects;
     private final long limit;
     private final Map<RequiredObjects, Usage> collections = new HashMap<>();
     private final Set<GroupVersionKind> untracked = new HashSet<>();
@@ -49,8 +49,8 @@ public final class CacheBudget {
     }
 
     /** @param limit in bytes */
-    public CacheBudget(KnownObjects known, long limit) {
-        this.known = known;
+    public CacheBudget(KnownObjects knownObjects, long limit) {
+        this.knownObjects = knownObjects;
         this.limit = limit;
     }
 
@@ -70,7 +70,7 @@ public final class CacheBudget {
         count(usage, meta.name(), usage.entries.put(meta.name(), entry), -1);
         count(usage, meta.name(), entry, 1);
         if (usage.cached) {
-            known.put(object);
+            knownObjects.put(object);
         }
         if (trackingBytes > limit / 2) {
             untrackMostNumerousKind();
@@ -86,10 +86,10 @@ public final class CacheBudget {
         if (usage != null) {
             String name = Meta.of(object).name();
             count(usage, name, usage.entries.remove(name), -1);
-            known.remove(object);
+            knownObjects.remove(object);
             if (usage.entries.isEmpty()) {
                 collections.remove(collection);
-                known.restored(collection);
+                knownObjects.markRestored(collection);
             }
         }
     }
@@ -125,7 +125,7 @@ public final class CacheBudget {
     }
 
     private void evict(RequiredObjects objects) {
-        known.evict(objects);
+        knownObjects.evict(objects);
         LOG.warn(
                 "The {}{} ({} MiB), so the policies that read them fail",
                 objects,
@@ -138,16 +138,16 @@ public final class CacheBudget {
         return Set.copyOf(untracked);
     }
 
-    /** Accepts an untracked kind again. It remains unavailable until it has {@linkplain #synced synced}. */
+    /** Accepts an untracked kind again. It remains unavailable until it has {@linkplain #markSynced synced}. */
     public synchronized void track(GroupVersionKind kind) {
         untracked.remove(kind);
     }
 
     /** Records that all required objects of a kind have been put. */
-    public synchronized void synced(GroupVersionKind kind) {
+    public synchronized void markSynced(GroupVersionKind kind) {
         RequiredObjects all = new RequiredObjects(kind, "");
         if (!untracked.contains(kind) && isComplete(all)) {
-            known.restored(all);
+            knownObjects.markRestored(all);
         }
     }
 
@@ -158,9 +158,9 @@ public final class CacheBudget {
             Usage usage = Objects.requireNonNull(collections.remove(each));
             trackingBytes -= usage.trackingBytes;
             cachedBytes -= usage.cached ? usage.bytes : 0;
-            known.in(each.kind(), each.namespace()).forEach(known::remove);
+            knownObjects.in(each.kind(), each.namespace()).forEach(knownObjects::remove);
             if (!each.namespace().isEmpty() || !untracked.contains(each.kind())) {
-                known.restored(each);
+                knownObjects.markRestored(each);
             }
         }
     }
@@ -171,7 +171,7 @@ public final class CacheBudget {
      * @param lister passes the objects of a collection to an action
      */
     public void restore(BiConsumer<RequiredObjects, Consumer<ObjectNode>> lister) {
-        for (RequiredObjects each : List.copyOf(known.evicted())) {
+        for (RequiredObjects each : List.copyOf(knownObjects.evicted())) {
             if (reserve(each)) {
                 lister.accept(each, this::putIfCurrent);
                 completeRestore(each);
@@ -196,13 +196,13 @@ public final class CacheBudget {
                 ? null
                 : usage.entries.get(Meta.of(object).name());
         if (entry != null && entry.version().equals(Meta.of(object).resourceVersion())) {
-            known.put(object);
+            knownObjects.put(object);
         }
     }
 
     private synchronized void completeRestore(RequiredObjects collection) {
         if (collections.containsKey(collection) && isComplete(collection)) {
-            known.restored(collection);
+            knownObjects.markRestored(collection);
             LOG.info("The {} are cached again", collection);
         }
     }
@@ -211,7 +211,9 @@ public final class CacheBudget {
         Usage usage = collections.get(collection);
         return usage == null
                 || usage.entries.size()
-                        == known.in(collection.kind(), collection.namespace()).size();
+                        == knownObjects
+                                .in(collection.kind(), collection.namespace())
+                                .size();
     }
 
     private static RequiredObjects collection(ObjectNode object) {

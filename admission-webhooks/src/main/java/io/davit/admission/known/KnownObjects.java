@@ -39,9 +39,9 @@ public final class KnownObjects {
     public record Index(GroupVersionKind kind, Function<ObjectNode, Set<String>> keys) {}
 
     public static KnownObjects of(Collection<ObjectNode> objects) {
-        KnownObjects known = new KnownObjects();
-        objects.forEach(known::put);
-        return known;
+        KnownObjects cached = new KnownObjects();
+        objects.forEach(cached::put);
+        return cached;
     }
 
     /**
@@ -84,16 +84,16 @@ public final class KnownObjects {
 
     /** Returns the namespace. An unknown namespace has only its name label. */
     public ObjectNode namespace(String name) {
-        ObjectNode known = get(NAMESPACE, "", name);
-        if (known != null) {
-            return known;
+        ObjectNode cached = get(NAMESPACE, "", name);
+        if (cached != null) {
+            return cached;
         }
         ObjectNode assumed = Json.object().put("apiVersion", "v1").put("kind", "Namespace");
         assumed.putObject("metadata").put("name", name).putObject("labels").put("kubernetes.io/metadata.name", name);
         return assumed;
     }
 
-    /** Removes objects that still exist. Policies that read them fail until they are {@linkplain #restored restored}. */
+    /** Removes objects that still exist. Policies that read them fail until they are {@linkplain #markRestored restored}. */
     void evict(RequiredObjects objects) {
         evicted.add(objects);
         evictions.incrementAndGet();
@@ -101,7 +101,7 @@ public final class KnownObjects {
                 .forEach(this::remove);
     }
 
-    void restored(RequiredObjects objects) {
+    void markRestored(RequiredObjects objects) {
         evicted.remove(objects);
     }
 

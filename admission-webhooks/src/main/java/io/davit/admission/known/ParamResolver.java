@@ -15,50 +15,50 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Resolves the parameters of policies.
  *
- * @param given the parameters supplied with the policies
- * @param others the cluster's objects, used as a fallback
+ * @param supplied the parameters supplied with the policies
+ * @param clusterObjects the cluster's objects, used as a fallback
  */
-public record ParamResolver(KnownObjects given, KnownObjects others) implements ParamSource {
+public record ParamResolver(KnownObjects supplied, KnownObjects clusterObjects) implements ParamSource {
 
     @Override
     public Objects of(ParamKind paramKind) {
         GroupVersionKind kind = paramKind.kind();
         return (reference, namespace) -> {
-            String where = reference.in(isNamespaced(kind, reference), namespace);
-            List<ObjectNode> found = find(given, kind, reference, where);
+            String location = reference.in(isNamespaced(kind, reference), namespace);
+            List<ObjectNode> found = find(supplied, kind, reference, location);
             if (!found.isEmpty()) {
                 return found;
             }
             Optional<String> unavailable =
-                    others.unavailable(new RequiredObjects(kind, where.isEmpty() ? namespace : where));
+                    clusterObjects.unavailable(new RequiredObjects(kind, location.isEmpty() ? namespace : location));
             if (unavailable.isPresent()) {
                 throw new MisconfiguredPolicyException(unavailable.get());
             }
-            return reference.checked(find(others, kind, reference, where));
+            return reference.applyNotFoundAction(find(clusterObjects, kind, reference, location));
         };
     }
 
     /** Returns whether the reference can be resolved without a cluster. */
-    public static boolean isGiven(KnownObjects given, GroupVersionKind kind, ParamReference reference) {
-        return !find(given, kind, reference, reference.namespace()).isEmpty();
+    public static boolean isSupplied(KnownObjects supplied, GroupVersionKind kind, ParamReference reference) {
+        return !find(supplied, kind, reference, reference.namespace()).isEmpty();
     }
 
     /** If the kind has no objects, its scope does not matter. */
     private boolean isNamespaced(GroupVersionKind kind, ParamReference reference) {
-        return given.any(kind)
-                .or(() -> others.any(kind))
+        return supplied.any(kind)
+                .or(() -> clusterObjects.any(kind))
                 .map(any -> !Meta.of(any).namespace().isEmpty())
                 .orElse(!reference.namespace().isEmpty());
     }
 
     private static List<ObjectNode> find(
-            KnownObjects known, GroupVersionKind kind, ParamReference reference, String namespace) {
+            KnownObjects knownObjects, GroupVersionKind kind, ParamReference reference, String namespace) {
         LabelSelector selector = reference.selector();
         if (selector == null) {
-            ObjectNode named = known.get(kind, namespace, reference.name());
-            return named == null ? List.of() : List.of(named);
+            ObjectNode param = knownObjects.get(kind, namespace, reference.name());
+            return param == null ? List.of() : List.of(param);
         }
-        return known.in(kind, namespace).stream()
+        return knownObjects.in(kind, namespace).stream()
                 .filter(each -> selector.matches(Meta.of(each).labels()))
                 .toList();
     }

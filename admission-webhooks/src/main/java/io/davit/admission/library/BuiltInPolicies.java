@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class BuiltInPolicies {
 
     /** The default set, suitable for nearly every cluster. */
-    public static final List<String> USUAL = List.of(
+    public static final List<String> DEFAULTS = List.of(
             "cluster-admin-bindings",
             "escalating-rights",
             "external-addresses",
@@ -69,11 +69,11 @@ public final class BuiltInPolicies {
     private BuiltInPolicies() {}
 
     public static List<String> names() {
-        return Stream.concat(USUAL.stream(), MORE.stream()).sorted().toList();
+        return Stream.concat(DEFAULTS.stream(), MORE.stream()).sorted().toList();
     }
 
     /** Returns a policy with its examples and matching parameters. */
-    public static TestedPolicy tested(String name) {
+    public static TestedPolicy withExamples(String name) {
         List<Manifest> manifests = Stream.concat(bound(name, Action.Deny).stream(), parameters(name).stream())
                 .map(object -> new Manifest(name, 1, object))
                 .toList();
@@ -91,8 +91,8 @@ public final class BuiltInPolicies {
      * @param actions the action by policy name
      * @throws UnreadableManifestException if a policy or parameter is unknown
      */
-    public static List<Manifest> chosen(Map<String, Action> actions, Map<String, String> parameters) {
-        refuseUnknown(parameters.keySet());
+    public static List<Manifest> manifestsFor(Map<String, Action> actions, Map<String, String> parameters) {
+        rejectUnknown(parameters.keySet());
         List<Manifest> all = new ArrayList<>();
         actions.forEach((name, action) -> {
             List<ObjectNode> objects = new ArrayList<>(bound(name, action));
@@ -120,7 +120,7 @@ public final class BuiltInPolicies {
                 .removeIf(each -> baseline.valueStream().anyMatch(each::equals));
     }
 
-    private static void refuseUnknown(Set<String> parameters) {
+    private static void rejectUnknown(Set<String> parameters) {
         if (parameters.isEmpty()) {
             return;
         }
@@ -156,13 +156,13 @@ public final class BuiltInPolicies {
         if (!names().contains(name)) {
             throw new UnreadableManifestException(name, "is not a known policy: see ./davit policy list");
         }
-        if (inJava(name).isPresent()) {
+        if (javaPolicy(name).isPresent()) {
             return List.of(binding(name, action));
         }
         return List.of(policy(name), binding(name, action));
     }
 
-    private static Optional<JavaPolicy> inJava(String name) {
+    private static Optional<JavaPolicy> javaPolicy(String name) {
         return JAVA.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
@@ -200,7 +200,7 @@ public final class BuiltInPolicies {
 
     /** Returns the policy's description. */
     public static String description(String name) {
-        return inJava(name)
+        return javaPolicy(name)
                 .map(JavaPolicy::description)
                 .orElseGet(() -> bound(name, Action.Deny)
                         .getFirst()
@@ -213,7 +213,8 @@ public final class BuiltInPolicies {
         ObjectNode policy = read(name + "/policy.yaml").getFirst().object();
         ObjectNode spec = policy.withObjectProperty("spec");
         if (!spec.has("matchConstraints")) {
-            ObjectNode base = name.equals(RESTRICTED) ? policy(BASELINE).withObjectProperty("spec") : aboutPods();
+            ObjectNode base =
+                    name.equals(RESTRICTED) ? policy(BASELINE).withObjectProperty("spec") : podMatchConstraints();
             spec = PolicySource.extend(base, spec);
             policy.set("spec", spec);
         }
@@ -221,7 +222,7 @@ public final class BuiltInPolicies {
         return policy;
     }
 
-    private static ObjectNode aboutPods() {
+    private static ObjectNode podMatchConstraints() {
         try {
             return (ObjectNode) YamlBody.read(bytes("pods.yaml")).root();
         } catch (YamlBody.InvalidYamlException e) {

@@ -43,12 +43,12 @@ final class IngressHosts implements JavaPolicy {
 
     /** The message omits the other namespace, which the user may not be allowed to see. */
     @Override
-    public List<String> violations(ObjectNode ingress, @Nullable ObjectNode old, KnownObjects known) {
+    public List<String> violations(ObjectNode ingress, @Nullable ObjectNode old, KnownObjects knownObjects) {
         Set<String> before = old == null ? Set.of() : hosts(old);
         String namespace = Meta.of(ingress).namespace();
         return hosts(ingress).stream()
                 .filter(host -> !before.contains(host))
-                .filter(host -> known.find(BY_HOST, host).stream()
+                .filter(host -> knownObjects.find(BY_HOST, host).stream()
                         .anyMatch(other -> !Meta.of(other).namespace().equals(namespace)))
                 .map(host -> "the host " + host + " is already used by an Ingress in another namespace")
                 .toList();

@@ -22,11 +22,12 @@ final class PolicySource {
 
     /** Returns the base with the lists of the other spec appended, and its other fields set. */
     static ObjectNode extend(ObjectNode base, JsonNode spec) {
-        for (Map.Entry<String, JsonNode> own : spec.properties()) {
-            if (base.get(own.getKey()) instanceof ArrayNode common && own.getValue() instanceof ArrayNode more) {
+        for (Map.Entry<String, JsonNode> property : spec.properties()) {
+            if (base.get(property.getKey()) instanceof ArrayNode common
+                    && property.getValue() instanceof ArrayNode more) {
                 common.addAll(more);
             } else {
-                base.set(own.getKey(), own.getValue());
+                base.set(property.getKey(), property.getValue());
             }
         }
         return base;
@@ -35,10 +36,10 @@ final class PolicySource {
     static void expandValidations(ObjectNode spec) {
         for (JsonNode each : spec.path("validations")) {
             if (each instanceof ObjectNode validation && validation.has("require")) {
-                String list = take(validation, "forEach", CONTAINERS);
-                String test = take(validation, "require", "");
-                String offender = take(validation, "offender", POD_OR_CONTAINER);
-                String message = take(
+                String list = removeField(validation, "forEach", CONTAINERS);
+                String test = removeField(validation, "require", "");
+                String offender = removeField(validation, "offender", POD_OR_CONTAINER);
+                String message = removeField(
                         validation,
                         "messageExpression",
                         Json.quote(validation.path("message").asString("")));
@@ -51,8 +52,8 @@ final class PolicySource {
         }
     }
 
-    private static String take(ObjectNode validation, String field, String otherwise) {
+    private static String removeField(ObjectNode validation, String field, String fallback) {
         JsonNode value = validation.remove(field);
-        return value == null ? otherwise : value.asString("");
+        return value == null ? fallback : value.asString("");
     }
 }

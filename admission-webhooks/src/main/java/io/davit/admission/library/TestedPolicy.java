@@ -32,9 +32,9 @@ public record TestedPolicy(
     private static final String EXPECTED = "expected";
 
     /** Reads the objects in a file or directory tree, excluding examples. */
-    public static List<Manifest> withoutExamples(Path place) {
-        return Manifests.read(place).stream()
-                .filter(each -> !Files.isDirectory(place) || PolicyObjects.contain(each.kind()) || !isExample(each))
+    public static List<Manifest> withoutExamples(Path path) {
+        return Manifests.read(path).stream()
+                .filter(each -> !Files.isDirectory(path) || PolicyObjects.contain(each.kind()) || !isExample(each))
                 .toList();
     }
 
@@ -88,6 +88,6 @@ public record TestedPolicy(
             }
         }
         return new TestedPolicy(
-                directory.toString(), PolicyResources.expanded(manifests, Action.Deny), good, bad, expected);
+                directory.toString(), PolicyResources.expand(manifests, Action.Deny), good, bad, expected);
     }
 }

@@ -33,12 +33,12 @@ public final class Documents {
     }
 
     /** Parses a file found in a directory, where a syntax error matters only in a file that could be a manifest. */
-    static Documents parseFound(String file, byte[] text) {
+    static Documents parseDiscovered(String file, byte[] text) {
         Documents documents = parse(file, text);
         // Dropping NUL bytes makes the search work for UTF-16.
         String characters = new String(text, StandardCharsets.ISO_8859_1).replace("\0", "");
         if (Stream.of("apiVersion", "kind", "metadata").noneMatch(characters::contains)) {
-            documents.skipped.replaceAll(each -> new SkippedDocument(each.file(), each.line(), each.why(), false));
+            documents.skipped.replaceAll(each -> new SkippedDocument(each.file(), each.line(), each.reason(), false));
         }
         return documents;
     }
@@ -80,8 +80,8 @@ public final class Documents {
 
     private void add(String file, YamlBody document) {
         if (!document.duplicates().isEmpty() && resemblesObject(document.root())) {
-            String why = "has duplicate keys: " + String.join(", ", document.duplicates());
-            skip(new SkippedDocument(file, document.line(), why, true));
+            String reason = "has duplicate keys: " + String.join(", ", document.duplicates());
+            skip(new SkippedDocument(file, document.line(), reason, true));
         } else if (!document.root().isNull()) {
             collect(file, document.line(), document.root(), false);
         }
@@ -92,24 +92,24 @@ public final class Documents {
             String kind = object.path("kind").asString("");
             if (kind.endsWith(LIST)
                     && (object.path("items").isArray() || object.path("items").isNull())) {
-                object.path("items").forEach(each -> collect(file, line, typed(each, object), true));
+                object.path("items").forEach(each -> collect(file, line, withTypeMeta(each, object), true));
             } else {
                 add(new Manifest(file, line, object));
             }
         } else if (node.isArray() && node.valueStream().anyMatch(Documents::resemblesObject)) {
-            String why = "is an array of objects: separate them with ---, or make them the items of a List";
-            skip(new SkippedDocument(file, line, why, true));
+            String reason = "is an array of objects: separate them with ---, or make them the items of a List";
+            skip(new SkippedDocument(file, line, reason, true));
         } else if (item || resemblesObject(node)) {
-            String why = "has no " + String.join(" and no ", missingFields(node)) + "; "
+            String reason = "has no " + String.join(" and no ", missingFields(node)) + "; "
                     + (node.isObject() ? "its fields are " + String.join(", ", node.propertyNames()) : "not an object");
-            skip(new SkippedDocument(file, line, why, true));
+            skip(new SkippedDocument(file, line, reason, true));
         } else {
             skip(new SkippedDocument(file, line, "is not a Kubernetes object", false));
         }
     }
 
     /** The items of a typed list, such as a PodList, may omit {@code apiVersion} and {@code kind}. */
-    private static JsonNode typed(JsonNode item, ObjectNode list) {
+    private static JsonNode withTypeMeta(JsonNode item, ObjectNode list) {
         String kind = list.path("kind").asString("");
         if (item instanceof ObjectNode object && TYPE_FIELDS.stream().noneMatch(object::has) && !kind.equals(LIST)) {
             object.set("apiVersion", list.get("apiVersion"));

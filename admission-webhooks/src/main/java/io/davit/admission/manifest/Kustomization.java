@@ -62,7 +62,7 @@ final class Kustomization {
         this.file = file;
     }
 
-    static boolean isNamed(Path file) {
+    static boolean isKustomizationFile(Path file) {
         return NAMES.stream().anyMatch(file::endsWith);
     }
 
@@ -92,10 +92,10 @@ final class Kustomization {
     private void collect(Path from, JsonNode root, boolean input) {
         root.forEachEntry((field, value) -> {
             if (RESOURCES.contains(field)) {
-                value.forEach(each -> follow(from, each.asString(""), input));
+                value.forEach(each -> followReference(from, each.asString(""), input));
             } else if (!DESCRIPTIVE.contains(field) && !(value.isContainer() && value.isEmpty())) {
                 changesObjects = true;
-                inputNames(field, value).forEach(each -> follow(from, each, true));
+                inputNames(field, value).forEach(each -> followReference(from, each, true));
             }
         });
     }
@@ -119,7 +119,7 @@ final class Kustomization {
                 .map(each -> field.endsWith("Generator") ? each.substring(each.indexOf('=') + 1) : each);
     }
 
-    private void follow(Path from, String name, boolean input) {
+    private void followReference(Path from, String name, boolean input) {
         Path target = from.resolveSibling(name.replace('\0', '?'));
         if (!Files.exists(target)) {
             if (REMOTE.matcher(name).find()) {
@@ -135,7 +135,7 @@ final class Kustomization {
         } else if (input) {
             inputs.add(real(target));
         } else {
-            resources.put(real(target), shortened(target));
+            resources.put(real(target), truncate(target));
         }
     }
 
@@ -156,7 +156,7 @@ final class Kustomization {
     }
 
     /** Removes {@code ..} from a path, unless a symbolic link makes that wrong. */
-    private static Path shortened(Path path) {
+    private static Path truncate(Path path) {
         return real(path.normalize()).equals(real(path)) ? path.normalize() : real(path);
     }
 
@@ -234,8 +234,8 @@ final class Kustomization {
     }
 
     private static byte[] output(Process process) throws BuildException {
-        FutureTask<byte[]> out = drained(process.getInputStream());
-        FutureTask<byte[]> err = drained(process.getErrorStream());
+        FutureTask<byte[]> out = readAsync(process.getInputStream());
+        FutureTask<byte[]> err = readAsync(process.getErrorStream());
         try {
             if (!process.waitFor(TIMEOUT)) {
                 throw new BuildException("Kustomize did not finish in " + TIMEOUT.toSeconds() + " seconds");
@@ -259,7 +259,7 @@ final class Kustomization {
         }
     }
 
-    private static FutureTask<byte[]> drained(InputStream stream) {
+    private static FutureTask<byte[]> readAsync(InputStream stream) {
         FutureTask<byte[]> bytes = new FutureTask<>(stream::readAllBytes);
         Thread.ofPlatform().daemon().start(bytes);
         return bytes;

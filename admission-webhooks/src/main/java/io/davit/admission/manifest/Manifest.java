@@ -27,8 +27,8 @@ public record Manifest(String file, int line, ObjectNode object) {
     }
 
     /** Returns an exception that rejects this manifest. */
-    public UnreadableManifestException refused(String why) {
-        return new UnreadableManifestException(file + ":" + line, "is refused: " + why);
+    public UnreadableManifestException rejected(String reason) {
+        return new UnreadableManifestException(file + ":" + line, "is refused: " + reason);
     }
 
     /** Returns a title such as {@code Deployment web/api}; empty for an unreadable file. */

@@ -23,7 +23,7 @@ public final class ManifestTree {
     private final boolean exactly;
     private final Documents documents = new Documents();
     private final Set<Path> directories = new HashSet<>();
-    private final Set<Path> named = new HashSet<>();
+    private final Set<Path> explicitPaths = new HashSet<>();
 
     /** The files as they are named in reports, by real path. */
     private final Map<Path, Path> files = new LinkedHashMap<>();
@@ -39,24 +39,24 @@ public final class ManifestTree {
      *
      * @throws UnreadableManifestException if one of the places does not exist
      */
-    public static Documents read(List<Path> places, Predicate<Path> excluded) {
-        return new ManifestTree(excluded, false).read(places);
+    public static Documents read(List<Path> paths, Predicate<Path> excluded) {
+        return new ManifestTree(excluded, false).read(paths);
     }
 
-    static Documents readExactly(Path place) {
-        return new ManifestTree(any -> false, true).read(List.of(place));
+    static Documents readExactly(Path path) {
+        return new ManifestTree(any -> false, true).read(List.of(path));
     }
 
-    private Documents read(List<Path> places) {
-        for (Path place : places) {
-            if (!Files.exists(place)) {
-                throw new UnreadableManifestException(place.toString(), "does not exist");
+    private Documents read(List<Path> paths) {
+        for (Path path : paths) {
+            if (!Files.exists(path)) {
+                throw new UnreadableManifestException(path.toString(), "does not exist");
             }
-            named.add(place);
-            visit(place);
+            explicitPaths.add(path);
+            visit(path);
         }
         List<Kustomization> kustomizations = files.values().stream()
-                .filter(Kustomization::isNamed)
+                .filter(Kustomization::isKustomizationFile)
                 .flatMap(file -> Kustomization.read(file).stream())
                 .toList();
         Set<Path> included = kustomizations.stream()
@@ -66,7 +66,7 @@ public final class ManifestTree {
         Map<Path, String> notObjects = new LinkedHashMap<>();
         for (Kustomization each : kustomizations) {
             // A base is checked as its overlays change it, unless it is named too.
-            if (!included.contains(each.realPath()) || isNamed(each)) {
+            if (!included.contains(each.realPath()) || isExplicit(each)) {
                 build(each, done, notObjects);
             }
         }
@@ -74,18 +74,18 @@ public final class ManifestTree {
             if (done.contains(real)) {
                 return;
             }
-            String why = notObjects.get(real);
-            if (why == null) {
+            String reason = notObjects.get(real);
+            if (reason == null) {
                 documents.addAll(parse(file));
             } else {
-                skip(file, why, false);
+                skip(file, reason, false);
             }
         });
         return documents;
     }
 
-    private boolean isNamed(Kustomization kustomization) {
-        return named.contains(kustomization.file()) || named.contains(kustomization.directory());
+    private boolean isExplicit(Kustomization kustomization) {
+        return explicitPaths.contains(kustomization.file()) || explicitPaths.contains(kustomization.directory());
     }
 
     private void visit(Path path) {
@@ -95,7 +95,7 @@ public final class ManifestTree {
         try {
             if (Files.isDirectory(path)) {
                 visitDirectory(path);
-            } else if (named.contains(path)) {
+            } else if (explicitPaths.contains(path)) {
                 files.putIfAbsent(Kustomization.real(path), path);
             } else if (!Files.exists(path)) {
                 skip(path, "is a broken symbolic link", Manifests.isManifest(path));
@@ -177,9 +177,9 @@ public final class ManifestTree {
     private Documents parse(Path file) {
         try {
             byte[] text = Files.readAllBytes(file);
-            return named.contains(file)
+            return explicitPaths.contains(file)
                     ? Documents.parse(file.toString(), text)
-                    : Documents.parseFound(file.toString(), text);
+                    : Documents.parseDiscovered(file.toString(), text);
         } catch (IOException e) {
             Documents none = new Documents();
             none.skip(new SkippedDocument(file.toString(), 1, "cannot be read: " + e, true));
@@ -187,7 +187,7 @@ public final class ManifestTree {
         }
     }
 
-    private void skip(Path file, String why, boolean invalid) {
-        documents.skip(new SkippedDocument(file.toString(), 1, why, invalid));
+    private void skip(Path file, String reason, boolean invalid) {
+        documents.skip(new SkippedDocument(file.toString(), 1, reason, invalid));
     }
 }

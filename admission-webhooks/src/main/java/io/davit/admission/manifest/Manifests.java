@@ -17,8 +17,8 @@ public final class Manifests {
      *
      * @throws UnreadableManifestException if a file is unreadable or invalid, or a kustomization cannot be built
      */
-    public static List<Manifest> read(Path place) {
-        return ManifestTree.readExactly(place).validManifests();
+    public static List<Manifest> read(Path path) {
+        return ManifestTree.readExactly(path).validManifests();
     }
 
     /**
@@ -33,6 +33,6 @@ public final class Manifests {
     /** Returns whether a file found in a directory should be read. */
     public static boolean isManifest(Path file) {
         String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-        return ENDINGS.stream().anyMatch(name::endsWith) || Kustomization.isNamed(file);
+        return ENDINGS.stream().anyMatch(name::endsWith) || Kustomization.isKustomizationFile(file);
     }
 }

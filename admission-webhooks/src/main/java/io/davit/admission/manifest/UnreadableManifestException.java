@@ -6,22 +6,22 @@ public final class UnreadableManifestException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final String file;
-    private final String why;
+    private final String reason;
 
     /**
-     * @param why a phrase that follows the file name, such as {@code is not valid YAML: …}
+     * @param reason a phrase that follows the file name, such as {@code is not valid YAML: …}
      */
-    public UnreadableManifestException(String file, String why) {
-        super(file + " " + why);
+    public UnreadableManifestException(String file, String reason) {
+        super(file + " " + reason);
         this.file = file;
-        this.why = why;
+        this.reason = reason;
     }
 
     public String file() {
         return file;
     }
 
-    public String why() {
-        return why;
+    public String reason() {
+        return reason;
     }
 }

@@ -33,7 +33,7 @@ final class Cel {
     }
 
     static String all(List<String> terms) {
-        return joined(terms, AND, TRUE, FALSE);
+        return join(terms, AND, TRUE, FALSE);
     }
 
     static String any(String... terms) {
@@ -41,23 +41,23 @@ final class Cel {
     }
 
     static String any(List<String> terms) {
-        return joined(terms, OR, FALSE, TRUE);
+        return join(terms, OR, FALSE, TRUE);
     }
 
-    private static String joined(List<String> terms, String operator, String neutral, String decisive) {
-        List<String> needed = terms.stream()
+    private static String join(List<String> terms, String operator, String neutral, String decisive) {
+        List<String> required = terms.stream()
                 .flatMap(each -> CelSyntax.operands(each, operator).stream())
                 .filter(each -> !each.equals(neutral))
                 .distinct()
                 .toList();
-        if (needed.contains(decisive)) {
+        if (required.contains(decisive)) {
             return decisive;
         }
-        return switch (needed.size()) {
+        return switch (required.size()) {
             case 0 -> neutral;
-            case 1 -> needed.getFirst();
+            case 1 -> required.getFirst();
             default ->
-                needed.stream()
+                required.stream()
                         .map(each -> CelSyntax.isLogical(each) ? grouped(each) : each)
                         .collect(Collectors.joining(" " + operator + " "));
         };
@@ -100,25 +100,25 @@ final class Cel {
     }
 
     /** Like {@link #conditional}, for two Boolean results. */
-    static String choose(String condition, String then, String otherwise) {
-        if (then.equals(otherwise)) {
+    static String choose(String condition, String then, String fallback) {
+        if (then.equals(fallback)) {
             return then;
         }
         if (then.equals(TRUE) || then.equals(FALSE)) {
-            return then.equals(TRUE) ? any(condition, otherwise) : all(not(condition), otherwise);
+            return then.equals(TRUE) ? any(condition, fallback) : all(not(condition), fallback);
         }
-        return switch (otherwise) {
+        return switch (fallback) {
             case TRUE -> implies(condition, then);
             case FALSE -> all(condition, then);
-            default -> conditional(condition, then, otherwise);
+            default -> conditional(condition, then, fallback);
         };
     }
 
-    static String conditional(String condition, String then, String otherwise) {
+    static String conditional(String condition, String then, String fallback) {
         return switch (condition) {
             case TRUE -> then;
-            case FALSE -> otherwise;
-            default -> branch(condition) + " ? " + branch(then) + " : " + otherwise;
+            case FALSE -> fallback;
+            default -> branch(condition) + " ? " + branch(then) + " : " + fallback;
         };
     }
 
@@ -145,11 +145,12 @@ final class Cel {
     }
 
     static String concat(List<String> lists) {
-        List<String> needed = lists.stream().filter(each -> !each.equals(EMPTY)).toList();
-        return switch (needed.size()) {
+        List<String> required =
+                lists.stream().filter(each -> !each.equals(EMPTY)).toList();
+        return switch (required.size()) {
             case 0 -> EMPTY;
-            case 1 -> needed.getFirst();
-            default -> needed.stream().map(Cel::branch).collect(Collectors.joining(" + "));
+            case 1 -> required.getFirst();
+            default -> required.stream().map(Cel::branch).collect(Collectors.joining(" + "));
         };
     }
 

@@ -26,11 +26,11 @@ final class CelLayout {
         }
         String outline = CelSyntax.outline(source);
         String inner = indent + INDENT;
-        int question = outline.indexOf(" ? ");
+        int request = outline.indexOf(" ? ");
         int colon = outline.indexOf(" : ");
-        if (question >= 0 && colon > question && !outline.contains(",")) {
-            return lines(source.substring(0, question), indent)
-                    + "\n" + inner + "? " + lines(source.substring(question + 3, colon), inner + INDENT)
+        if (request >= 0 && colon > request && !outline.contains(",")) {
+            return lines(source.substring(0, request), indent)
+                    + "\n" + inner + "? " + lines(source.substring(request + 3, colon), inner + INDENT)
                     + "\n" + inner + ": " + lines(source.substring(colon + 3), inner + INDENT);
         }
         for (String separator : List.of(",", " ||", " &&", " +")) {

@@ -71,14 +71,14 @@ record Condition(String valid, String holds) {
         Term value = Template.of(condition.path("value"), scope);
         String operator = condition.path("operator").asString("");
         if (scope.depth() == 0 && Operators.apply(key, operator, value).length() > LONG_EXPRESSION) {
-            key = shortened(key, condition.path("key"), scope);
-            value = shortened(value, condition.path("value"), scope);
+            key = truncate(key, condition.path("key"), scope);
+            value = truncate(value, condition.path("value"), scope);
         }
         return new Condition(Cel.all(key.valid(), value.valid()), Operators.apply(key, operator, value));
     }
 
     /** Moves an operand into a variable that is named after its last field, unless that would hide its type. */
-    private static Term shortened(Term operand, JsonNode source, Scope scope) {
+    private static Term truncate(Term operand, JsonNode source, Scope scope) {
         if (operand.cel().matches("(variables|request)\\.\\w+")
                 || (operand.kind() == Kind.ANY && CelSyntax.isConditional(operand.cel()))) {
             return operand;

@@ -110,8 +110,8 @@ final class JmesFunction {
         return term;
     }
 
-    private NotConvertibleException unsupported(String why) {
-        return new NotConvertibleException("the JMESPath function " + name + " " + why);
+    private NotConvertibleException unsupported(String reason) {
+        return new NotConvertibleException("the JMESPath function " + name + " " + reason);
     }
 
     private static Term keys(Term map) {

@@ -5,7 +5,7 @@ final class NotConvertibleException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    NotConvertibleException(String why) {
-        super(why, null, false, false);
+    NotConvertibleException(String reason) {
+        super(reason, null, false, false);
     }
 }

@@ -43,11 +43,11 @@ final class ObjectPattern {
                     next.admitted.equals(Cel.TRUE) ? admitted : Cel.any(skipped, Cel.all(admitted, next.admitted)));
         }
 
-        Match onlyIf(String condition, Match otherwise) {
+        Match onlyIf(String condition, Match fallback) {
             return new Match(
-                    Cel.choose(condition, passed, otherwise.passed),
-                    Cel.choose(condition, skipped, otherwise.skipped),
-                    Cel.choose(condition, admitted, otherwise.admitted));
+                    Cel.choose(condition, passed, fallback.passed),
+                    Cel.choose(condition, skipped, fallback.skipped),
+                    Cel.choose(condition, admitted, fallback.admitted));
         }
     }
 
@@ -66,11 +66,11 @@ final class ObjectPattern {
     }
 
     /** An anchor tells a null value from a missing key. */
-    private Match ifExists(Term value, String exists, JsonNode pattern, String path, Match otherwise) {
+    private Match ifExists(Term value, String exists, JsonNode pattern, String path, Match fallback) {
         return exists.equals(value.present())
-                ? match(value, pattern, path, otherwise)
+                ? match(value, pattern, path, fallback)
                 : match(value.assumed().presentIf(value.cel() + " != null"), pattern, path, ofNull(pattern))
-                        .onlyIf(exists, otherwise);
+                        .onlyIf(exists, fallback);
     }
 
     private Match match(Term value, JsonNode pattern, String path, Match ifAbsent) {
@@ -84,12 +84,12 @@ final class ObjectPattern {
         if (value.kind() == Kind.ANY) {
             Term typed = value.assumed().narrowed(kind);
             // The test of the type also excludes null.
-            String present = ifAbsent.equals(Match.FAIL)
+            String existing = ifAbsent.equals(Match.FAIL)
                     ? Cel.without(value.present(), value.cel() + " != null")
                     : value.present();
             return match(typed.assumed(), pattern, path, Match.FAIL)
                     .onlyIf(typed.present(), Match.FAIL)
-                    .onlyIf(present, ifAbsent);
+                    .onlyIf(existing, ifAbsent);
         }
         if (value.kind() != kind) {
             return Match.FAIL.onlyIf(value.present(), ifAbsent);

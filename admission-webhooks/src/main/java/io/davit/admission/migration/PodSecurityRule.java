@@ -49,7 +49,7 @@ final class PodSecurityRule {
             throw new NotConvertibleException(
                     "podSecurity needs the level baseline or restricted, and the version latest, v1.25 or later");
         }
-        List<Manifest> standard = BuiltInPolicies.chosen(
+        List<Manifest> standard = BuiltInPolicies.manifestsFor(
                 Map.of("pod-security-" + level, Action.Deny),
                 version.equals("latest") ? Map.of() : Map.of(BuiltInPolicies.POD_SECURITY_VERSION, version));
         draft.copy(standard.getFirst().object().path("spec"), "variables", "validations");

@@ -136,10 +136,10 @@ public final class PolicyImport {
                     .toList();
             // Compiling finds functions that only the other engine has.
             new PolicySet(
-                            PolicyFiles.validated(PolicyResources.expanded(converted, Action.Deny), List.of()),
+                            PolicyFiles.validate(PolicyResources.expand(converted, Action.Deny), List.of()),
                             List.of(),
                             Clock.systemUTC())
-                    .validating();
+                    .validatingConstraints();
             for (Manifest each : converted) {
                 String first = sourcesByName.get(each.title());
                 if (first != null) {
@@ -152,11 +152,11 @@ public final class PolicyImport {
         } catch (NotConvertibleException e) {
             reject(source, String.valueOf(e.getMessage()));
         } catch (UnreadableManifestException e) {
-            reject(source, "the result " + PolicyDraft.oneLine(e.why()));
+            reject(source, "the result " + PolicyDraft.oneLine(e.reason()));
         }
     }
 
-    private void reject(String source, String why) {
-        outcomes.add(new Outcome(source, List.of(), List.of(why)));
+    private void reject(String source, String reason) {
+        outcomes.add(new Outcome(source, List.of(), List.of(reason)));
     }
 }

@@ -130,13 +130,14 @@ final class SchemaShapes {
         } else if (field.isAlwaysWritten() && (field.pointer() || kind == Kind.LIST)) {
             presence = Presence.NULLABLE;
         }
-        if (kind.isString() && (field.facts().has("enum") || field.facts().has("enum3"))) {
+        if (kind.isString()
+                && (field.attributes().has("enum") || field.attributes().has("enum3"))) {
             kind = Kind.NAME;
         } else if (VALIDATED_NAME
                 .matcher(owner.simpleName() + "." + field.name())
                 .matches()) {
             kind = Kind.LITERAL;
         }
-        return new Shape(kind, presence, shape.keys(), shape.children(), field.facts());
+        return new Shape(kind, presence, shape.keys(), shape.children(), field.attributes());
     }
 }

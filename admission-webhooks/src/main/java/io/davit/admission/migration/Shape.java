@@ -11,9 +11,9 @@ import tools.jackson.databind.JsonNode;
  *
  * @param keys the kind of the keys of a map
  * @param children returns the shape of a field by its name, or of any element or map value for the empty string
- * @param facts the OpenAPI attributes of a built-in field
+ * @param metadata the OpenAPI attributes of a built-in field
  */
-record Shape(Kind kind, Presence presence, Kind keys, Function<String, Shape> children, JsonNode facts) {
+record Shape(Kind kind, Presence presence, Kind keys, Function<String, Shape> children, JsonNode metadata) {
 
     /** A value without a schema, which can be null or of any type. */
     static final Shape UNKNOWN = of(Kind.ANY, _ -> Shape.UNKNOWN).with(Presence.NULLABLE);
@@ -101,15 +101,15 @@ record Shape(Kind kind, Presence presence, Kind keys, Function<String, Shape> ch
     }
 
     Shape with(Presence other) {
-        return new Shape(kind, other, keys, children, facts);
+        return new Shape(kind, other, keys, children, metadata);
     }
 
     Shape withKeys(Kind other) {
-        return new Shape(kind, presence, other, children, facts);
+        return new Shape(kind, presence, other, children, metadata);
     }
 
     Shape withField(String name, Shape shape) {
-        return new Shape(kind, presence, keys, each -> each.equals(name) ? shape : field(each), facts);
+        return new Shape(kind, presence, keys, each -> each.equals(name) ? shape : field(each), metadata);
     }
 
     Shape requiring(String name) {
@@ -129,7 +129,7 @@ record Shape(Kind kind, Presence presence, Kind keys, Function<String, Shape> ch
                 presence.compareTo(other.presence) > 0 ? presence : other.presence,
                 keys.or(other.keys),
                 name -> field(name).or(other.field(name)),
-                facts.isEmpty() ? other.facts : facts);
+                metadata.isEmpty() ? other.metadata : metadata);
     }
 
     /** Returns the shape for a parent that can also be of a type without this field. */

@@ -171,7 +171,7 @@ final class StrategicMerge {
         if (Anchor.occursIn(patch, Anchor.Type.GLOBAL)) {
             return global(list, patch);
         }
-        JsonNode facts = list.value().shape().facts();
+        JsonNode metadata = list.value().shape().metadata();
         // Kyverno has the schemas of the built-in kinds only, and replaces the lists of all others.
         boolean custom = scope.targets().stream().allMatch(scope.kinds()::isCustom);
         if (!custom
@@ -181,12 +181,12 @@ final class StrategicMerge {
                                         || scope.kinds().isCustom(each)))) {
             throw new NotConvertibleException("the matched kinds do not all have the list " + list.path());
         }
-        if (custom || !facts.path("patchStrategy").toString().contains("merge")) {
+        if (custom || !metadata.path("patchStrategy").toString().contains("merge")) {
             Term value = literal(patch);
             return Result.of(list.add(value.cel()).onlyIf(value.present()));
         }
-        String key = facts.path("patchMergeKey").asString("");
-        if (facts.path("listMapKeys").size() > 1) {
+        String key = metadata.path("patchMergeKey").asString("");
+        if (metadata.path("listMapKeys").size() > 1) {
             throw new NotConvertibleException(
                     "the list " + list.path() + " has several merge keys; use patchesJson6902");
         }
@@ -212,7 +212,7 @@ final class StrategicMerge {
         Loop loop = new Loop(list.value());
         String satisfied = loop.exists(fields(list.element(loop.index(), loop.element()), patch.path(0)).condition);
         // Kyverno also accepts an empty list, which built-in kinds omit.
-        String empty = list.value().shape().facts().isEmpty()
+        String empty = list.value().shape().metadata().isEmpty()
                 ? list.value().test(each -> Cel.call(each.cel(), "size") + " == 0", Cel.FALSE)
                 : Cel.FALSE;
         return new Result(Cel.any(satisfied, empty), List.of());

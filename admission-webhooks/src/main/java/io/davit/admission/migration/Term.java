@@ -57,7 +57,7 @@ final class Term {
 
     private record Wrapper(String field, Term content) implements Form {}
 
-    private record Choice(String condition, Term then, Term otherwise) implements Form {}
+    private record Choice(String condition, Term then, Term fallback) implements Form {}
 
     private Term(String cel, Shape shape) {
         this.cel = cel;
@@ -146,25 +146,25 @@ final class Term {
     }
 
     /** Returns a list that may be null. Its expression must then yield an empty list. */
-    static Term projection(String cel, Shape element, String present) {
-        return of(cel, Shape.listOf(element)).presentIf(present).with(new EmptyIfNull());
+    static Term projection(String cel, Shape element, String existing) {
+        return of(cel, Shape.listOf(element)).presentIf(existing).with(new EmptyIfNull());
     }
 
     /** Returns one of two terms, neither of which may be missing. */
-    static Term choice(String condition, Term then, Term otherwise) {
+    static Term choice(String condition, Term then, Term fallback) {
         if (condition.equals(Cel.TRUE) || condition.equals(Cel.FALSE)) {
-            return condition.equals(Cel.TRUE) ? then : otherwise;
+            return condition.equals(Cel.TRUE) ? then : fallback;
         }
-        if (otherwise.present.equals(Cel.FALSE)) {
+        if (fallback.present.equals(Cel.FALSE)) {
             return then.presentIf(condition);
         }
-        boolean strings = then.kind().isString() && otherwise.kind().isString();
+        boolean strings = then.kind().isString() && fallback.kind().isString();
         Term term = of(
-                        Cel.conditional(condition, then.cel, strings ? otherwise.cel : "dyn(" + otherwise.cel + ")"),
-                        then.shape.or(otherwise.shape))
-                .presentIf(Cel.choose(condition, then.present, otherwise.present))
-                .validIf(Cel.choose(condition, then.valid, otherwise.valid));
-        return term.with(new Choice(condition, then, otherwise));
+                        Cel.conditional(condition, then.cel, strings ? fallback.cel : "dyn(" + fallback.cel + ")"),
+                        then.shape.or(fallback.shape))
+                .presentIf(Cel.choose(condition, then.present, fallback.present))
+                .validIf(Cel.choose(condition, then.valid, fallback.valid));
+        return term.with(new Choice(condition, then, fallback));
     }
 
     /** Returns the expression, which may be evaluated only where the value is {@link #present}. */
@@ -307,9 +307,9 @@ final class Term {
     }
 
     /** Treats a value whose type is known only at run time as null, unless it is a map or a list, as given. */
-    Term narrowed(Kind wanted) {
+    Term narrowed(Kind desired) {
         return kind() == Kind.ANY
-                ? copy(cel, Shape.of(wanted, shape.children()), new Plain()).presentIf(ifKind(wanted, _ -> Cel.TRUE))
+                ? copy(cel, Shape.of(desired, shape.children()), new Plain()).presentIf(ifKind(desired, _ -> Cel.TRUE))
                 : this;
     }
 
@@ -397,25 +397,25 @@ final class Term {
         return present.equals(Cel.TRUE) ? "dyn(" + cel + ")" : orElse("dyn(null)");
     }
 
-    /** Applies a test to the value. The result without a value is {@code otherwise}. */
-    String test(Function<Term, String> test, String otherwise) {
+    /** Applies a test to the value. The result without a value is {@code defaultValue}. */
+    String test(Function<Term, String> test, String defaultValue) {
         if (present.equals(Cel.FALSE)) {
-            return otherwise;
+            return defaultValue;
         }
         if (form instanceof Choice(String condition, Term first, Term second)) {
-            return Cel.choose(condition, first.test(test, otherwise), second.test(test, otherwise));
+            return Cel.choose(condition, first.test(test, defaultValue), second.test(test, defaultValue));
         }
         if (form instanceof Path || form instanceof EmptyIfNull) {
             // A default with the same result saves the test for presence.
             for (String json : defaults()) {
                 Term fallback = constant(Json.parse(json));
-                if (test.apply(fallback).equals(otherwise)) {
+                if (test.apply(fallback).equals(defaultValue)) {
                     return test.apply(
                             of(orElse(fallback.cel), kind() == Kind.QUANTITY ? Shape.of(Kind.LITERAL) : shape));
                 }
             }
         }
-        return Cel.choose(present, test.apply(assumed()), otherwise);
+        return Cel.choose(present, test.apply(assumed()), defaultValue);
     }
 
     private List<String> defaults() {
@@ -430,18 +430,19 @@ final class Term {
     }
 
     /** Applies a test if the value is a string, a number, a Boolean or a list, as given. Otherwise the result is false. */
-    String ifKind(Kind wanted, Function<Term, String> test) {
-        if (kind() == wanted || (kind().isString() && wanted.isString())) {
+    String ifKind(Kind desired, Function<Term, String> test) {
+        if (kind() == desired || (kind().isString() && desired.isString())) {
             return test.apply(this);
         }
-        if (kind() != Kind.ANY && !(kind() == Kind.INT_OR_STRING && (wanted == Kind.NUMBER || wanted == Kind.STRING))) {
+        if (kind() != Kind.ANY
+                && !(kind() == Kind.INT_OR_STRING && (desired == Kind.NUMBER || desired == Kind.STRING))) {
             return Cel.FALSE;
         }
         String type = "type(" + cel + ") == ";
-        String guard = wanted == Kind.NUMBER
+        String guard = desired == Kind.NUMBER
                 ? Cel.any(type + "int", kind() == Kind.ANY ? type + "double" : Cel.FALSE)
-                : type + wanted.name().toLowerCase(Locale.ROOT);
-        return Cel.all(guard, test.apply(of(cel, Shape.of(wanted, shape.children()))));
+                : type + desired.name().toLowerCase(Locale.ROOT);
+        return Cel.all(guard, test.apply(of(cel, Shape.of(desired, shape.children()))));
     }
 
     /** Returns the condition that JMESPath regards the value as true. */

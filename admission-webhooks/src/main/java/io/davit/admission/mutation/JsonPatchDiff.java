@@ -28,12 +28,12 @@ public final class JsonPatchDiff {
         if (before.isObject() && after.isObject()) {
             before.propertyNames().stream()
                     .filter(name -> !after.has(name))
-                    .forEach(name -> operation("remove", below(path, name), operations));
+                    .forEach(name -> operation("remove", childPath(path, name), operations));
             after.forEachEntry((name, value) -> {
                 if (before.has(name)) {
-                    add(below(path, name), before.get(name), value, operations);
+                    add(childPath(path, name), before.get(name), value, operations);
                 } else {
-                    operation("add", below(path, name), operations).set("value", value);
+                    operation("add", childPath(path, name), operations).set("value", value);
                 }
             });
         } else if (before.isArray() && after.isArray() && before.size() == after.size()) {
@@ -45,7 +45,7 @@ public final class JsonPatchDiff {
         }
     }
 
-    private static String below(String path, String name) {
+    private static String childPath(String path, String name) {
         return path + "/" + name.replace("~", "~0").replace("/", "~1");
     }
 

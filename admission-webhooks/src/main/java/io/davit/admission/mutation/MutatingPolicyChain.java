@@ -66,9 +66,9 @@ public final class MutatingPolicyChain {
     /** The outcome of an invocation. A mutation that fails does not undo the others. */
     private record Mutated(ObjectNode object, List<String> failures) {}
 
-    private MutatingPolicyChain(PolicySet policies, ReviewedRequest request, KnownObjects known, Types types) {
+    private MutatingPolicyChain(PolicySet policies, ReviewedRequest request, KnownObjects knownObjects, Types types) {
         this.policies = policies;
-        this.params = policies.params(known);
+        this.params = policies.params(knownObjects);
         this.request = request;
         this.types = types;
     }
@@ -77,44 +77,50 @@ public final class MutatingPolicyChain {
      * Mutates the request's object. A result has a violation if its policy failed and its failure policy is not {@code
      * Ignore}.
      */
-    public static List<Result> apply(PolicySet policies, ReviewedRequest request, KnownObjects known, Types types) {
-        MutatingPolicyChain chain = new MutatingPolicyChain(policies, request, known, types);
+    public static List<Result> apply(
+            PolicySet policies, ReviewedRequest request, KnownObjects knownObjects, Types types) {
+        MutatingPolicyChain chain = new MutatingPolicyChain(policies, request, knownObjects, types);
         chain.invokeAll(any -> true).forEach(chain::invoke);
         return chain.results;
     }
 
     /** Like {@link #apply}, but invokes only the chosen policies, and each only once. */
     public static List<Result> applyOnce(
-            PolicySet policies, ReviewedRequest request, KnownObjects known, Types types, Predicate<Mutator> chosen) {
-        MutatingPolicyChain chain = new MutatingPolicyChain(policies, request, known, types);
-        chain.invokeAll(chosen);
+            PolicySet policies,
+            ReviewedRequest request,
+            KnownObjects knownObjects,
+            Types types,
+            Predicate<Mutator> selected) {
+        MutatingPolicyChain chain = new MutatingPolicyChain(policies, request, knownObjects, types);
+        chain.invokeAll(selected);
         return chain.results;
     }
 
     /** Returns the invocations to repeat. A mutation must not keep an object from being deleted. */
-    private List<Call> invokeAll(Predicate<Mutator> chosen) {
-        if (request.object(request.sent()) == null || Cleanup.is(request)) {
+    private List<Call> invokeAll(Predicate<Mutator> selected) {
+        if (request.object(request.sentVersion()) == null || Cleanup.is(request)) {
             return List.of();
         }
         // As in the API server, policies are matched before any mutation.
         List<Call> calls = new ArrayList<>();
-        for (Mutator each : policies.mutators(request.itself().resource().groupResource())) {
-            if (chosen.test(each) && request.isFor(each.constraints())) {
+        for (Mutator each :
+                policies.mutators(request.requestVersion().resource().groupResource())) {
+            if (selected.test(each) && request.isFor(each.constraints())) {
                 match(each, calls);
             }
         }
-        List<Call> again = new ArrayList<>();
+        List<Call> reinvocations = new ArrayList<>();
         for (Call each : calls) {
-            if (invoke(each) && each.invocation().policy().reinvoked()) {
-                again.add(each);
+            if (invoke(each) && each.invocation().policy().reinvokeIfNeeded()) {
+                reinvocations.add(each);
             }
         }
-        return again;
+        return reinvocations;
     }
 
     private void match(Mutator mutator, List<Call> into) {
         PodTemplate template = mutator.template(request);
-        PolicyRequest subject = template == null ? request : template.creating(template.pod());
+        PolicyRequest subject = template == null ? request : template.createRequest(template.pod());
         List<Invocation<MutatingPolicy>> invocations = Invocation.all(List.of(mutator.bound()), subject, params);
         String exception = invocations.isEmpty() ? "" : policies.exception(mutator.name(), request, subject);
         if (exception.isEmpty()) {
@@ -126,17 +132,17 @@ public final class MutatingPolicyChain {
 
     /** Invokes a policy and returns whether it applied to the request. */
     private boolean invoke(Call call) {
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         List<Result.Violation> violations = call.onTemplate() ? mutateTemplate(call) : mutateObject(call);
         // The result of a policy that verifies images is that of its validation.
         if (violations != null && !call.mutator().pinsDigests()) {
-            results.add(new Result(call.mutator().name(), violations, "", Map.of(), System.nanoTime() - began));
+            results.add(new Result(call.mutator().name(), violations, "", Map.of(), System.nanoTime() - startTime));
         }
         return violations != null;
     }
 
     private @Nullable List<Result.Violation> mutateObject(Call call) {
-        Mutated mutated = mutated(call, Objects.requireNonNull(request.object(request.sent())), object -> {
+        Mutated mutated = mutate(call, Objects.requireNonNull(request.object(request.sentVersion())), object -> {
             request.replace(object);
             return request;
         });
@@ -150,20 +156,20 @@ public final class MutatingPolicyChain {
     /** The policy will also be invoked for the template's pods, so it must accept its own result unchanged. */
     private @Nullable List<Result.Violation> mutateTemplate(Call call) {
         PodTemplate template = call.mutator().template(request);
-        Mutated once = template == null ? null : mutated(call, template.pod(), template::creating);
-        if (template == null || once == null) {
+        Mutated first = template == null ? null : mutate(call, template.pod(), template::createRequest);
+        if (template == null || first == null) {
             return null;
         }
-        List<Result.Violation> violations = violations(call, once);
-        if (violations.isEmpty() && !Json.same(once.object(), template.pod())) {
+        List<Result.Violation> violations = violations(call, first);
+        if (violations.isEmpty() && !Json.same(first.object(), template.pod())) {
             boolean stillMatches = !Invocation.all(
-                            List.of(call.mutator().bound()), template.creating(once.object()), params)
+                            List.of(call.mutator().bound()), template.createRequest(first.object()), params)
                     .isEmpty();
-            Mutated twice = stillMatches ? mutated(call, once.object(), template::creating) : null;
-            if (twice != null && !(violations(call, twice).isEmpty() && Json.same(twice.object(), once.object()))) {
+            Mutated second = stillMatches ? mutate(call, first.object(), template::createRequest) : null;
+            if (second != null && !(violations(call, second).isEmpty() && Json.same(second.object(), first.object()))) {
                 return List.of(NOT_IDEMPOTENT);
             }
-            request.replace(template.workloadWith(once.object()));
+            request.replace(template.workloadWith(first.object()));
         }
         return violations;
     }
@@ -173,18 +179,18 @@ public final class MutatingPolicyChain {
      *
      * @param requests returns the request that writes an object
      */
-    private @Nullable Mutated mutated(Call call, ObjectNode object, Function<ObjectNode, PolicyRequest> requests) {
+    private @Nullable Mutated mutate(Call call, ObjectNode object, Function<ObjectNode, PolicyRequest> requests) {
         return switch (call.invocation()) {
-            case Invocation.Impossible<MutatingPolicy> impossible -> new Mutated(object, List.of(impossible.why()));
+            case Invocation.Impossible<MutatingPolicy> impossible -> new Mutated(object, List.of(impossible.reason()));
             case Invocation.Ready<MutatingPolicy> ready ->
                 switch (ready.conditions(requests.apply(object))) {
-                    case MatchConditionResult.DoNotHold _ -> null;
-                    case MatchConditionResult.Fail(String why) -> new Mutated(object, List.of(why));
-                    case MatchConditionResult.Hold _ ->
+                    case MatchConditionResult.NotMatched _ -> null;
+                    case MatchConditionResult.Fail(String reason) -> new Mutated(object, List.of(reason));
+                    case MatchConditionResult.Matched _ ->
                         applyMutations(
                                 ready,
                                 object,
-                                requests.andThen(each -> call.mutator().provided(each, params)));
+                                requests.andThen(each -> call.mutator().withVariables(each, params)));
                 };
         };
     }
@@ -197,22 +203,26 @@ public final class MutatingPolicyChain {
         List<String> failures = new ArrayList<>();
         for (Mutation mutation : invocation.policy().mutations()) {
             try {
-                current = withDefaults(invocation.as().kind(), changed(mutation, invocation, requests.apply(current)));
+                current = withDefaults(
+                        invocation.matchedVersion().kind(),
+                        applyMutation(mutation, invocation, requests.apply(current)));
             } catch (MutationException e) {
-                failures.add(e.why());
+                failures.add(e.reason());
             }
         }
         return new Mutated(current, failures);
     }
 
-    private ObjectNode changed(Mutation mutation, Invocation.Ready<MutatingPolicy> invocation, PolicyRequest subject)
+    private ObjectNode applyMutation(
+            Mutation mutation, Invocation.Ready<MutatingPolicy> invocation, PolicyRequest subject)
             throws MutationException {
-        ObjectNode object = Objects.requireNonNull(subject.object(invocation.as()));
+        ObjectNode object = Objects.requireNonNull(subject.object(invocation.matchedVersion()));
         return switch (mutation) {
             case Mutation.Apply apply -> {
                 ObjectNode configuration = MutationEvaluator.configuration(apply, invocation, subject);
-                GroupVersionKind kind = invocation.as().kind();
-                Type type = types.of(invocation.as()).orElseThrow(() -> ApplyConfigurationMerger.unknownType(kind));
+                GroupVersionKind kind = invocation.matchedVersion().kind();
+                Type type = types.of(invocation.matchedVersion())
+                        .orElseThrow(() -> ApplyConfigurationMerger.unknownType(kind));
                 yield ApplyConfigurationMerger.merge(type, kind, object, configuration);
             }
             case Mutation.Patch patch ->
@@ -221,7 +231,7 @@ public final class MutatingPolicyChain {
                     case JsonPatch.Result.Patched(ObjectNode patched) -> patched;
                     // a failed test operation means that the patch does not apply
                     case JsonPatch.Result.TestFailed _ -> object;
-                    case JsonPatch.Result.Unfit(String why) -> throw new MutationException("JSON Patch: " + why);
+                    case JsonPatch.Result.Unfit(String reason) -> throw new MutationException("JSON Patch: " + reason);
                 };
         };
     }
@@ -241,7 +251,7 @@ public final class MutatingPolicyChain {
         return call.invocation().policy().ignoresFailures()
                 ? List.of()
                 : mutated.failures().stream()
-                        .map(why -> new Result.Violation(Action.Deny, why, Reason.INVALID))
+                        .map(reason -> new Result.Violation(Action.Deny, reason, Reason.INVALID))
                         .toList();
     }
 }

@@ -55,10 +55,10 @@ public record PullSecrets(Source cluster, String namespace, List<String> names, 
         List<JsonNode> secrets = new ArrayList<>();
         if (ofPods) {
             // Unlike a pod, a template has not inherited the pull secrets of its ServiceAccount.
-            List<String> own = scope.secrets().isEmpty()
+            List<String> secretNames = scope.secrets().isEmpty()
                     ? namesIn(cluster.get(scope.namespace(), "serviceaccounts", scope.serviceAccount()))
                     : scope.secrets();
-            for (String name : own) {
+            for (String name : secretNames) {
                 secrets.add(cluster.get(scope.namespace(), "secrets", name));
             }
         }

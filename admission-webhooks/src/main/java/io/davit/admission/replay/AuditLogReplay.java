@@ -51,9 +51,9 @@ public final class AuditLogReplay {
 
     private final PolicySet policies;
     private final PoliciesByResource<MatchConstraints> matching;
-    private final Set<GroupVersionKind> looked;
+    private final Set<GroupVersionKind> lookedUpKinds;
     private final Instant since;
-    private final KnownObjects known = new KnownObjects();
+    private final KnownObjects knownObjects = new KnownObjects();
     private final LastStateCache states = new LastStateCache();
     private final DenialSummary denialSummary;
 
@@ -62,20 +62,21 @@ public final class AuditLogReplay {
      */
     public AuditLogReplay(PolicySet policies, Instant since) {
         this.policies = policies;
-        this.matching =
-                new PoliciesByResource<>(List.copyOf(policies.validating().values()), each -> each);
-        this.looked = policies.needed().stream().map(RequiredObjects::kind).collect(Collectors.toSet());
+        this.matching = new PoliciesByResource<>(
+                List.copyOf(policies.validatingConstraints().values()), each -> each);
+        this.lookedUpKinds =
+                policies.requiredObjects().stream().map(RequiredObjects::kind).collect(Collectors.toSet());
         this.since = since;
-        this.denialSummary = new DenialSummary(policies.validating().keySet());
+        this.denialSummary = new DenialSummary(policies.validatingConstraints().keySet());
     }
 
-    public DenialSummary refusals() {
+    public DenialSummary rejections() {
         return denialSummary;
     }
 
     public void add(ObjectNode event) {
         String operation = OPERATIONS.get(event.path("verb").asString(""));
-        if (operation == null || !hasHappened(event)) {
+        if (operation == null || !wasPersisted(event)) {
             return;
         }
         JsonNode reference = event.path("objectRef");
@@ -84,7 +85,7 @@ public final class AuditLogReplay {
                 reference.path("apiVersion").asString(""),
                 reference.path("resource").asString(""));
         String subresource = reference.path("subresource").asString("");
-        ObjectNode written = written(event, operation);
+        ObjectNode written = writtenObject(event, operation);
         String key =
                 resource.groupResource() + "/" + reference.path("namespace").asString("") + "/"
                         + (written == null
@@ -93,31 +94,31 @@ public final class AuditLogReplay {
         boolean deleted = operation.equals("DELETE");
         if (!matching.of(resource.groupResource()).isEmpty()) {
             ObjectNode old = operation.equals("CREATE") ? null : states.get(key);
-            ObjectNode about = deleted && old != null ? old : written;
+            ObjectNode subject = deleted && old != null ? old : written;
             if (isRecent(event)) {
-                if (about != null) {
-                    judge(
+                if (subject != null) {
+                    evaluate(
                             event,
-                            ReviewedRequest.about(resource, about).put("subResource", subresource),
+                            ReviewedRequest.identifyingFields(resource, subject).put("subResource", subresource),
                             operation,
-                            about,
+                            subject,
                             old);
                 } else if (!deleted && subresource.isEmpty()) {
                     denialSummary.withoutObject();
                 }
             }
-            remember(key, written, deleted, subresource);
+            recordState(key, written, deleted, subresource);
         }
-        if (written != null && looked.contains(Manifest.kindOf(written))) {
+        if (written != null && lookedUpKinds.contains(Manifest.kindOf(written))) {
             if (deleted) {
-                known.remove(written);
+                knownObjects.remove(written);
             } else {
-                known.put(written);
+                knownObjects.put(written);
             }
         }
     }
 
-    private static boolean hasHappened(ObjectNode event) {
+    private static boolean wasPersisted(ObjectNode event) {
         return event.path("stage").asString("").equals("ResponseComplete")
                 && event.at("/responseStatus/code").asInt(0) / 100 == 2
                 && !event.path("requestURI").asString("").contains("dryRun=");
@@ -134,7 +135,7 @@ public final class AuditLogReplay {
     /**
      * Returns the response object if it was logged, or else the defaulted request object. A patch alone yields none.
      */
-    private static @Nullable ObjectNode written(ObjectNode event, String operation) {
+    private static @Nullable ObjectNode writtenObject(ObjectNode event, String operation) {
         if (event.get("responseObject") instanceof ObjectNode response
                 && response.at("/metadata/name").isString()) {
             return response;
@@ -158,7 +159,7 @@ public final class AuditLogReplay {
         }
     }
 
-    private void judge(
+    private void evaluate(
             ObjectNode event, ObjectNode request, String operation, ObjectNode object, @Nullable ObjectNode old) {
         boolean unknownBefore = operation.equals("UPDATE") && old == null;
         if (unknownBefore && !request.path("subResource").asString("").isEmpty()) {
@@ -173,15 +174,15 @@ public final class AuditLogReplay {
         } else {
             request.set("object", object).set("oldObject", old);
         }
-        List<Result> results =
-                policies.judge(new ReviewedRequest(request, known::namespace, any -> new DenyAllAuthorizer()), known);
+        List<Result> results = policies.validate(
+                new ReviewedRequest(request, knownObjects::namespace, any -> new DenyAllAuthorizer()), knownObjects);
         denialSummary.add(object, user.path("username").asString(""), results, unknownBefore && !created);
     }
 
     /**
      * Records the object's state, except for subresources such as scale and binding, whose response is not the object.
      */
-    private void remember(String key, @Nullable ObjectNode written, boolean deleted, String subresource) {
+    private void recordState(String key, @Nullable ObjectNode written, boolean deleted, String subresource) {
         if (written != null
                 && !deleted
                 && (subresource.isEmpty()

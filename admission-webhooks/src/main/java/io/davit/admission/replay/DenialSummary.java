@@ -21,22 +21,22 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class DenialSummary {
 
-    private static final int MOST_CASES = 10_000;
-    private static final int SHOWN = 20;
+    private static final int MAX_CASES = 10_000;
+    private static final int MAX_LISTED = 20;
 
     private final SortedMap<String, OfPolicy> policies = new TreeMap<>();
     private long withoutObject;
-    private long withoutEarlierState;
+    private long withoutOldObject;
 
     private record Case(String object, String user, String message) {}
 
     private static final class OfPolicy {
 
         private final Map<Case, Long> cases = new LinkedHashMap<>();
-        private long judged;
-        private long refused;
+        private long evaluated;
+        private long rejected;
 
-        Stream<Map.Entry<Case, Long>> mostFrequentFirst() {
+        Stream<Map.Entry<Case, Long>> maxFrequentFirst() {
             return cases.entrySet().stream()
                     .sorted(Map.Entry.<Case, Long>comparingByValue().reversed());
         }
@@ -54,14 +54,14 @@ public final class DenialSummary {
      * @param guessed whether an update was evaluated as a create
      */
     void add(ObjectNode object, String user, List<Result> results, boolean guessed) {
-        withoutEarlierState += guessed && !results.isEmpty() ? 1 : 0;
+        withoutOldObject += guessed && !results.isEmpty() ? 1 : 0;
         for (Result result : results) {
             OfPolicy policy = policies.computeIfAbsent(result.policy(), any -> new OfPolicy());
-            policy.judged++;
-            if (!result.counting().isEmpty()) {
-                policy.refused++;
+            policy.evaluated++;
+            if (!result.nonExemptViolations().isEmpty()) {
+                policy.rejected++;
                 Case found = new Case(title(object), user, String.join("; ", result.messages()));
-                if (policy.cases.size() < MOST_CASES || policy.cases.containsKey(found)) {
+                if (policy.cases.size() < MAX_CASES || policy.cases.containsKey(found)) {
                     policy.cases.merge(found, 1L, Long::sum);
                 }
             }
@@ -77,32 +77,32 @@ public final class DenialSummary {
     }
 
     public boolean any() {
-        return policies.values().stream().anyMatch(each -> each.refused > 0);
+        return policies.values().stream().anyMatch(each -> each.rejected > 0);
     }
 
     /** Returns whether the log has matching writes, but none of them includes the object. */
-    public boolean lacksObjects() {
-        return withoutObject > 0 && policies.values().stream().allMatch(each -> each.judged == 0);
+    public boolean hasNoObjects() {
+        return withoutObject > 0 && policies.values().stream().allMatch(each -> each.evaluated == 0);
     }
 
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         policies.forEach((name, policy) -> {
-            lines.add("%s would have denied %d of %d writes".formatted(name, policy.refused, policy.judged));
-            policy.mostFrequentFirst()
-                    .limit(SHOWN)
+            lines.add("%s would have denied %d of %d writes".formatted(name, policy.rejected, policy.evaluated));
+            policy.maxFrequentFirst()
+                    .limit(MAX_LISTED)
                     .forEach(each -> lines.add("  %d x %s by %s: %s"
                             .formatted(
                                     each.getValue(),
                                     each.getKey().object(),
                                     each.getKey().user(),
                                     each.getKey().message())));
-            if (policy.cases.size() > SHOWN) {
-                lines.add("  %d more cases omitted; -o json shows them".formatted(policy.cases.size() - SHOWN));
+            if (policy.cases.size() > MAX_LISTED) {
+                lines.add("  %d more cases omitted; -o json shows them".formatted(policy.cases.size() - MAX_LISTED));
             }
         });
-        if (withoutEarlierState > 0) {
-            lines.add("Updates evaluated as creates, because the log has no previous state: " + withoutEarlierState);
+        if (withoutOldObject > 0) {
+            lines.add("Updates evaluated as creates, because the log has no previous state: " + withoutOldObject);
         }
         if (withoutObject > 0) {
             lines.add("Writes not evaluated, because they are not logged at level RequestResponse: " + withoutObject);
@@ -112,15 +112,15 @@ public final class DenialSummary {
 
     public ObjectNode toJson() {
         ObjectNode json =
-                Json.object().put("withoutObject", withoutObject).put("withoutEarlierState", withoutEarlierState);
+                Json.object().put("withoutObject", withoutObject).put("withoutEarlierState", withoutOldObject);
         ArrayNode list = json.putArray("policies");
         policies.forEach((name, policy) -> {
             ArrayNode cases = list.addObject()
                     .put("policy", name)
-                    .put("judged", policy.judged)
-                    .put("refused", policy.refused)
+                    .put("judged", policy.evaluated)
+                    .put("refused", policy.rejected)
                     .putArray("cases");
-            policy.mostFrequentFirst()
+            policy.maxFrequentFirst()
                     .forEach(each -> cases.addObject()
                             .put("object", each.getKey().object())
                             .put("user", each.getKey().user())

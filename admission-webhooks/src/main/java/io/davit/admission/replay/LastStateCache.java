@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** A bounded cache of each object's last state, which evicts the least recently written. */
 final class LastStateCache {
 
-    private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 4;
+    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     private final LinkedHashMap<String, byte[]> states = new LinkedHashMap<>();
     private long bytes;
@@ -24,7 +24,7 @@ final class LastStateCache {
         byte[] state = Json.bytes(object);
         states.put(key, state);
         bytes += state.length;
-        while (bytes > MOST_BYTES) {
+        while (bytes > MAX_BYTES) {
             bytes -= states.pollFirstEntry().getValue().length;
         }
     }

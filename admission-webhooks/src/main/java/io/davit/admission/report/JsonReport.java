@@ -26,20 +26,20 @@ final class JsonReport {
                     .put("kind", each.manifest().kind().kind())
                     .put("namespace", meta.namespace())
                     .put("name", meta.name())
-                    .put("refused", each.isRefused())
+                    .put("refused", each.isRejected())
                     .put("checked", !each.isUnchecked());
             ArrayNode findings = object.putArray("findings");
             each.findings()
                     .forEach(finding -> findings.addObject()
                             .put("policy", finding.policy())
-                            .put("refused", finding.refused())
+                            .put("refused", finding.rejected())
                             .put("message", finding.message()));
         }
         report.putObject("summary")
                 .put("objects", objects.size())
                 .put(
                         "refused",
-                        checked.stream().filter(CheckedManifest::isRefused).count())
+                        checked.stream().filter(CheckedManifest::isRejected).count())
                 .put(
                         "unchecked",
                         checked.stream().filter(CheckedManifest::isUnchecked).count());

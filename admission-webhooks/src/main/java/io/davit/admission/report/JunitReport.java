@@ -46,7 +46,7 @@ final class JunitReport {
                 xml,
                 "failures",
                 Long.toString(
-                        objects.stream().filter(CheckedManifest::isRefused).count()));
+                        objects.stream().filter(CheckedManifest::isRejected).count()));
         attribute(
                 xml,
                 "skipped",
@@ -67,8 +67,8 @@ final class JunitReport {
                                 .collect(Collectors.joining("; ")));
             }
             for (Finding finding : each.findings()) {
-                xml.writeStartElement(finding.refused() ? "failure" : "system-out");
-                if (finding.refused()) {
+                xml.writeStartElement(finding.rejected() ? "failure" : "system-out");
+                if (finding.rejected()) {
                     attribute(xml, "type", type(finding));
                     attribute(xml, "message", finding.message());
                 }
@@ -81,7 +81,7 @@ final class JunitReport {
     }
 
     private static boolean isSkipped(CheckedManifest manifest) {
-        return manifest.isUnchecked() && !manifest.isRefused();
+        return manifest.isUnchecked() && !manifest.isRejected();
     }
 
     private static String type(Finding finding) {

@@ -47,7 +47,7 @@ public final class SarifReport {
                 String message = (each.manifest().title() + " " + finding.message()).strip();
                 Stream<String> path =
                         Stream.of(each.manifest().file().replace('\\', '/').split("/", -1));
-                report.addResult(rule(finding), finding.refused() ? "error" : "warning", message, path)
+                report.addResult(rule(finding), finding.rejected() ? "error" : "warning", message, path)
                         .withObject("/locations/0/physicalLocation/region")
                         .put("startLine", each.manifest().line());
             }

@@ -15,11 +15,11 @@ final class TextReport {
         for (CheckedManifest each : checked) {
             each.findings().forEach(finding -> text.append(line(each.manifest(), finding)));
         }
-        long refused = checked.stream().filter(CheckedManifest::isRefused).count();
+        long rejected = checked.stream().filter(CheckedManifest::isRejected).count();
         long unchecked = checked.stream().filter(CheckedManifest::isUnchecked).count();
         long objects = checked.stream().filter(CheckedManifest::input).count();
         return text.append(objects == 1 ? "1 object" : objects + " objects")
-                .append(refused == 0 ? ", none refused" : ", " + refused + " refused")
+                .append(rejected == 0 ? ", none refused" : ", " + rejected + " refused")
                 .append(unchecked == 0 ? "" : ", " + unchecked + " not checked")
                 .append('\n')
                 .toString();
@@ -32,7 +32,7 @@ final class TextReport {
                 .formatted(
                         manifest.file(),
                         manifest.line(),
-                        finding.refused() ? "" : "warning: ",
+                        finding.rejected() ? "" : "warning: ",
                         title,
                         finding.message(),
                         policy);

@@ -84,7 +84,7 @@ public final class PolicyController implements AutoCloseable {
 
     /** Calls the listener if the state of the webhooks or the evicted objects have changed since the last call. */
     public void observe(WebhookState state) {
-        Set<RequiredObjects> current = Set.copyOf(read.known().evicted());
+        Set<RequiredObjects> current = Set.copyOf(read.knownObjects().evicted());
         if (!state.equals(webhooks) || !current.equals(evicted)) {
             webhooks = state;
             evicted = current;
@@ -100,7 +100,7 @@ public final class PolicyController implements AutoCloseable {
     /**
      * Activates the current resources. A cluster without the CRDs has none.
      *
-     * @throws ClusterReader.Refused if the resources cannot be watched
+     * @throws ClusterReader.RequestFailedException if the resources cannot be watched
      */
     public synchronized void reconcile() {
         List<ObjectNode> all = resources();
@@ -109,23 +109,22 @@ public final class PolicyController implements AutoCloseable {
         statuses.retain(uids);
         all.stream()
                 .filter(each -> !conflicts(each))
-                .forEach(each -> tracked(each).update(each));
+                .forEach(each -> track(each).update(each));
         List<PolicySet> loaded = all.stream()
-                .map(each -> tracked(each).policies())
+                .map(each -> track(each).policies())
                 .filter(Objects::nonNull)
                 .toList();
         if (!loaded.equals(activated)) {
             activated = loaded;
             active.set(configured.with(loaded));
-            read.retain(active.get().needed());
+            read.retain(active.get().requiredObjects());
         }
         Set<String> policies = active.get().names();
         WebhookState state = webhooks;
         int unready = 0;
         for (ObjectNode each : all) {
             Optional<Readiness> readiness = readiness(each, policies, state);
-            readiness.ifPresent(
-                    known -> statuses.write(each, known, tracked(each).lastValid(each)));
+            readiness.ifPresent(known -> statuses.write(each, known, track(each).lastValid(each)));
             unready += readiness.map(Readiness::isReady).orElse(true) ? 0 : 1;
         }
         notReady = unready;
@@ -135,19 +134,21 @@ public final class PolicyController implements AutoCloseable {
         resources.watch(
                 KINDS.stream().map(kind -> new RequiredObjects(kind, "")).toList());
         return KINDS.stream()
-                .flatMap(kind -> resources.known().all(kind).stream())
+                .flatMap(kind -> resources.knownObjects().all(kind).stream())
                 .toList();
     }
 
-    private TrackedResource tracked(ObjectNode resource) {
+    private TrackedResource track(ObjectNode resource) {
         return tracked.computeIfAbsent(
                 Meta.of(resource).uid(),
                 uid -> new TrackedResource(
-                        compiler, compiled -> read.watch(needed(compiled)), failurePolicy == FailurePolicy.Fail));
+                        compiler,
+                        compiled -> read.watch(requiredObjects(compiled)),
+                        failurePolicy == FailurePolicy.Fail));
     }
 
-    private Set<RequiredObjects> needed(PolicySet compiled) {
-        return configured.with(List.of(compiled)).needed();
+    private Set<RequiredObjects> requiredObjects(PolicySet compiled) {
+        return configured.with(List.of(compiled)).requiredObjects();
     }
 
     private boolean conflicts(ObjectNode resource) {
@@ -157,26 +158,30 @@ public final class PolicyController implements AutoCloseable {
             return configured.exceptions().stream().anyMatch(each -> each.name().equals(name));
         }
         return kind.equals(PolicyResources.VALIDATING)
-                ? configured.validating().containsKey(name)
+                ? configured.validatingConstraints().containsKey(name)
                 : configured.mutating().stream().anyMatch(each -> each.name().equals(name));
     }
 
     /** Returns empty until it is known whether a loaded policy is enforced. */
     private Optional<Readiness> readiness(ObjectNode resource, Set<String> policies, WebhookState state) {
         Readiness loaded = loadResult(resource, policies);
-        PolicySet own = tracked(resource).policies();
-        if (own == null || !loaded.isReady() || Manifest.kindOf(resource).equals(PolicyException.KIND)) {
+        PolicySet resourcePolicies = track(resource).policies();
+        if (resourcePolicies == null
+                || !loaded.isReady()
+                || Manifest.kindOf(resource).equals(PolicyException.KIND)) {
             return Optional.of(loaded);
         }
         return switch (state) {
             case WebhookState.Unknown _ -> Optional.empty();
-            case WebhookState.Unavailable(String why) ->
-                Optional.of(new Readiness(Reason.WebhookUnavailable, "Not evaluated on admission: " + why));
+            case WebhookState.Unavailable(String reason) ->
+                Optional.of(new Readiness(Reason.WebhookUnavailable, "Not evaluated on admission: " + reason));
             case WebhookState.Available _ ->
-                Optional.of(diagnostics.problem(resource, own, configured).orElse(loaded));
+                Optional.of(diagnostics
+                        .problem(resource, resourcePolicies, configured)
+                        .orElse(loaded));
             case WebhookState.Disabled _ ->
                 Optional.of(diagnostics
-                        .problem(resource, own, configured)
+                        .problem(resource, resourcePolicies, configured)
                         .orElse(new Readiness(
                                 Reason.Active, "the webhooks are disabled, so only scans evaluate policies")));
         };
@@ -187,12 +192,12 @@ public final class PolicyController implements AutoCloseable {
             return new Readiness(
                     Reason.NameConflict, "Not in effect: the service's configuration has one of the same name");
         }
-        TrackedResource state = tracked(resource);
-        PolicySet own = state.policies();
-        if (own == null || !state.readiness().isReady()) {
+        TrackedResource state = track(resource);
+        PolicySet resourcePolicies = state.policies();
+        if (resourcePolicies == null || !state.readiness().isReady()) {
             return state.readiness();
         }
-        List<String> unknown = own.exceptions().stream()
+        List<String> unknown = resourcePolicies.exceptions().stream()
                 .flatMap(each -> each.policies().stream())
                 .filter(name -> !policies.contains(name))
                 .toList();
@@ -200,7 +205,8 @@ public final class PolicyController implements AutoCloseable {
             return new Readiness(
                     Reason.UnknownPolicy, "spec.policies: no policy is named " + String.join(" or ", unknown));
         }
-        return new Readiness(Reason.Active, String.join("; ", own.warnings().values()));
+        return new Readiness(
+                Reason.Active, String.join("; ", resourcePolicies.warnings().values()));
     }
 
     @Override

@@ -37,8 +37,8 @@ public final class PolicyDiagnostics {
     private final Requirement checkedNamespaces;
     private final Clock clock;
     private final Map<PolicySet, Optional<String>> undefinedFields = new WeakHashMap<>();
-    private List<ServedResource> served = List.of();
-    private Instant discovered = Instant.MIN;
+    private List<ServedResource> servedResources = List.of();
+    private Instant lastDiscovery = Instant.MIN;
 
     /** @param read the cache of the objects that policies read */
     public PolicyDiagnostics(ClusterReader cluster, WatchedObjects read, Set<String> excludedNamespaces, Clock clock) {
@@ -54,23 +54,24 @@ public final class PolicyDiagnostics {
     /**
      * @param compiled the resource alone
      * @param configured provides parameters in addition to the cluster
-     * @throws ClusterReader.Refused if discovery fails
+     * @throws ClusterReader.RequestFailedException if discovery fails
      */
     Optional<Readiness> problem(ObjectNode resource, PolicySet compiled, PolicySet configured) {
-        List<PolicyScope> scopes =
-                compiled.validating().isEmpty() ? compiled.mutatingScopes(any -> true) : compiled.validatingScopes();
+        List<PolicyScope> scopes = compiled.validatingConstraints().isEmpty()
+                ? compiled.mutatingScopes(any -> true)
+                : compiled.validatingScopes();
         for (PolicyScope scope : scopes) {
-            List<ServedResource> matched = served().stream()
+            List<ServedResource> matched = servedResources().stream()
                     .filter(each -> scope.policy().rules().stream()
                             .anyMatch(rule -> rule.coversAny(each.resource(), each.namespaced())))
                     .toList();
             Optional<Readiness> problem = neverMatches(scope.policy(), matched)
-                    .map(why -> new Readiness(Reason.NeverMatches, "Matches nothing: " + why))
+                    .map(reason -> new Readiness(Reason.NeverMatches, "Matches nothing: " + reason))
                     .or(() -> unreadable(compiled.reads()))
                     .or(() -> missingParameter(resource.path("spec"), configured))
                     .or(() -> undefinedFields
                             .computeIfAbsent(compiled, any -> UndefinedFields.in(resource, scope.policy(), matched))
-                            .map(why -> inEffect(Reason.UndefinedField, why)));
+                            .map(reason -> inEffect(Reason.UndefinedField, reason)));
             if (problem.isPresent()) {
                 return problem;
             }
@@ -78,12 +79,12 @@ public final class PolicyDiagnostics {
         return Optional.empty();
     }
 
-    private List<ServedResource> served() {
-        if (clock.instant().isAfter(discovered.plus(DISCOVERY_AGE))) {
-            served = ServedResource.discover(cluster, any -> true);
-            discovered = clock.instant();
+    private List<ServedResource> servedResources() {
+        if (clock.instant().isAfter(lastDiscovery.plus(DISCOVERY_AGE))) {
+            servedResources = ServedResource.discover(cluster, any -> true);
+            lastDiscovery = clock.instant();
         }
-        return served;
+        return servedResources;
     }
 
     private Optional<String> neverMatches(MatchConstraints policy, List<ServedResource> matched) {
@@ -116,7 +117,7 @@ public final class PolicyDiagnostics {
                         "the cluster does not serve %s in %s, so the policy finds no such objects"
                                 .formatted(each.kind().kind(), each.kind().apiVersion())));
             }
-            List<String> evicted = read.known().evicted().stream()
+            List<String> evicted = read.knownObjects().evicted().stream()
                     .filter(each::overlaps)
                     .map(Object::toString)
                     .sorted()
@@ -136,22 +137,22 @@ public final class PolicyDiagnostics {
         String name = spec.at("/paramRef/name").asString("");
         String namespace = spec.at("/paramRef/namespace").asString("");
         boolean dependsOnRequest = namespace.isEmpty()
-                && ServedResource.of(kind, served)
+                && ServedResource.of(kind, servedResources)
                         .map(ServedResource::namespaced)
                         .orElse(true);
-        ParamResolver params = configured.params(read.known());
+        ParamResolver params = configured.params(read.knownObjects());
         return kind.kind().isEmpty()
                         || name.isEmpty()
                         || dependsOnRequest
-                        || params.given().get(kind, namespace, name) != null
-                        || params.others().get(kind, namespace, name) != null
+                        || params.supplied().get(kind, namespace, name) != null
+                        || params.clusterObjects().get(kind, namespace, name) != null
                 ? Optional.empty()
                 : Optional.of(inEffect(
                         Reason.ParameterNotFound,
                         "its parameter, the %s %s, does not exist".formatted(kind.kind(), name)));
     }
 
-    private static Readiness inEffect(Reason reason, String why) {
-        return new Readiness(reason, "In effect, but " + why);
+    private static Readiness inEffect(Reason reason, String explanation) {
+        return new Readiness(reason, "In effect, but " + explanation);
     }
 }

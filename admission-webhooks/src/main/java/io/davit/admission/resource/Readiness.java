@@ -13,7 +13,7 @@ record Readiness(Reason reason, String message) {
 
     static final Readiness ACTIVE = new Readiness(Reason.Active, "");
 
-    private static final int LONGEST_MESSAGE = 8_000;
+    private static final int MAX_MESSAGE_LENGTH = 8_000;
 
     /** The reasons of the condition. */
     enum Reason {
@@ -64,8 +64,8 @@ record Readiness(Reason reason, String message) {
     }
 
     private String shortMessage() {
-        return message.length() > LONGEST_MESSAGE
-                ? message.substring(0, message.offsetByCodePoints(LONGEST_MESSAGE, -1)) + "…"
+        return message.length() > MAX_MESSAGE_LENGTH
+                ? message.substring(0, message.offsetByCodePoints(MAX_MESSAGE_LENGTH, -1)) + "…"
                 : message;
     }
 }

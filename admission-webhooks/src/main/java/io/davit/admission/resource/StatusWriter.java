@@ -27,12 +27,12 @@ final class StatusWriter {
     private static final Logger LOG = LoggerFactory.getLogger(StatusWriter.class);
 
     /** Keeps replicas that disagree, as during a rollout, from overwriting each other in a loop. */
-    private static final Duration REPEAT_AFTER = Duration.ofSeconds(20);
+    private static final Duration MIN_REWRITE_INTERVAL = Duration.ofSeconds(20);
 
     private final ClusterClient api;
     private final Map<GroupVersionKind, String> plurals;
     private final Clock clock;
-    private final Map<String, Written> written = new HashMap<>();
+    private final Map<String, Written> lastWritten = new HashMap<>();
 
     private record Written(
             long generation, Readiness readiness, @Nullable Revision lastValid, Instant at) {}
@@ -47,11 +47,11 @@ final class StatusWriter {
         Meta meta = Meta.of(resource);
         Instant now = clock.instant();
         ObjectNode status = readiness.status(resource, lastValid, now);
-        Written before = written.get(meta.uid());
+        Written before = lastWritten.get(meta.uid());
         if (status.equals(resource.get("status"))
                 || (before != null
                         && before.equals(new Written(meta.generation(), readiness, lastValid, before.at()))
-                        && now.isBefore(before.at().plus(REPEAT_AFTER)))) {
+                        && now.isBefore(before.at().plus(MIN_REWRITE_INTERVAL)))) {
             return;
         }
         GroupVersionKind kind = Manifest.kindOf(resource);
@@ -73,11 +73,11 @@ final class StatusWriter {
             }
             LOG.warn("Failed to update the status of {}: {}", Manifest.titleOf(resource), e.getMessage());
         }
-        written.put(meta.uid(), new Written(meta.generation(), readiness, lastValid, now));
+        lastWritten.put(meta.uid(), new Written(meta.generation(), readiness, lastValid, now));
     }
 
     /** Forgets the resources that have other UIDs. */
     void retain(Set<String> uids) {
-        written.keySet().retainAll(uids);
+        lastWritten.keySet().retainAll(uids);
     }
 }

@@ -25,7 +25,7 @@ final class TrackedResource {
     private Readiness readiness = Readiness.ACTIVE;
 
     /**
-     * @param preparer caches the objects that policies read, or throws {@link ClusterReader.Refused}
+     * @param preparer caches the objects that policies read, or throws {@link ClusterReader.RequestFailedException}
      * @param failsClosed whether a policy that has been in effect fails requests if a new replica cannot read its objects
      */
     TrackedResource(Function<Manifest, PolicySet> compiler, Consumer<PolicySet> preparer, boolean failsClosed) {
@@ -53,23 +53,23 @@ final class TrackedResource {
 
     private void restore(Revision stored, ObjectNode resource) {
         if (load(stored, resource).reason() == Reason.ObjectsUnavailable && failsClosed && policies == null) {
-            policies = stored.failing()
-                    .map(each -> compiler.apply(each.restored(resource)))
+            policies = stored.failClosed()
+                    .map(each -> compiler.apply(each.restore(resource)))
                     .orElse(null);
         }
     }
 
     private Readiness load(Revision revision, ObjectNode resource) {
         try {
-            PolicySet compiled = compiler.apply(revision.restored(resource));
+            PolicySet compiled = compiler.apply(revision.restore(resource));
             preparer.accept(compiled);
             loaded = revision;
             policies = compiled;
             return Readiness.ACTIVE;
         } catch (UnreadableManifestException e) {
             return new Readiness(
-                    Reason.Invalid, e.why().replaceFirst("^is refused: (\\S+ \"[^\"]*\" is invalid: )?", ""));
-        } catch (ClusterReader.Refused e) {
+                    Reason.Invalid, e.reason().replaceFirst("^is refused: (\\S+ \"[^\"]*\" is invalid: )?", ""));
+        } catch (ClusterReader.RequestFailedException e) {
             return new Readiness(
                     Reason.ObjectsUnavailable,
                     "cannot read its parameters or lookups; check the chart value policies.reads: " + e.getMessage());
@@ -88,10 +88,11 @@ final class TrackedResource {
     /** Returns the revision to store, which is never older than the stored one. */
     @Nullable
     Revision lastValid(ObjectNode resource) {
-        Revision own = loaded;
+        Revision current = loaded;
         return Revision.lastValid(resource)
-                .filter(stored -> own == null || (!readiness.isReady() && stored.generation() >= own.generation()))
-                .orElse(own);
+                .filter(stored ->
+                        current == null || (!readiness.isReady() && stored.generation() >= current.generation()))
+                .orElse(current);
     }
 
     Readiness readiness() {

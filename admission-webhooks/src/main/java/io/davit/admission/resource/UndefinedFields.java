@@ -47,8 +47,8 @@ final class UndefinedFields {
         }
         JsonNode spec = resource.path("spec");
         // The expanded policy also declares the lookups.
-        ObjectNode checked = PolicyResources.expanded(
-                        List.of(Revision.of(resource).restored(resource)), Action.Deny)
+        ObjectNode checked = PolicyResources.expand(
+                        List.of(Revision.of(resource).restore(resource)), Action.Deny)
                 .getFirst()
                 .object()
                 .withObjectProperty("spec");
@@ -68,7 +68,7 @@ final class UndefinedFields {
             }
         }
         List<PolicyTypeCheck.TypedKind> kinds =
-                matched.stream().map(each -> typed(each.kind())).toList();
+                matched.stream().map(each -> typedKind(each.kind())).toList();
         for (PolicyTypeCheck.Warning warning : new PolicyTypeCheck(checked, kinds, null).warnings()) {
             List<String> errors = ERROR.matcher(warning.warning())
                     .results()
@@ -98,7 +98,7 @@ final class UndefinedFields {
                 || schema.properties().values().stream().anyMatch(each -> hides(each, field, visited));
     }
 
-    private static PolicyTypeCheck.TypedKind typed(GroupVersionKind kind) {
+    private static PolicyTypeCheck.TypedKind typedKind(GroupVersionKind kind) {
         return new PolicyTypeCheck.TypedKind(
                 kind,
                 Objects.requireNonNullElse(Type.ofResource(BuiltInSchemas.of(kind), kind.kind(), null), Type.DYN));

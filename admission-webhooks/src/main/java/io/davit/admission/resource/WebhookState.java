@@ -10,7 +10,7 @@ public sealed interface WebhookState {
     record Unknown() implements WebhookState {}
 
     /** The API server has not reached the webhooks for some time. */
-    record Unavailable(String why) implements WebhookState {}
+    record Unavailable(String reason) implements WebhookState {}
 
     /** The service only scans. */
     record Disabled() implements WebhookState {}

@@ -34,16 +34,16 @@ public final class ClusterScan {
     /**
      * Scans the resources that any policy matches, one at a time. List failures are recorded in the reports.
      *
-     * @throws ClusterReader.Refused if discovery fails, or the objects that policies read are unavailable
+     * @throws ClusterReader.RequestFailedException if discovery fails, or the objects that policies read are unavailable
      */
     public static void run(PolicySet policies, ClusterReader cluster, ScanReports reports) {
 
         List<ServedResource> served = ServedResource.discover(cluster);
-        KnownObjects known = new KnownObjects();
-        policies.needed()
+        KnownObjects knownObjects = new KnownObjects();
+        policies.requiredObjects()
                 .forEach(requiredObjects -> ServedResource.of(requiredObjects.kind(), served)
-                        .ifPresent(resource -> cluster.list(resource, requiredObjects.namespace(), known::put)));
-        run(policies, cluster, known, known::namespace, reports, (_, _) -> {});
+                        .ifPresent(resource -> cluster.list(resource, requiredObjects.namespace(), knownObjects::put)));
+        run(policies, cluster, knownObjects, knownObjects::namespace, reports, (_, _) -> {});
     }
 
     /**
@@ -54,30 +54,30 @@ public final class ClusterScan {
     public static void run(
             PolicySet policies,
             ClusterReader cluster,
-            KnownObjects known,
+            KnownObjects knownObjects,
             Function<String, ObjectNode> namespaces,
             ScanReports reports,
             BiConsumer<ObjectNode, List<Result>> listener) {
-        Owners owners = Owners.forScan(rememberingLast(new StoredWorkloads(cluster)));
-        plan(policies, ServedResource.discover(cluster)).forEach((resource, chosen) -> {
+        Owners owners = Owners.forScan(cachingLast(new StoredWorkloads(cluster)));
+        plan(policies, ServedResource.discover(cluster)).forEach((resource, selected) -> {
             try {
                 cluster.list(resource, "", object -> {
                     if (!Meta.of(object).isTerminating()) {
-                        ReviewedRequest request = ReviewedRequest.creating(resource.resource(), object, namespaces);
+                        ReviewedRequest request = ReviewedRequest.forCreate(resource.resource(), object, namespaces);
                         request.inheritFrom(owners);
-                        List<Result> results = policies.judge(request, known, chosen::contains);
+                        List<Result> results = policies.validate(request, knownObjects, selected::contains);
                         reports.add(object, results);
                         listener.accept(object, results);
                     }
                 });
-            } catch (ClusterReader.Refused e) {
-                reports.missed(resource.resource().groupResource(), String.valueOf(e.getMessage()));
+            } catch (ClusterReader.RequestFailedException e) {
+                reports.recordSkipped(resource.resource().groupResource(), String.valueOf(e.getMessage()));
             }
         });
     }
 
     /** Lists are sorted by name, so the pods of a workload follow each other. */
-    private static Owners.Source rememberingLast(Owners.Source source) {
+    private static Owners.Source cachingLast(Owners.Source source) {
         record Read(String key, Optional<ObjectNode> object) {}
         Map<GroupVersionResource, Read> last = new HashMap<>();
         return (resource, namespace, name) -> {
@@ -94,7 +94,7 @@ public final class ClusterScan {
     /** Assigns each policy the most preferred version of each resource that it matches. */
     private static Map<ServedResource, Set<MatchConstraints>> plan(PolicySet policies, List<ServedResource> served) {
         Map<ServedResource, Set<MatchConstraints>> plan = new LinkedHashMap<>();
-        for (MatchConstraints policy : policies.validating().values()) {
+        for (MatchConstraints policy : policies.validatingConstraints().values()) {
             Set<GroupResource> seen = new HashSet<>();
             for (ServedResource each : served) {
                 GroupResource resource = each.resource().groupResource();

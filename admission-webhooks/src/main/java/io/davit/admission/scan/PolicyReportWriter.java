@@ -31,7 +31,7 @@ public final class PolicyReportWriter {
     private static final String MISSED = "davit.io/resources-missed";
 
     /** A third of etcd's default request limit. */
-    private static final int LARGEST_RESULTS = 512 * 1024;
+    private static final int MAX_RESULTS_BYTES = 512 * 1024;
 
     private static final GroupVersion VERSION = new GroupVersion("wgpolicyk8s.io", "v1alpha2");
     private static final ServedResource NAMESPACED =
@@ -53,7 +53,7 @@ public final class PolicyReportWriter {
     /**
      * Replaces the stored reports. After an incomplete scan, none is deleted.
      *
-     * @throws ClusterReader.Refused if the reports cannot be listed
+     * @throws ClusterReader.RequestFailedException if the reports cannot be listed
      */
     public void write(ScanReports reports) {
         Map<String, ObjectNode> stored = new HashMap<>();
@@ -66,19 +66,19 @@ public final class PolicyReportWriter {
         }
         ArrayNode owners = owners();
         for (JsonNode each : reports.toJson().path("items")) {
-            ObjectNode report = bounded((ObjectNode) each);
+            ObjectNode report = truncate((ObjectNode) each);
             Meta meta = Meta.of(report);
             meta.name(name);
             meta.label(MANAGED_BY, MANAGER);
             meta.node().set("ownerReferences", owners);
-            if (!reports.missed().isEmpty()) {
-                meta.annotation(MISSED, String.join(",", reports.missed().keySet()));
+            if (!reports.recordSkipped().isEmpty()) {
+                meta.annotation(MISSED, String.join(",", reports.recordSkipped().keySet()));
             }
             if (!content(report).equals(stored.remove(meta.namespace()))) {
                 send("PATCH", meta.namespace(), "?force=true&fieldManager=" + MANAGER, report);
             }
         }
-        if (reports.missed().isEmpty()) {
+        if (reports.recordSkipped().isEmpty()) {
             stored.keySet().forEach(namespace -> send("DELETE", namespace, "", null));
         }
     }
@@ -98,7 +98,7 @@ public final class PolicyReportWriter {
                     .put("kind", "ClusterRole")
                     .put("name", role)
                     .put("uid", uid);
-        } catch (ClusterReader.Refused e) {
+        } catch (ClusterReader.RequestFailedException e) {
             if (!e.isNotFound() && !e.isForbidden()) {
                 throw e;
             }
@@ -106,13 +106,13 @@ public final class PolicyReportWriter {
         return owners;
     }
 
-    private static ObjectNode bounded(ObjectNode report) {
+    private static ObjectNode truncate(ObjectNode report) {
         ArrayNode results = report.withArrayProperty("results");
         int fitting = 0;
         long bytes = 0;
         for (JsonNode result : results) {
             bytes += Json.bytes(result).length;
-            fitting += bytes <= LARGEST_RESULTS ? 1 : 0;
+            fitting += bytes <= MAX_RESULTS_BYTES ? 1 : 0;
         }
         if (fitting < results.size()) {
             long omitted = Long.parseLong(Meta.of(report).annotations().getOrDefault(ScanReports.OMITTED, "0"));

@@ -25,18 +25,18 @@ public final class ScanReports {
 
     static final String OMITTED = "davit.io/results-omitted";
 
-    private static final int LONGEST_MESSAGE = 1_000;
+    private static final int MAX_MESSAGE_LENGTH = 1_000;
 
     private final Limits limits;
     private final Instant time;
     private final SortedMap<String, Report> byNamespace = new TreeMap<>();
     private final Map<Tally, Long> tallies = new HashMap<>();
-    private final SortedMap<String, String> missed = new TreeMap<>();
+    private final SortedMap<String, String> skipped = new TreeMap<>();
     private long objects;
     private int listed;
 
     /** The maximum numbers of listed results. */
-    public record Limits(int perNamespace, int inAll) {
+    public record Limits(int perNamespace, int total) {
 
         public static final Limits NONE = new Limits(Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
@@ -78,7 +78,7 @@ public final class ScanReports {
     /** Returns empty reports of the same scan. */
     ScanReports withoutResults() {
         ScanReports empty = new ScanReports(limits, time);
-        empty.missed.putAll(missed);
+        empty.skipped.putAll(skipped);
         return empty;
     }
 
@@ -87,7 +87,7 @@ public final class ScanReports {
         for (Result result : results) {
             Status status = Status.of(result.outcome());
             Report report = count(Meta.of(object).namespace(), new Tally(result.policy(), status), 1);
-            if (status != Status.pass && report.results().size() < limits.perNamespace() && listed < limits.inAll()) {
+            if (status != Status.pass && report.results().size() < limits.perNamespace() && listed < limits.total()) {
                 listed++;
                 report.results().add(new Listed(identity(object), result.policy(), status, message(result)));
             }
@@ -119,18 +119,18 @@ public final class ScanReports {
     private static String message(Result result) {
         String all = String.join("; ", result.messages());
         return (result.exception().isEmpty() ? "" : "exempted by " + result.exception() + ": ")
-                + (all.length() > LONGEST_MESSAGE
-                        ? all.substring(0, all.offsetByCodePoints(LONGEST_MESSAGE, -1)) + "…"
+                + (all.length() > MAX_MESSAGE_LENGTH
+                        ? all.substring(0, all.offsetByCodePoints(MAX_MESSAGE_LENGTH, -1)) + "…"
                         : all);
     }
 
-    void missed(GroupResource resource, String why) {
-        missed.put(resource.toString(), why);
+    void recordSkipped(GroupResource resource, String reason) {
+        skipped.put(resource.toString(), reason);
     }
 
     /** Returns the resources that could not be listed completely, with the reasons. */
-    public SortedMap<String, String> missed() {
-        return Collections.unmodifiableSortedMap(missed);
+    public SortedMap<String, String> recordSkipped() {
+        return Collections.unmodifiableSortedMap(skipped);
     }
 
     public Instant time() {

@@ -57,29 +57,29 @@ public final class WorkloadResults {
     }
 
     public void add(ObjectNode object, List<Result> found) {
-        Reference itself = reference(Meta.of(object).namespace(), object, object.path("metadata"));
-        Optional<Reference> controller = controller(object, itself);
+        Reference self = reference(Meta.of(object).namespace(), object, object.path("metadata"));
+        Optional<Reference> controller = controller(object, self);
         if (controller.isPresent()
-                && itself.is("apps/v1", "ReplicaSet")
+                && self.is("apps/v1", "ReplicaSet")
                 && object.at("/spec/replicas").asInt(1) == 0) {
             // A Deployment keeps its earlier revisions, which run no pods.
             return;
         }
         if (freeBytes <= 0) {
             found.forEach(result -> unlistedByNamespace
-                    .computeIfAbsent(itself.namespace(), any -> new HashMap<>())
+                    .computeIfAbsent(self.namespace(), any -> new HashMap<>())
                     .merge(
                             new ScanReports.Tally(result.policy(), ScanReports.Status.of(result.outcome())),
                             1L,
                             Long::sum));
             return;
         }
-        Reference workload = controller.orElse(itself);
+        Reference workload = controller.orElse(self);
         freeBytes += bytes(workload);
         if (controller.isEmpty()) {
-            uids.put(itself, Meta.of(object).uid());
-        } else if (itself.is("batch/v1", "Job")) {
-            cronJobs.put(itself, workload);
+            uids.put(self, Meta.of(object).uid());
+        } else if (self.is("batch/v1", "Job")) {
+            cronJobs.put(self, workload);
             freeBytes -= WORKLOAD_BYTES;
         }
         found.forEach(result -> merge(
@@ -101,15 +101,15 @@ public final class WorkloadResults {
         return bytes;
     }
 
-    private Optional<Reference> controller(ObjectNode object, Reference itself) {
-        if (!itself.is("v1", "Pod") && !itself.is("apps/v1", "ReplicaSet") && !itself.is("batch/v1", "Job")) {
+    private Optional<Reference> controller(ObjectNode object, Reference self) {
+        if (!self.is("v1", "Pod") && !self.is("apps/v1", "ReplicaSet") && !self.is("batch/v1", "Job")) {
             return Optional.empty();
         }
         return object.at("/metadata/ownerReferences")
                 .valueStream()
                 .filter(owner -> owner.path("controller").asBoolean(false))
                 .findFirst()
-                .map(owner -> withoutReplicaSet(reference(itself.namespace(), owner, owner), object));
+                .map(owner -> withoutReplicaSet(reference(self.namespace(), owner, owner), object));
     }
 
     /** Derives a pod's Deployment from the name of its ReplicaSet, which a policy for pods does not scan. */
@@ -122,11 +122,11 @@ public final class WorkloadResults {
         return new Reference(owner.namespace(), "Deployment", name, "apps/v1");
     }
 
-    private static Reference reference(String namespace, JsonNode type, JsonNode named) {
+    private static Reference reference(String namespace, JsonNode type, JsonNode object) {
         return new Reference(
                 namespace,
                 type.path("kind").asString(""),
-                named.path("name").asString(""),
+                object.path("name").asString(""),
                 type.path("apiVersion").asString(""));
     }
 

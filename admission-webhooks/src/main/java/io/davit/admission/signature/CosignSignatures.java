@@ -67,8 +67,8 @@ public final class CosignSignatures {
         }
         byte[] payload = download(layer);
         JsonNode annotations = layer.path("annotations");
-        byte[] signature = decoded(annotations.path("dev.cosignproject.cosign/signature"));
-        return signers.stream().anyMatch(each -> each.signed(payload, signature, annotations))
+        byte[] signature = decode(annotations.path("dev.cosignproject.cosign/signature"));
+        return signers.stream().anyMatch(each -> each.hasSigned(payload, signature, annotations))
                 && Json.mapper()
                         .readTree(payload)
                         .at("/critical/image/docker-manifest-digest")
@@ -110,7 +110,7 @@ public final class CosignSignatures {
         return repository.blob(layer);
     }
 
-    static byte[] decoded(JsonNode base64) {
+    static byte[] decode(JsonNode base64) {
         return Base64.getDecoder().decode(base64.asString(""));
     }
 }

@@ -42,20 +42,20 @@ public record KeySigner(PublicKey key) implements Signer {
     }
 
     @Override
-    public boolean signed(byte[] payload, byte[] signature, JsonNode annotations) {
+    public boolean hasSigned(byte[] payload, byte[] signature, JsonNode annotations) {
         return verifies(payload, signature);
     }
 
     @Override
     public Optional<byte[]> statement(byte[] bundle) {
         JsonNode envelope = Json.mapper().readTree(bundle).path("dsseEnvelope");
-        byte[] statement = CosignSignatures.decoded(envelope.path("payload"));
+        byte[] statement = CosignSignatures.decode(envelope.path("payload"));
         byte[] signed = ImmutableDsseEnvelope.builder()
                 .payloadType(IN_TOTO)
                 .payload(statement)
                 .build()
                 .getPAE();
-        return verifies(signed, CosignSignatures.decoded(envelope.at("/signatures/0/sig")))
+        return verifies(signed, CosignSignatures.decode(envelope.at("/signatures/0/sig")))
                 ? Optional.of(statement)
                 : Optional.empty();
     }

@@ -177,10 +177,10 @@ public final class KeylessSigner implements Signer {
     private boolean isInTime(Bundle bundle, X509Certificate certificate, byte[] signature)
             throws GeneralSecurityException, TimestampException, TimestampVerificationException {
         RekorEntry entry = bundle.getEntries().getFirst();
-        String promise = entry.getVerification().getSignedEntryTimestamp();
-        if (promise != null) {
+        String signedEntryTimestamp = entry.getVerification().getSignedEntryTimestamp();
+        if (signedEntryTimestamp != null) {
             return isLoggedInTime(
-                    certificate, entry.getSignableContent(), Base64.getDecoder().decode(promise));
+                    certificate, entry.getSignableContent(), Base64.getDecoder().decode(signedEntryTimestamp));
         }
         TimestampResponse timestamp = ImmutableTimestampResponse.builder()
                 .encoded(bundle.getTimestamps().getFirst().getRfc3161Timestamp())
@@ -192,7 +192,7 @@ public final class KeylessSigner implements Signer {
 
     /** This format has a signed entry timestamp but no inclusion proof, so it cannot be converted to a bundle. */
     @Override
-    public boolean signed(byte[] payload, byte[] signature, JsonNode annotations) {
+    public boolean hasSigned(byte[] payload, byte[] signature, JsonNode annotations) {
         try {
             CertPath path = Certificates.fromPemChain(
                     annotations.path("dev.sigstore.cosign/certificate").asString(""));
@@ -213,7 +213,7 @@ public final class KeylessSigner implements Signer {
                     && isLoggedInTime(
                             certificate,
                             Json.bytes(entry),
-                            CosignSignatures.decoded(logged.path("SignedEntryTimestamp")));
+                            CosignSignatures.decode(logged.path("SignedEntryTimestamp")));
         } catch (FulcioVerificationException | GeneralSecurityException | IOException | RuntimeException e) {
             LOG.debug("Rejected a signature", e);
             return false;

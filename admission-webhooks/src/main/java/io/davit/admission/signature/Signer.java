@@ -11,7 +11,7 @@ public sealed interface Signer permits KeySigner, KeylessSigner {
      *
      * @param annotations those of the payload's layer
      */
-    boolean signed(byte[] payload, byte[] signature, JsonNode annotations);
+    boolean hasSigned(byte[] payload, byte[] signature, JsonNode annotations);
 
     /** Returns the in-toto statement in a Sigstore bundle, if this signer signed it. */
     Optional<byte[]> statement(byte[] bundle);

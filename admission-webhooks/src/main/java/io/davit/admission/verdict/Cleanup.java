@@ -22,8 +22,8 @@ public final class Cleanup {
      * or owner references of any object.
      */
     public static boolean is(PolicyRequest request) {
-        ObjectNode object = request.object(request.itself());
-        ObjectNode old = request.oldObject(request.itself());
+        ObjectNode object = request.object(request.requestVersion());
+        ObjectNode old = request.oldObject(request.requestVersion());
         return object != null
                 && old != null
                 && (Meta.of(old).isTerminating() || onlyReleases(object.path("metadata"), old.path("metadata")))

@@ -20,7 +20,7 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
         if (violations.stream().noneMatch(each -> each.action() == Action.Deny)) {
             return violations;
         }
-        List<Violation> existing = tolerated();
+        List<Violation> existing = toleratedViolations();
         // That the policy cannot be evaluated says nothing about the old object.
         boolean anyMessage = !validator.options().comparesMessages()
                 && existing.stream().anyMatch(each -> !each.message().endsWith(KnownObjects.OVER_BUDGET));
@@ -33,14 +33,14 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
                 .toList();
     }
 
-    private List<Violation> tolerated() {
+    private List<Violation> toleratedViolations() {
         boolean allowed = validator.options().allowsExistingViolations();
-        ObjectNode old = request.oldObject(request.itself());
+        ObjectNode old = request.oldObject(request.requestVersion());
         if (old != null && request.operation().equals("UPDATE")) {
             if (Cleanup.is(request)) {
-                return evaluate(RequestView.keeping(request, old));
+                return evaluate(RequestView.asNoOpUpdate(request, old));
             }
-            return allowed ? evaluate(RequestView.creating(request, old)) : List.of();
+            return allowed ? evaluate(RequestView.asCreate(request, old)) : List.of();
         }
         return allowed
                 ? ReviewedRequest.owners(request).stream()
@@ -67,7 +67,7 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
     List<Violation> of(Owner owner) {
         ObjectNode renamed = owner.object().deepCopy();
         Meta.of(renamed)
-                .name(Meta.of(Objects.requireNonNull(request.object(request.itself())))
+                .name(Meta.of(Objects.requireNonNull(request.object(request.requestVersion())))
                         .name());
         PolicyRequest workload = new RequestView(request, owner.version(), renamed, null);
         return Stream.concat(
@@ -77,7 +77,7 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
     }
 
     private List<Violation> evaluate(PolicyRequest other) {
-        Validator.Said said = validator.evaluate(validator.subject(other), params);
-        return said == null ? List.of() : said.violations();
+        Validator.RawResult result = validator.evaluate(validator.subject(other), params);
+        return result == null ? List.of() : result.violations();
     }
 }

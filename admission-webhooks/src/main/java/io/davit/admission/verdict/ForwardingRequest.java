@@ -28,8 +28,8 @@ abstract class ForwardingRequest implements PolicyRequest {
     }
 
     @Override
-    public MatchedVersion itself() {
-        return request.itself();
+    public MatchedVersion requestVersion() {
+        return request.requestVersion();
     }
 
     @Override

@@ -54,7 +54,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
                 || spec.has("validations")
                 || spec.has("variables")
                 || (spec.hasNonNull("matchConstraints") && !match.isObject())) {
-            throw resource.refused(
+            throw resource.rejected(
                     "spec.verifyImages: applies to pods, and cannot be combined with matchConstraints.resourceRules, variables or validations");
         }
         if (!field.hasNonNull("pinDigest")) {
@@ -97,7 +97,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
         FieldErrors errors = new FieldErrors();
         ImageRule rule = new ImageRule(new Section(field, FieldPath.of("spec", FIELD), errors));
         if (!errors.isEmpty()) {
-            throw policy.refused(errors.inOneLine());
+            throw policy.rejected(errors.inOneLine());
         }
         return rule;
     }
@@ -110,13 +110,13 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
                 .map(each -> AllowedRegistries.rejection(each) + ", so none of its images can be verified");
     }
 
-    /** Returns the policy's variables, which read a {@linkplain #provided request}. */
+    /** Returns the policy's variables, which read a {@linkplain #withVariables request}. */
     Map<String, PolicyExpression> variables() {
-        return Map.of(FAILURES, reading(FAILURES));
+        return Map.of(FAILURES, variableExpression(FAILURES));
     }
 
     /** Returns the mutation for the requests that a policy validates. It is reinvoked for injected sidecars. */
-    BoundPolicy<MutatingPolicy> pinning(BoundPolicy<ValidatingPolicy> bound) {
+    BoundPolicy<MutatingPolicy> digestPinningPolicy(BoundPolicy<ValidatingPolicy> bound) {
         ValidatingPolicy policy = bound.policy();
         return new BoundPolicy<>(
                 new MutatingPolicy(
@@ -127,26 +127,27 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
                         /* reinvoked= */ true,
                         Map.of(),
                         policy.conditions(),
-                        List.of(new MutatingPolicy.Mutation.Patch(reading(PINS)))),
+                        List.of(new MutatingPolicy.Mutation.Patch(variableExpression(PINS)))),
                 bound.bindings());
     }
 
-    private static PolicyExpression reading(String variable) {
-        return Lookups.reading(variable, variable);
+    private static PolicyExpression variableExpression(String variable) {
+        return Lookups.variableExpression(variable, variable);
     }
 
     /** Returns the request with variables that verify its images on first use. */
-    PolicyRequest provided(PolicyRequest request) {
+    PolicyRequest withVariables(PolicyRequest request) {
         ReviewedRequest origin = ForwardingRequest.origin(request);
         SingletonSupplier<Map<PodImage, Verification>> results = SingletonSupplier.of(() -> rule.verify(
                 verifier,
                 request.namespace(),
-                Objects.requireNonNull(request.object(request.itself())),
-                request.oldObject(request.itself()),
+                Objects.requireNonNull(request.object(request.requestVersion())),
+                request.oldObject(request.requestVersion()),
                 origin.deadline()));
         // The tag could move before the node pulls it. The pods of a template are pinned when they are created.
-        boolean needsDigests =
-                rule.pinsDigests() && origin.isAwaited() && origin.itself().equals(Workload.POD);
+        boolean needsDigests = rule.pinsDigests()
+                && origin.isAwaited()
+                && origin.requestVersion().equals(Workload.POD);
         return new ForwardingRequest(request) {
             @Override
             public @Nullable Object variable(String name) {
@@ -162,8 +163,8 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
     private static String failures(Map<PodImage, Verification> results, boolean needsDigests) {
         Set<String> failures = new LinkedHashSet<>();
         results.forEach((each, result) -> {
-            if (result instanceof Verification.Failed(String why)) {
-                failures.add("image " + each.image() + " is not verified: " + why);
+            if (result instanceof Verification.Failed(String reason)) {
+                failures.add("image " + each.image() + " is not verified: " + reason);
             } else if (needsDigests && !each.hasDigest()) {
                 failures.add("image " + each.image() + " is signed, but was not pinned to its digest; try again");
             }

@@ -32,7 +32,7 @@ public interface JavaPolicy {
      * Returns the object's violations; empty if it passes.
      *
      * @param old the existing object for an update, otherwise null
-     * @param known may include the object itself
+     * @param knownObjects may include the object itself
      */
-    List<String> violations(ObjectNode object, @Nullable ObjectNode old, KnownObjects known);
+    List<String> violations(ObjectNode object, @Nullable ObjectNode old, KnownObjects knownObjects);
 }

@@ -29,12 +29,12 @@ record Lookup(GroupVersionKind kind, String namespace) {
     }
 
     /** Returns the objects by name, or by {@code namespace/name} if they are from all namespaces; or an error if some are evicted. */
-    Object objects(ParamResolver known, String requestNamespace) {
-        String where = namespace.isEmpty() ? requestNamespace : namespace;
-        Optional<String> unavailable = known.others().unavailable(new Lookup(kind, where).required());
+    Object objects(ParamResolver resolver, String requestNamespace) {
+        String location = namespace.isEmpty() ? requestNamespace : namespace;
+        Optional<String> unavailable = resolver.clusterObjects().unavailable(new Lookup(kind, location).required());
         return unavailable.isPresent()
                 ? new Outcome.Failed(unavailable.get())
-                : new ByName(kind, where, List.of(known.given(), known.others()));
+                : new ByName(kind, location, List.of(resolver.supplied(), resolver.clusterObjects()));
     }
 
     /** A view of the caches. Reading one entry does not visit the others. */

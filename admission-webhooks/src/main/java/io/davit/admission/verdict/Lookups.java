@@ -66,14 +66,14 @@ record Lookups(Map<String, Lookup> byName) {
         String namespace = section.text("namespace");
         if (!namespace.isEmpty() && !namespace.equals(Lookup.ALL)) {
             Names.dns1123Label(namespace)
-                    .forEach(why -> section.errors().invalid(section.at("namespace"), namespace, why));
+                    .forEach(reason -> section.errors().invalid(section.at("namespace"), namespace, reason));
         }
         section.end();
         return new Lookup(Manifest.kindOf(type), namespace);
     }
 
     /** Returns a policy with the placeholders that it lacks, and any other manifest unchanged. */
-    static Manifest declared(Manifest manifest) {
+    static Manifest withPlaceholders(Manifest manifest) {
         Lookups lookups = PolicyObjects.isPolicy(manifest.object()) ? of(manifest) : NONE;
         if (lookups.byName.isEmpty()) {
             return manifest;
@@ -99,30 +99,30 @@ record Lookups(Map<String, Lookup> byName) {
         variables.insert(0, placeholder);
     }
 
-    /** Returns a policy's variables, whose placeholders now read the lookups of a {@linkplain #provided request}. */
-    Map<String, PolicyExpression> connected(Map<String, PolicyExpression> declared) {
+    /** Returns a policy's variables, whose placeholders now read the lookups of a {@linkplain #withVariables request}. */
+    Map<String, PolicyExpression> bindVariables(Map<String, PolicyExpression> declared) {
         Map<String, PolicyExpression> variables = new LinkedHashMap<>(declared);
         for (String name : byName.keySet()) {
-            variables.put(name, reading(VARIABLE, VARIABLE + "[" + Json.quote(name) + "]"));
+            variables.put(name, variableExpression(VARIABLE, VARIABLE + "[" + Json.quote(name) + "]"));
         }
         return variables;
     }
 
     /** Compiles an expression that reads a {@linkplain PolicyRequest#variable variable of the request}. */
-    static PolicyExpression reading(String variable, String text) {
+    static PolicyExpression variableExpression(String variable, String text) {
         Compilation.Compiled compiled = (Compilation.Compiled)
                 Compiler.compile(text, Declarations.none().with(variable, Type.DYN));
         return new PolicyExpression.Compiled(text, compiled.program());
     }
 
     /** Returns the request with the objects that the policy may read for it. */
-    PolicyRequest provided(PolicyRequest request, ParamResolver known) {
+    PolicyRequest withVariables(PolicyRequest request, ParamResolver resolver) {
         if (byName.isEmpty()) {
             return request;
         }
         Fields lookups = name -> {
             Lookup lookup = byName.get(name);
-            return lookup == null ? null : lookup.objects(known, request.namespace());
+            return lookup == null ? null : lookup.objects(resolver, request.namespace());
         };
         return new ForwardingRequest(request) {
             @Override

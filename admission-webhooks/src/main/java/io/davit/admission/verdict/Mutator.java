@@ -21,7 +21,8 @@ public final class Mutator {
 
     Mutator(BoundPolicy<MutatingPolicy> bound, PolicyOptions options) {
         MutatingPolicy policy = bound.policy();
-        this.bound = new BoundPolicy<>(policy.withVariables(options.connected(policy.variables())), bound.bindings());
+        this.bound =
+                new BoundPolicy<>(policy.withVariables(options.bindVariables(policy.variables())), bound.bindings());
         this.options = options;
         this.constraints = options.withWorkloads(policy.constraint());
     }
@@ -60,7 +61,7 @@ public final class Mutator {
     }
 
     /** Returns the request with the objects that the policy may read for it. */
-    public PolicyRequest provided(PolicyRequest request, ParamResolver known) {
-        return options.provided(request, known);
+    public PolicyRequest withVariables(PolicyRequest request, ParamResolver resolver) {
+        return options.withVariables(request, resolver);
     }
 }

@@ -94,7 +94,7 @@ public final class Owners {
 
     /** Returns the controller of the request's object, followed by its own. */
     List<Owner> of(PolicyRequest request) {
-        ObjectNode object = Objects.requireNonNullElseGet(request.object(request.itself()), Json::object);
+        ObjectNode object = Objects.requireNonNullElseGet(request.object(request.requestVersion()), Json::object);
         String user = request.userInfo().path("username").asString("");
         Optional<Owner> parent = controller(object, request.namespace(), each -> !checksUser || each.is(user));
         if (parent.isEmpty()) {

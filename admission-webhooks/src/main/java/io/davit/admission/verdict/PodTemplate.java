@@ -16,7 +16,7 @@ public final class PodTemplate {
 
     PodTemplate(Workload resource, PolicyRequest request, PolicyRequest creation) {
         this.resource = resource;
-        this.workload = Objects.requireNonNull(request.object(request.itself()));
+        this.workload = Objects.requireNonNull(request.object(request.requestVersion()));
         this.creation = creation;
     }
 
@@ -25,8 +25,8 @@ public final class PodTemplate {
     }
 
     /** Returns the request that would create a pod for the workload. */
-    public PolicyRequest creating(ObjectNode pod) {
-        return RequestView.creating(creation, pod);
+    public PolicyRequest createRequest(ObjectNode pod) {
+        return RequestView.asCreate(creation, pod);
     }
 
     /** Returns a copy of the workload whose template has the changes that were made to {@link #pod()}. */

@@ -45,7 +45,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param kinds empty for all
  * @param namespaceSelector null if there is none; unless it is empty, it matches no cluster-scoped object but a Namespace
  * @param objectSelector null if there is none
- * @param end the instant at which the exception expires
+ * @param expiresAt the instant at which the exception expires
  */
 public record PolicyException(
         String name,
@@ -55,7 +55,7 @@ public record PolicyException(
         List<String> kinds,
         @Nullable LabelSelector namespaceSelector,
         @Nullable LabelSelector objectSelector,
-        Instant end) {
+        Instant expiresAt) {
 
     public static final GroupVersionKind KIND = new GroupVersionKind("davit.io", "v1", "PolicyException");
 
@@ -75,12 +75,12 @@ public record PolicyException(
                 spec.texts("kinds"),
                 selector(spec, "namespaceSelector", manifest),
                 selector(spec, "objectSelector", manifest),
-                end(spec));
+                parseExpiry(spec));
         spec.requiredText("reason");
         spec.end();
         exception.check(spec);
         if (!errors.isEmpty()) {
-            throw manifest.refused(errors.inOneLine());
+            throw manifest.rejected(errors.inOneLine());
         }
         return exception;
     }
@@ -108,7 +108,7 @@ public record PolicyException(
     }
 
     /** Parses the expiry. A date includes the whole day, in UTC. */
-    private static Instant end(Section spec) {
+    private static Instant parseExpiry(Section spec) {
         String text = spec.requiredText("until");
         try {
             return text.contains("T")
@@ -128,7 +128,7 @@ public record PolicyException(
 
     private void check(Section spec) {
         FieldErrors errors = spec.errors();
-        Names.dns1123Label(name).forEach(why -> errors.invalid(FieldPath.of("metadata", "name"), name, why));
+        Names.dns1123Label(name).forEach(reason -> errors.invalid(FieldPath.of("metadata", "name"), name, reason));
         if (policies.isEmpty()) {
             errors.required(spec.at("policies"), "specify at least one policy");
         }
@@ -146,8 +146,8 @@ public record PolicyException(
         kinds.stream()
                 .filter(each -> !KIND_NAME.matcher(each).matches())
                 .forEach(each -> errors.invalid(spec.at("kinds"), each, "must be a kind, such as Deployment"));
-        namespaces.forEach(
-                each -> Names.dns1123Label(each).forEach(why -> errors.invalid(spec.at("namespaces"), each, why)));
+        namespaces.forEach(each ->
+                Names.dns1123Label(each).forEach(reason -> errors.invalid(spec.at("namespaces"), each, reason)));
         names.stream()
                 .filter(each -> prefix(each).contains("*"))
                 .forEach(each -> errors.invalid(spec.at("names"), each, "may only contain * at the end"));
@@ -159,13 +159,14 @@ public record PolicyException(
 
     boolean covers(PolicyRequest request, Instant now) {
         return coversNamespace(request, now)
-                && (kinds.isEmpty() || kinds.contains(request.itself().kind().kind()))
+                && (kinds.isEmpty()
+                        || kinds.contains(request.requestVersion().kind().kind()))
                 && (names.isEmpty() || hasName(name(request)))
                 && (objectSelector == null || objectSelector.matches(labels(request)));
     }
 
     boolean coversNamespace(PolicyRequest request, Instant now) {
-        return now.isBefore(end)
+        return now.isBefore(expiresAt)
                 && (namespaces.isEmpty() || namespaces.contains(request.namespace()))
                 && (namespaceSelector == null
                         || namespaceSelector.isEverything()
@@ -184,8 +185,8 @@ public record PolicyException(
      */
     private static String name(PolicyRequest request) {
         ObjectNode object = request.operation().equals("DELETE")
-                ? request.oldObject(request.itself())
-                : request.object(request.itself());
+                ? request.oldObject(request.requestVersion())
+                : request.object(request.requestVersion());
         if (!request.name().isEmpty() || object == null) {
             return request.name();
         }
@@ -230,7 +231,7 @@ public record PolicyException(
                     .collect(Collectors.joining(" || ", "(", ")")));
         }
         all.add("([%1$s.?creationTimestamp] + %1$s.?managedFields.orValue([]).map(m, m.?time))".formatted(meta)
-                + ".all(t, t.orValue(null) == null || timestamp(t.value()) < timestamp('" + end + "'))");
+                + ".all(t, t.orValue(null) == null || timestamp(t.value()) < timestamp('" + expiresAt + "'))");
         return "!(" + String.join(" && ", all) + ")";
     }
 }

@@ -24,7 +24,7 @@ public final class PolicyExport {
         List<PolicyException> exceptions = manifests.stream()
                 .filter(each -> each.kind().equals(PolicyException.KIND))
                 .map(PolicyException::of)
-                .filter(each -> clock.instant().isBefore(each.end()))
+                .filter(each -> clock.instant().isBefore(each.expiresAt()))
                 .toList();
         List<ObjectNode> objects = new ArrayList<>();
         for (Manifest each : manifests) {
@@ -40,7 +40,7 @@ public final class PolicyExport {
                                     .policies()
                                     .contains(Meta.of(object).name()))) {
                 // A new object has no timestamp until it has been mutated.
-                throw each.refused(
+                throw each.rejected(
                         "an exception to a mutating policy cannot expire in an API server; use the webhook service");
             }
             if (PolicyObjects.isPolicy(object)) {

@@ -30,34 +30,34 @@ public final class PolicyFiles {
      * @throws io.davit.admission.manifest.UnreadableManifestException for the first manifest that is invalid, is a
      *     duplicate, or references an unknown policy
      */
-    public static List<Manifest> validated(Collection<Manifest> manifests, Collection<? extends JavaPolicy> java) {
+    public static List<Manifest> validate(Collection<Manifest> manifests, Collection<? extends JavaPolicy> java) {
         List<Manifest> all = manifests.stream()
-                .map(Lookups::declared)
-                .map(PolicyFiles::validated)
+                .map(Lookups::withPlaceholders)
+                .map(PolicyFiles::validate)
                 .toList();
         Set<String> titles = all.stream().map(Manifest::title).collect(Collectors.toCollection(HashSet::new));
         java.forEach(each -> titles.add(PolicyObjects.VALIDATING + " " + each.name()));
-        all.forEach(each -> named(each, titles).stream()
+        all.forEach(each -> referencedPolicies(each, titles).stream()
                 .filter(policy -> !titles.contains(policy))
                 .findFirst()
                 .ifPresent(missing -> {
-                    throw each.refused("it references the " + missing + ", which is not among the policies");
+                    throw each.rejected("it references the " + missing + ", which is not among the policies");
                 }));
         Map<String, Manifest> seen = new HashMap<>();
         for (Manifest each : all) {
             Manifest first = seen.putIfAbsent(each.title(), each);
             if (first != null) {
-                throw each.refused(each.title() + " is also defined in " + first.file());
+                throw each.rejected(each.title() + " is also defined in " + first.file());
             }
         }
         return all;
     }
 
-    private static Manifest validated(Manifest manifest) {
+    private static Manifest validate(Manifest manifest) {
         GroupVersionKind kind = manifest.kind();
         Optional<CheckableKind> builtIn = CheckableKind.of(kind);
         if (builtIn.isEmpty()) {
-            refuseMisspelled(manifest);
+            rejectMisspelled(manifest);
             return manifest;
         }
         ObjectNode object = manifest.object().deepCopy();
@@ -65,34 +65,34 @@ public final class PolicyFiles {
             metadata.remove("namespace");
         }
         try {
-            ObjectNode valid = builtIn.get().validated(object);
+            ObjectNode valid = builtIn.get().validate(object);
             if (builtIn.get().isNamespaced() && Meta.of(valid).namespace().isEmpty()) {
                 Meta.of(valid).namespace(DEFAULT_NAMESPACE);
             }
             return new Manifest(manifest.file(), manifest.line(), valid);
         } catch (ApiException e) {
-            throw manifest.refused(e.message());
+            throw manifest.rejected(e.message());
         }
     }
 
     /** Rejects misspelled policy kinds. Any other unknown kind may be a parameter. */
-    public static void refuseMisspelled(Manifest manifest) {
+    public static void rejectMisspelled(Manifest manifest) {
         GroupVersionKind kind = manifest.kind();
-        boolean meant = kind.group().startsWith("admissionregistration")
+        boolean isPolicyKind = kind.group().startsWith("admissionregistration")
                 || kind.kind().contains("AdmissionPolicy")
                 || kind.kind().equals(PolicyException.KIND.kind());
-        if (meant && !kind.equals(PolicyException.KIND)) {
-            throw manifest.refused("unknown kind " + kind.kind() + " in " + kind.apiVersion()
+        if (isPolicyKind && !kind.equals(PolicyException.KIND)) {
+            throw manifest.rejected("unknown kind " + kind.kind() + " in " + kind.apiVersion()
                     + "; policies and bindings are in admissionregistration.k8s.io/v1, exceptions in davit.io/v1");
         }
         if (kind.group().endsWith("kyverno.io") || kind.group().endsWith("gatekeeper.sh")) {
-            throw manifest.refused(kind.kind() + " of " + kind.apiVersion()
+            throw manifest.rejected(kind.kind() + " of " + kind.apiVersion()
                     + " is not evaluated here; write it as a ValidatingAdmissionPolicy");
         }
     }
 
     /** Returns the titles of the policies that a binding or exception references. */
-    private static List<String> named(Manifest manifest, Set<String> titles) {
+    private static List<String> referencedPolicies(Manifest manifest, Set<String> titles) {
         if (manifest.kind().equals(PolicyException.KIND)) {
             return PolicyException.of(manifest).policies().stream()
                     .map(name -> (titles.contains(PolicyObjects.MUTATING + " " + name)

@@ -54,40 +54,41 @@ record PolicyOptions(
     /**
      * Rejects a policy that has options where they would have no effect.
      *
-     * @param why a phrase that follows the annotation's name
+     * @param reason a phrase that follows the annotation's name
      */
-    static void requireNone(Manifest policy, String why) {
+    static void requireNone(Manifest policy, String reason) {
         PolicyOptions options = of(policy, ImageVerifier.offline());
         if (options.signatures != null) {
-            throw policy.refused("spec.verifyImages " + why);
+            throw policy.rejected("spec.verifyImages " + reason);
         }
         if (!options.workloads.isEmpty()) {
-            throw invalid(policy, PolicyObjects.POD_TEMPLATES, why);
+            throw invalid(policy, PolicyObjects.POD_TEMPLATES, reason);
         }
         if (options.allowsExistingViolations) {
-            throw invalid(policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS, why);
+            throw invalid(policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS, reason);
         }
         if (!options.lookups.byName().isEmpty()) {
-            throw invalid(policy, PolicyObjects.LOOKUPS, why);
+            throw invalid(policy, PolicyObjects.LOOKUPS, reason);
         }
     }
 
-    /** Returns a policy's variables, whose placeholders now read a {@linkplain #provided request}. */
-    Map<String, PolicyExpression> connected(Map<String, PolicyExpression> variables) {
-        return signatures == null ? lookups.connected(variables) : signatures.variables();
+    /** Returns a policy's variables, whose placeholders now read a {@linkplain #withVariables request}. */
+    Map<String, PolicyExpression> bindVariables(Map<String, PolicyExpression> variables) {
+        return signatures == null ? lookups.bindVariables(variables) : signatures.variables();
     }
 
     /** Returns the request with what the policy may read for it. */
-    PolicyRequest provided(PolicyRequest request, ParamResolver known) {
-        return signatures == null ? lookups.provided(request, known) : signatures.provided(request);
+    PolicyRequest withVariables(PolicyRequest request, ParamResolver resolver) {
+        return signatures == null ? lookups.withVariables(request, resolver) : signatures.withVariables(request);
     }
 
     /** Returns a policy's constraints with additional rules for the workloads. */
-    MatchConstraints withWorkloads(MatchConstraints own) {
+    MatchConstraints withWorkloads(MatchConstraints original) {
         List<ResourceRule> rules = Stream.concat(
-                        own.rules().stream(), workloads.stream().map(Workload::rule))
+                        original.rules().stream(), workloads.stream().map(Workload::rule))
                 .toList();
-        return new MatchConstraints(rules, own.excluded(), own.equivalent(), own.namespaces(), own.objects());
+        return new MatchConstraints(
+                rules, original.excluded(), original.equivalent(), original.namespaces(), original.objects());
     }
 
     private static List<Workload> workloads(Manifest policy, String value) {
@@ -115,7 +116,7 @@ record PolicyOptions(
         return Workload.values()[names.indexOf(resource)];
     }
 
-    static RuntimeException invalid(Manifest policy, String annotation, String why) {
-        return policy.refused("the annotation " + annotation + " " + why);
+    static RuntimeException invalid(Manifest policy, String annotation, String reason) {
+        return policy.rejected("the annotation " + annotation + " " + reason);
     }
 }

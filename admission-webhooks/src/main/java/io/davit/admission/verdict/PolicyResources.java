@@ -27,14 +27,14 @@ public final class PolicyResources {
      * @param action for a resource without {@code validationActions}
      * @throws io.davit.admission.manifest.UnreadableManifestException if a policy has invalid lookups or image rules
      */
-    public static List<Manifest> expanded(Collection<Manifest> manifests, Action action) {
+    public static List<Manifest> expand(Collection<Manifest> manifests, Action action) {
         return manifests.stream()
-                .flatMap(each -> expanded(each, action))
-                .map(Lookups::declared)
+                .flatMap(each -> expand(each, action))
+                .map(Lookups::withPlaceholders)
                 .toList();
     }
 
-    private static Stream<Manifest> expanded(Manifest resource, Action action) {
+    private static Stream<Manifest> expand(Manifest resource, Action action) {
         boolean validates = resource.kind().equals(VALIDATING);
         if (!validates && !resource.kind().equals(MUTATING)) {
             return Stream.of(resource);

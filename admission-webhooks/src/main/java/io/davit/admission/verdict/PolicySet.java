@@ -45,7 +45,7 @@ public final class PolicySet {
     private final PoliciesByResource<Mutator> mutatorsByResource;
     private final Map<String, List<PolicyException>> exceptions = new HashMap<>();
     private final Map<String, String> warnings = new TreeMap<>();
-    private final KnownObjects given;
+    private final KnownObjects suppliedObjects;
     private final Clock clock;
 
     /** Compiles policies for use outside the webhook service, where no image can be verified. */
@@ -63,8 +63,10 @@ public final class PolicySet {
      */
     public PolicySet(
             Collection<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock, ImageVerifier images) {
-        List<ObjectNode> objects =
-                manifests.stream().map(Lookups::declared).map(Manifest::object).toList();
+        List<ObjectNode> objects = manifests.stream()
+                .map(Lookups::withPlaceholders)
+                .map(Manifest::object)
+                .toList();
         List<BoundPolicy<ValidatingPolicy>> inCel = bound(objects, PolicyObjects.VALIDATING, ValidatingPolicy::of);
         Map<String, PolicyOptions> options = options(manifests, PolicyObjects.VALIDATING, images);
         inCel.forEach(each -> validators.add(
@@ -73,9 +75,9 @@ public final class PolicySet {
         // A CEL policy overrides a Java policy of the same name.
         inCel.forEach(each -> bindings.remove(each.policy().name()));
         for (JavaPolicy each : java) {
-            List<PolicyBinding> own = bindings.get(each.name());
-            if (own != null) {
-                validators.add(Validator.InJava.of(each, own));
+            List<PolicyBinding> policyBindings = bindings.get(each.name());
+            if (policyBindings != null) {
+                validators.add(Validator.InJava.of(each, policyBindings));
             }
         }
         validators.sort(Comparator.comparing(Validator::name));
@@ -98,7 +100,7 @@ public final class PolicySet {
                                 .add(exception)));
         objects.forEach(each -> ScaleGap.of(each)
                 .ifPresent(warning -> warnings.put(Meta.of(each).name(), warning)));
-        this.given = KnownObjects.of(objects);
+        this.suppliedObjects = KnownObjects.of(objects);
         this.clock = clock;
     }
 
@@ -110,13 +112,13 @@ public final class PolicySet {
         for (PolicySet part : parts) {
             validators.addAll(part.validators);
             warnings.putAll(part.warnings);
-            part.exceptions.forEach((policy, own) ->
-                    exceptions.computeIfAbsent(policy, any -> new ArrayList<>()).addAll(own));
+            part.exceptions.forEach((policy, policyExceptions) ->
+                    exceptions.computeIfAbsent(policy, any -> new ArrayList<>()).addAll(policyExceptions));
         }
         validators.sort(Comparator.comparing(Validator::name));
         validatorsByResource = new PoliciesByResource<>(validators, Validator::constraints);
         mutatorsByResource = new PoliciesByResource<>(mutators, Mutator::constraints);
-        given = parts.getFirst().given;
+        suppliedObjects = parts.getFirst().suppliedObjects;
         clock = parts.getFirst().clock;
     }
 
@@ -127,7 +129,7 @@ public final class PolicySet {
                     .warning()
                     .ifPresent(warning -> warnings.put(bound.policy().name(), warning));
             if (signatures.rule().pinsDigests()) {
-                mutators.add(new Mutator(signatures.pinning(bound), options));
+                mutators.add(new Mutator(signatures.digestPinningPolicy(bound), options));
             }
         }
     }
@@ -171,25 +173,26 @@ public final class PolicySet {
     }
 
     /** Evaluates the validating policies that match a request, in order of name. */
-    public List<Result> judge(PolicyRequest request, KnownObjects known) {
-        return judge(request, known, any -> true);
+    public List<Result> validate(PolicyRequest request, KnownObjects knownObjects) {
+        return validate(request, knownObjects, any -> true);
     }
 
     /** Evaluates only the policies whose match constraints satisfy the predicate. */
-    public List<Result> judge(PolicyRequest request, KnownObjects known, Predicate<MatchConstraints> chosen) {
-        int evictions = known.evictions();
-        ParamResolver params = params(known);
+    public List<Result> validate(
+            PolicyRequest request, KnownObjects knownObjects, Predicate<MatchConstraints> selected) {
+        int evictions = knownObjects.evictions();
+        ParamResolver params = params(knownObjects);
         List<Result> results = new ArrayList<>();
         for (Validator validator :
-                validatorsByResource.of(request.itself().resource().groupResource())) {
-            if (!chosen.test(validator.constraints())) {
+                validatorsByResource.of(request.requestVersion().resource().groupResource())) {
+            if (!selected.test(validator.constraints())) {
                 continue;
             }
-            long began = System.nanoTime();
+            long startTime = System.nanoTime();
             PolicyRequest subject = validator.subject(request);
-            Validator.Said said = validator.evaluate(subject, params);
-            if (said != null) {
-                List<Result.Violation> violations = said.violations();
+            Validator.RawResult rawResult = validator.evaluate(subject, params);
+            if (rawResult != null) {
+                List<Result.Violation> violations = rawResult.violations();
                 String exception = "";
                 if (!violations.isEmpty()) {
                     ExistingViolations existing = new ExistingViolations(validator, request, params);
@@ -198,13 +201,17 @@ public final class PolicySet {
                             validator.name(),
                             request,
                             subject,
-                            owner -> owner.current() || existing.of(owner).containsAll(said.violations()));
+                            owner -> owner.current() || existing.of(owner).containsAll(rawResult.violations()));
                 }
                 results.add(new Result(
-                        validator.name(), violations, exception, said.annotations(), System.nanoTime() - began));
+                        validator.name(),
+                        violations,
+                        exception,
+                        rawResult.annotations(),
+                        System.nanoTime() - startTime));
             }
         }
-        return known.evictions() == evictions ? results : judge(request, known, chosen);
+        return knownObjects.evictions() == evictions ? results : validate(request, knownObjects, selected);
     }
 
     /**
@@ -247,9 +254,9 @@ public final class PolicySet {
                 .toList();
     }
 
-    public List<PolicyScope> mutatingScopes(Predicate<Mutator> chosen) {
+    public List<PolicyScope> mutatingScopes(Predicate<Mutator> selected) {
         return mutators.stream()
-                .filter(chosen)
+                .filter(selected)
                 .flatMap(each -> PolicyScope.of(each.bound(), each.options(), exceptionsFrom(each.name())))
                 .toList();
     }
@@ -259,12 +266,12 @@ public final class PolicySet {
         return mutatorsByResource.of(resource);
     }
 
-    public ParamResolver params(KnownObjects known) {
-        return new ParamResolver(given, known);
+    public ParamResolver params(KnownObjects knownObjects) {
+        return new ParamResolver(suppliedObjects, knownObjects);
     }
 
     /** Returns the match constraints of the validating policies, by name. */
-    public SortedMap<String, MatchConstraints> validating() {
+    public SortedMap<String, MatchConstraints> validatingConstraints() {
         SortedMap<String, MatchConstraints> all = new TreeMap<>();
         validators.forEach(each -> all.put(each.name(), each.constraints()));
         return all;
@@ -301,40 +308,42 @@ public final class PolicySet {
     }
 
     /** Returns the disjoint sets of additional cluster objects that the policies read. */
-    public Set<RequiredObjects> needed() {
-        Set<RequiredObjects> needed = new LinkedHashSet<>(List.of(new RequiredObjects(KnownObjects.NAMESPACE, "")));
-        needed.addAll(reads());
-        Set<RequiredObjects> all = Set.copyOf(needed);
-        needed.removeIf(each -> !each.namespace().isEmpty() && all.contains(new RequiredObjects(each.kind(), "")));
-        return needed;
+    public Set<RequiredObjects> requiredObjects() {
+        Set<RequiredObjects> required = new LinkedHashSet<>(List.of(new RequiredObjects(KnownObjects.NAMESPACE, "")));
+        required.addAll(reads());
+        Set<RequiredObjects> all = Set.copyOf(required);
+        required.removeIf(each -> !each.namespace().isEmpty() && all.contains(new RequiredObjects(each.kind(), "")));
+        return required;
     }
 
     /** Returns the parameters and lookups of the policies, which may overlap. */
     public Set<RequiredObjects> reads() {
-        Set<RequiredObjects> needed = new LinkedHashSet<>();
+        Set<RequiredObjects> required = new LinkedHashSet<>();
         for (Validator validator : validators) {
             switch (validator) {
                 case Validator.InCel cel -> {
-                    addParams(cel.bound(), needed);
-                    cel.options().lookups().byName().values().forEach(each -> needed.add(each.required()));
+                    addParams(cel.bound(), required);
+                    cel.options().lookups().byName().values().forEach(each -> required.add(each.required()));
                 }
                 case Validator.InJava java ->
-                    java.policy().reads().forEach(kind -> needed.add(new RequiredObjects(kind, "")));
+                    java.policy().reads().forEach(kind -> required.add(new RequiredObjects(kind, "")));
             }
         }
         for (Mutator mutator : mutators) {
-            addParams(mutator.bound(), needed);
-            mutator.options().lookups().byName().values().forEach(each -> needed.add(each.required()));
+            addParams(mutator.bound(), required);
+            mutator.options().lookups().byName().values().forEach(each -> required.add(each.required()));
         }
-        return needed;
+        return required;
     }
 
-    private void addParams(BoundPolicy<?> bound, Set<RequiredObjects> needed) {
+    private void addParams(BoundPolicy<?> bound, Set<RequiredObjects> required) {
         ParamKind kind = bound.policy().params();
         for (PolicyBinding binding : bound.bindings()) {
             ParamReference reference = binding.params();
-            if (kind != null && reference != null && !ParamResolver.isGiven(given, kind.kind(), reference)) {
-                needed.add(new RequiredObjects(kind.kind(), reference.namespace()));
+            if (kind != null
+                    && reference != null
+                    && !ParamResolver.isSupplied(suppliedObjects, kind.kind(), reference)) {
+                required.add(new RequiredObjects(kind.kind(), reference.namespace()));
             }
         }
     }

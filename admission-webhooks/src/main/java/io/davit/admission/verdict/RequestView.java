@@ -12,26 +12,26 @@ import tools.jackson.databind.node.ObjectNode;
 /** A request by the same user in the same namespace as another, but for other objects. */
 final class RequestView extends ForwardingRequest {
 
-    private final MatchedVersion itself;
+    private final MatchedVersion requestVersion;
     private final ObjectNode object;
     private final @Nullable ObjectNode old;
 
     /** @param old null for a create request */
-    RequestView(PolicyRequest request, MatchedVersion itself, ObjectNode object, @Nullable ObjectNode old) {
+    RequestView(PolicyRequest request, MatchedVersion requestVersion, ObjectNode object, @Nullable ObjectNode old) {
         super(request);
-        this.itself = itself;
+        this.requestVersion = requestVersion;
         this.object = object;
         this.old = old;
     }
 
     /** Returns the request that would create an object of the same resource. */
-    static RequestView creating(PolicyRequest request, ObjectNode object) {
-        return new RequestView(request, request.itself(), object, null);
+    static RequestView asCreate(PolicyRequest request, ObjectNode object) {
+        return new RequestView(request, request.requestVersion(), object, null);
     }
 
     /** Returns the request that would update an object of the same resource without changing it. */
-    static RequestView keeping(PolicyRequest request, ObjectNode object) {
-        return new RequestView(request, request.itself(), object, object);
+    static RequestView asNoOpUpdate(PolicyRequest request, ObjectNode object) {
+        return new RequestView(request, request.requestVersion(), object, object);
     }
 
     @Override
@@ -40,13 +40,13 @@ final class RequestView extends ForwardingRequest {
     }
 
     @Override
-    public MatchedVersion itself() {
-        return itself;
+    public MatchedVersion requestVersion() {
+        return requestVersion;
     }
 
     @Override
     public List<MatchedVersion> equivalents() {
-        return itself.equals(super.itself()) ? super.equivalents() : List.of();
+        return requestVersion.equals(super.requestVersion()) ? super.equivalents() : List.of();
     }
 
     @Override
@@ -56,7 +56,7 @@ final class RequestView extends ForwardingRequest {
 
     @Override
     public Map<String, String> namespaceLabels() {
-        return ReviewedRequest.isNamespace(itself.resource()) ? labels() : super.namespaceLabels();
+        return ReviewedRequest.isNamespace(requestVersion.resource()) ? labels() : super.namespaceLabels();
     }
 
     @Override

@@ -28,7 +28,7 @@ public record Result(
     }
 
     /** Returns the violations that are not exempt. */
-    public List<Violation> counting() {
+    public List<Violation> nonExemptViolations() {
         return exception.isEmpty() ? violations : List.of();
     }
 
@@ -44,7 +44,7 @@ public record Result(
     }
 
     public boolean isAudited() {
-        return !counting().isEmpty() && has(Action.Audit);
+        return !nonExemptViolations().isEmpty() && has(Action.Audit);
     }
 
     private boolean has(Action action) {

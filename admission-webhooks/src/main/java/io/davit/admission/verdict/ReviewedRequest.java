@@ -27,17 +27,17 @@ import tools.jackson.databind.node.StringNode;
  */
 public final class ReviewedRequest implements PolicyRequest {
 
-    private static final String NOBODY = "system:serviceaccount:default:default";
+    private static final String DEFAULT_USER = "system:serviceaccount:default:default";
 
     /** Less than the webhook's timeout, after which {@code failurePolicy: Ignore} would admit the request. */
     private static final Duration REVIEW_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration SCAN_TIMEOUT = Duration.ofSeconds(10);
 
-    private final long received = System.nanoTime();
+    private final long receivedAt = System.nanoTime();
     private final ObjectNode request;
-    private final MatchedVersion itself;
-    private final MatchedVersion sent;
+    private final MatchedVersion requestVersion;
+    private final MatchedVersion sentVersion;
     private final String operation;
     private final String subresource;
     private final String name;
@@ -58,17 +58,17 @@ public final class ReviewedRequest implements PolicyRequest {
     public ReviewedRequest(
             ObjectNode request, Function<String, ObjectNode> namespaces, Function<ObjectNode, Authorizer> authorizers) {
         this.request = request;
-        this.sent = version(request.path("resource"), request.path("kind"));
-        this.itself = request.hasNonNull("requestResource")
+        this.sentVersion = version(request.path("resource"), request.path("kind"));
+        this.requestVersion = request.hasNonNull("requestResource")
                 ? version(request.path("requestResource"), request.path("requestKind"))
-                : sent;
+                : sentVersion;
         this.operation = text(request, "operation");
         this.subresource = text(request, "subResource");
         this.name = text(request, "name");
         this.namespace = text(request, "namespace");
         this.namespaces = namespaces;
         this.authorizers = authorizers;
-        this.object = request.get("object") instanceof ObjectNode present ? present : null;
+        this.object = request.get("object") instanceof ObjectNode existing ? existing : null;
     }
 
     /**
@@ -76,13 +76,14 @@ public final class ReviewedRequest implements PolicyRequest {
      *
      * @param object the object with its defaults
      */
-    public static ReviewedRequest creating(
+    public static ReviewedRequest forCreate(
             GroupVersionResource resource, ObjectNode object, Function<String, ObjectNode> namespaces) {
-        ObjectNode request = about(resource, object).put("operation", "CREATE").put("dryRun", true);
+        ObjectNode request =
+                identifyingFields(resource, object).put("operation", "CREATE").put("dryRun", true);
         request.set("object", object);
         request.putObject("options").put("apiVersion", "meta.k8s.io/v1").put("kind", "CreateOptions");
         request.putObject("userInfo")
-                .put("username", KubernetesObjects.isUnmodified(object) ? KubernetesObjects.CREATOR : NOBODY)
+                .put("username", KubernetesObjects.isUnmodified(object) ? KubernetesObjects.CREATOR : DEFAULT_USER)
                 .putArray("groups")
                 .add("system:serviceaccounts")
                 .add("system:authenticated");
@@ -90,7 +91,7 @@ public final class ReviewedRequest implements PolicyRequest {
     }
 
     /** Returns the request fields that identify an object. */
-    public static ObjectNode about(GroupVersionResource resource, ObjectNode object) {
+    public static ObjectNode identifyingFields(GroupVersionResource resource, ObjectNode object) {
         GroupVersionKind kind = Manifest.kindOf(object);
         Meta meta = Meta.of(object);
         ObjectNode request = Json.object()
@@ -119,8 +120,8 @@ public final class ReviewedRequest implements PolicyRequest {
     }
 
     /** Returns the version of the request's objects. */
-    public MatchedVersion sent() {
-        return sent;
+    public MatchedVersion sentVersion() {
+        return sentVersion;
     }
 
     /**
@@ -128,7 +129,7 @@ public final class ReviewedRequest implements PolicyRequest {
      * requested version receives it in a separate review.
      */
     public boolean isFor(MatchConstraints constraints) {
-        return sent.equals(itself) || sent.equals(constraints.match(this));
+        return sentVersion.equals(requestVersion) || sentVersion.equals(constraints.match(this));
     }
 
     /** Lets the object inherit exceptions and existing violations. Its owners are read only if that could matter. */
@@ -154,7 +155,7 @@ public final class ReviewedRequest implements PolicyRequest {
 
     /** Returns the {@link System#nanoTime()} until which policies may wait for other services. */
     long deadline() {
-        return received + (isAwaited() ? REVIEW_TIMEOUT : SCAN_TIMEOUT).toNanos();
+        return receivedAt + (isAwaited() ? REVIEW_TIMEOUT : SCAN_TIMEOUT).toNanos();
     }
 
     /** Replaces the request's object with a mutated one. */
@@ -169,13 +170,13 @@ public final class ReviewedRequest implements PolicyRequest {
     }
 
     @Override
-    public MatchedVersion itself() {
-        return itself;
+    public MatchedVersion requestVersion() {
+        return requestVersion;
     }
 
     @Override
     public List<MatchedVersion> equivalents() {
-        return sent.equals(itself) ? List.of() : List.of(sent);
+        return sentVersion.equals(requestVersion) ? List.of() : List.of(sentVersion);
     }
 
     @Override
@@ -199,13 +200,13 @@ public final class ReviewedRequest implements PolicyRequest {
 
     @Override
     public boolean hasNamespace() {
-        return !namespace.isEmpty() || isNamespace(itself.resource());
+        return !namespace.isEmpty() || isNamespace(requestVersion.resource());
     }
 
     @Override
     public Map<String, String> namespaceLabels() {
         if (namespaceLabels == null) {
-            boolean isWritten = isNamespace(itself.resource()) && subresource.isEmpty();
+            boolean isWritten = isNamespace(requestVersion.resource()) && subresource.isEmpty();
             namespaceLabels = Meta.of(isWritten && object != null ? object : storedNamespace())
                     .labels();
         }
@@ -214,7 +215,7 @@ public final class ReviewedRequest implements PolicyRequest {
 
     @Override
     public @Nullable ObjectNode namespaceObject() {
-        return namespace.isEmpty() || isNamespace(itself.resource()) ? null : storedNamespace();
+        return namespace.isEmpty() || isNamespace(requestVersion.resource()) ? null : storedNamespace();
     }
 
     private ObjectNode storedNamespace() {
@@ -231,7 +232,7 @@ public final class ReviewedRequest implements PolicyRequest {
 
     @Override
     public @Nullable Map<String, String> oldLabels() {
-        ObjectNode old = oldObject(sent);
+        ObjectNode old = oldObject(sentVersion);
         return old == null ? null : Meta.of(old).labels();
     }
 

@@ -33,7 +33,7 @@ sealed interface Validator {
 
     /** Returns null if the policy does not match the request. */
     @Nullable
-    Said evaluate(PolicyRequest request, ParamResolver known);
+    RawResult evaluate(PolicyRequest request, ParamResolver resolver);
 
     /**
      * Returns the request that the policy evaluates: a pod's creation if it checks the request's pod template and does
@@ -44,9 +44,9 @@ sealed interface Validator {
     }
 
     /** A {@link Result} before exceptions are applied. */
-    record Said(List<Violation> violations, Map<String, String> annotations) {
+    record RawResult(List<Violation> violations, Map<String, String> annotations) {
 
-        static final Said NOTHING = new Said(List.of(), Map.of());
+        static final RawResult EMPTY = new RawResult(List.of(), Map.of());
     }
 
     /** @param constraints the policy's own, and those of the workloads whose templates it checks */
@@ -56,7 +56,8 @@ sealed interface Validator {
         static InCel of(BoundPolicy<ValidatingPolicy> bound, PolicyOptions options) {
             ValidatingPolicy policy = bound.policy();
             return new InCel(
-                    new BoundPolicy<>(policy.withVariables(options.connected(policy.variables())), bound.bindings()),
+                    new BoundPolicy<>(
+                            policy.withVariables(options.bindVariables(policy.variables())), bound.bindings()),
                     options,
                     options.withWorkloads(policy.constraint()));
         }
@@ -78,33 +79,36 @@ sealed interface Validator {
         }
 
         @Override
-        public @Nullable Said evaluate(PolicyRequest request, ParamResolver known) {
-            ValidationResults found =
-                    ValidationResults.withLazyMessages(List.of(bound), options.provided(request, known), known);
-            if (found.refusals().isEmpty()
-                    && found.warnings().isEmpty()
-                    && found.annotations().isEmpty()) {
-                return found.evaluated().isEmpty() ? null : Said.NOTHING;
+        public @Nullable RawResult evaluate(PolicyRequest request, ParamResolver resolver) {
+            ValidationResults results = ValidationResults.withLazyMessages(
+                    List.of(bound), options.withVariables(request, resolver), resolver);
+            if (results.rejections().isEmpty()
+                    && results.warnings().isEmpty()
+                    && results.annotations().isEmpty()) {
+                return results.evaluatedPolicies().isEmpty() ? null : RawResult.EMPTY;
             }
             List<Violation> violations = new ArrayList<>();
-            found.refusals()
+            results.rejections()
                     .forEach(each -> actions(each)
-                            .forEach(action -> violations.add(new Violation(action, each.why(), each.reason()))));
-            found.warnings().forEach(each -> violations.add(new Violation(Action.Warn, each.why(), Reason.INVALID)));
-            found.audited().forEach(each -> violations.add(new Violation(Action.Audit, each.why(), Reason.INVALID)));
+                            .forEach(action ->
+                                    violations.add(new Violation(action, each.explanation(), each.reason()))));
+            results.warnings()
+                    .forEach(each -> violations.add(new Violation(Action.Warn, each.reason(), Reason.INVALID)));
+            results.auditFailures()
+                    .forEach(each -> violations.add(new Violation(Action.Audit, each.reason(), Reason.INVALID)));
             Map<String, String> annotations = new LinkedHashMap<>();
-            found.annotations().forEach(each -> annotations.put(each.key(), each.value()));
+            results.annotations().forEach(each -> annotations.put(each.key(), each.value()));
             annotations.remove(ValidationResults.FAILURE);
-            return new Said(violations, annotations);
+            return new RawResult(violations, annotations);
         }
 
         /** A misconfigured binding denies regardless of its actions, but evicted parameters must not make an Audit policy deny. */
-        private List<Action> actions(ValidationResults.Refusal refusal) {
-            if (!refusal.why().endsWith(KnownObjects.OVER_BUDGET)) {
+        private List<Action> actions(ValidationResults.Rejection rejection) {
+            if (!rejection.explanation().endsWith(KnownObjects.OVER_BUDGET)) {
                 return List.of(Action.Deny);
             }
             return bound.bindings().stream()
-                    .filter(binding -> binding.name().equals(refusal.binding()))
+                    .filter(binding -> binding.name().equals(rejection.binding()))
                     .flatMap(binding -> binding.actions().stream())
                     .map(Action::valueOf)
                     .toList();
@@ -137,7 +141,7 @@ sealed interface Validator {
         }
 
         @Override
-        public @Nullable Said evaluate(PolicyRequest request, ParamResolver known) {
+        public @Nullable RawResult evaluate(PolicyRequest request, ParamResolver resolver) {
             MatchedVersion as = constraints.match(request);
             ObjectNode object = as == null ? null : request.object(as);
             if (as == null || object == null) {
@@ -153,12 +157,12 @@ sealed interface Validator {
                 return null;
             }
             List<String> unavailable = policy.reads().stream()
-                    .flatMap(kind -> known.others().unavailable(new RequiredObjects(kind, "")).stream())
+                    .flatMap(kind -> resolver.clusterObjects().unavailable(new RequiredObjects(kind, "")).stream())
                     .toList();
             List<String> messages = unavailable.isEmpty()
-                    ? policy.violations(object, request.oldObject(as), known.others())
+                    ? policy.violations(object, request.oldObject(as), resolver.clusterObjects())
                     : unavailable;
-            return new Said(
+            return new RawResult(
                     messages.stream()
                             .flatMap(message ->
                                     actions.stream().map(action -> new Violation(action, message, Reason.INVALID)))

@@ -53,9 +53,9 @@ enum Workload {
      * immutable. A Deployment finds its ReplicaSet by comparing templates, and would keep creating new ones.
      */
     boolean isMutable(PolicyRequest request) {
-        ObjectNode workload = request.object(request.itself());
+        ObjectNode workload = request.object(request.requestVersion());
         return workload != null
-                && request.itself().resource().equals(resource)
+                && request.requestVersion().resource().equals(resource)
                 && switch (this) {
                     case JOBS -> request.operation().equals("CREATE");
                     case REPLICASETS, REPLICATIONCONTROLLERS ->
@@ -83,12 +83,12 @@ enum Workload {
      */
     @Nullable
     PolicyRequest podCreation(PolicyRequest request) {
-        if (!request.itself().resource().equals(resource)
+        if (!request.requestVersion().resource().equals(resource)
                 || !request.subresource().isEmpty()) {
             return null;
         }
-        ObjectNode workload = request.object(request.itself());
-        ObjectNode old = request.oldObject(request.itself());
+        ObjectNode workload = request.object(request.requestVersion());
+        ObjectNode old = request.oldObject(request.requestVersion());
         if (workload == null
                 || !(workload.at(template) instanceof ObjectNode written)
                 || (old != null && written.equals(old.at(template)))) {

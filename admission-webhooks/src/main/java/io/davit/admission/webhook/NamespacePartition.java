@@ -34,7 +34,7 @@ record NamespacePartition(List<List<Requirement>> parts, Set<List<Requirement>> 
     }
 
     static boolean overlap(List<Requirement> part, List<Requirement> selector) {
-        return Selectors.isSatisfiable(both(part, selector));
+        return Selectors.isSatisfiable(concat(part, selector));
     }
 
     /** Selectors have no disjunction, so the rest of the part takes one piece for each requirement. */
@@ -42,20 +42,20 @@ record NamespacePartition(List<List<Requirement>> parts, Set<List<Requirement>> 
         if (!overlap(part, selector)) {
             return List.of(part);
         }
-        List<List<Requirement>> pieces = new ArrayList<>();
+        List<List<Requirement>> parts = new ArrayList<>();
         List<Requirement> inside = part;
         for (Requirement each : selector) {
-            List<Requirement> outside = both(inside, List.of(Selectors.negate(each)));
+            List<Requirement> outside = concat(inside, List.of(Selectors.negate(each)));
             if (Selectors.isSatisfiable(outside)) {
-                pieces.add(outside);
-                inside = both(inside, List.of(each));
+                parts.add(outside);
+                inside = concat(inside, List.of(each));
             }
         }
-        pieces.add(inside);
-        return pieces;
+        parts.add(inside);
+        return parts;
     }
 
-    private static List<Requirement> both(List<Requirement> one, List<Requirement> other) {
+    private static List<Requirement> concat(List<Requirement> one, List<Requirement> other) {
         return Stream.concat(one.stream(), other.stream()).toList();
     }
 }

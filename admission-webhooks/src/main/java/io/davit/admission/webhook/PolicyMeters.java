@@ -18,7 +18,7 @@ final class PolicyMeters {
             .toArray(Duration[]::new);
 
     private final MeterRegistry registry;
-    private final Map<Series, Timer> known = new ConcurrentHashMap<>();
+    private final Map<Series, Timer> timers = new ConcurrentHashMap<>();
 
     private record Series(String policy, Result.Outcome outcome) {}
 
@@ -27,7 +27,7 @@ final class PolicyMeters {
     }
 
     void add(Result result, Result.Outcome outcome) {
-        known.computeIfAbsent(new Series(result.policy(), outcome), this::timer)
+        timers.computeIfAbsent(new Series(result.policy(), outcome), this::timer)
                 .record(result.nanos(), TimeUnit.NANOSECONDS);
     }
 

@@ -118,23 +118,24 @@ public final class PolicyWebhook implements ReviewEndpoint {
     }
 
     private boolean invokes(Mutator mutator) {
-        return !isReinvoked() || mutator.bound().policy().reinvoked();
+        return !isReinvoked() || mutator.bound().policy().reinvokeIfNeeded();
     }
 
     private List<Result> evaluate(ReviewedRequest request) {
         return mutates()
                 ? MutatingPolicyChain.applyOnce(
                         policies.get(), request, lookups.known(), lookups.types(), this::invokes)
-                : policies.get().judge(request, lookups.known(), request::isFor);
+                : policies.get().validate(request, lookups.known(), request::isFor);
     }
 
     @Override
     public AdmissionReviews.Answer answer(byte[] review) {
-        ObjectNode asked = ReviewResponse.request(review);
-        ReviewedRequest request = new ReviewedRequest(asked, lookups.namespaces(), lookups.authorizers());
+        ObjectNode admissionRequest = ReviewResponse.request(review);
+        ReviewedRequest request = new ReviewedRequest(admissionRequest, lookups.namespaces(), lookups.authorizers());
         request.inheritFrom(lookups.owners());
-        ObjectNode before = request.object(request.sent());
-        ReviewResponse response = new ReviewResponse(asked.path("uid").asString(""));
+        ObjectNode before = request.object(request.sentVersion());
+        ReviewResponse response =
+                new ReviewResponse(admissionRequest.path("uid").asString(""));
         try {
             for (Result result : evaluate(request)) {
                 Result.Outcome outcome = result.outcome();
@@ -145,12 +146,12 @@ public final class PolicyWebhook implements ReviewEndpoint {
                 response.add(result);
             }
         } catch (ApiException e) {
-            response.refuse(e.reason(), e.message());
+            response.reject(e.reason(), e.message());
         }
-        ObjectNode after = request.object(request.sent());
+        ObjectNode after = request.object(request.sentVersion());
         if (mutates() && before != null && after != null) {
             response.patch(JsonPatchDiff.between(before, after));
         }
-        return response.answer();
+        return response.build();
     }
 }

@@ -42,7 +42,7 @@ final class PortableConditions {
                     "object.metadata.?ownerReferences != oldObject.metadata.?ownerReferences"));
 
     /** The conditions of the built-in policies, which never fail. */
-    private static final Set<String> BUILT_IN = BuiltInPolicies.chosen(
+    private static final Set<String> BUILT_IN = BuiltInPolicies.manifestsFor(
                     BuiltInPolicies.names().stream().collect(Collectors.toMap(name -> name, name -> Action.Deny)),
                     Map.of())
             .stream()

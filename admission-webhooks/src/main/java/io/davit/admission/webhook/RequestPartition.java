@@ -32,7 +32,7 @@ final class RequestPartition {
                     "request.userInfo.?username.orValue('') == 'system:kube-controller-manager'"));
 
     private final List<PolicyScope> all;
-    private final List<PolicyScope> rejecting;
+    private final List<PolicyScope> failClosedScopes;
     private final NamespacePartition namespaces;
     private final boolean mutates;
     private final boolean converted;
@@ -51,44 +51,47 @@ final class RequestPartition {
             List<Requirement> namespaces,
             String condition) {
 
-        static Part whole(FailurePolicy failurePolicy, List<PolicyScope> scopes) {
+        static Part singlePart(FailurePolicy failurePolicy, List<PolicyScope> scopes) {
             return new Part("", failurePolicy, scopes, List.of(), TRUE);
         }
     }
 
     RequestPartition(List<PolicyScope> scopes, boolean mutates, boolean converted, Detail detail) {
         this.all = scopes;
-        this.rejecting = scopes.stream().filter(PolicyScope::rejects).toList();
-        this.namespaces = NamespacePartition.by(
-                rejecting.stream().map(PolicyScope::namespaceLabels).distinct().toList());
+        this.failClosedScopes = scopes.stream().filter(PolicyScope::rejects).toList();
+        this.namespaces = NamespacePartition.by(failClosedScopes.stream()
+                .map(PolicyScope::namespaceLabels)
+                .distinct()
+                .toList());
         this.mutates = mutates;
         this.converted = converted;
         this.detail = detail;
     }
 
     List<Part> parts() {
-        String anywhere = closed(rejecting.stream()
+        String anyNamespace = closed(failClosedScopes.stream()
                 .map(each -> isSelective(each)
                         ? claim(each, true).forClusterScope()
                         : claim(each, each.namespaceLabels().isEmpty()).text()));
         boolean divided = !namespaces.selectors().isEmpty();
         List<Part> parts = new ArrayList<>();
-        parts.add(new Part("", FailurePolicy.Fail, rejecting, List.of(), and(anywhere, isMutated(List.of()))));
+        parts.add(
+                new Part("", FailurePolicy.Fail, failClosedScopes, List.of(), and(anyNamespace, isMutated(List.of()))));
         parts.add(new Part(
                 "open.",
                 FailurePolicy.Ignore,
                 all,
                 List.of(),
-                and(divided ? ScopeExpression.IS_CLUSTER_SCOPED : TRUE, not(anywhere))));
+                and(divided ? ScopeExpression.IS_CLUSTER_SCOPED : TRUE, not(anyNamespace))));
         if (divided) {
-            String remaining = and(not(ScopeExpression.IS_CLUSTER_SCOPED), not(anywhere));
-            namespaces.parts().forEach(part -> parts.addAll(within(part, remaining)));
+            String remaining = and(not(ScopeExpression.IS_CLUSTER_SCOPED), not(anyNamespace));
+            namespaces.parts().forEach(part -> parts.addAll(subdivide(part, remaining)));
         }
         return parts.stream().filter(part -> !part.condition().equals(FALSE)).toList();
     }
 
-    private List<Part> within(List<Requirement> part, String remaining) {
-        List<PolicyScope> selecting = rejecting.stream()
+    private List<Part> subdivide(List<Requirement> part, String remaining) {
+        List<PolicyScope> selecting = failClosedScopes.stream()
                 .filter(each -> isSelective(each) && NamespacePartition.overlap(part, each.namespaceLabels()))
                 .toList();
         String closed = or(selecting.stream().map(each -> claim(each, true).text()));

@@ -26,8 +26,8 @@ final class ReviewResponse {
     private static final String KIND = "AdmissionReview";
 
     private final ObjectNode response;
-    private final Set<String> refusals = new LinkedHashSet<>();
-    private final ArrayNode audited = Json.array();
+    private final Set<String> rejections = new LinkedHashSet<>();
+    private final ArrayNode auditEntries = Json.array();
     private final List<String> exceptions = new ArrayList<>();
     private Reason reason = Reason.INVALID;
 
@@ -58,12 +58,13 @@ final class ReviewResponse {
     }
 
     void add(Result result) {
-        for (Result.Violation violation : result.counting()) {
+        for (Result.Violation violation : result.nonExemptViolations()) {
             String message = violation.message() + " (" + result.policy() + ")";
             switch (violation.action()) {
-                case Deny -> refuse(violation.reason(), message);
+                case Deny -> reject(violation.reason(), message);
                 case Warn -> response.withArrayProperty("warnings").add(message);
-                case Audit -> audited.addObject().put("policy", result.policy()).put("message", violation.message());
+                case Audit ->
+                    auditEntries.addObject().put("policy", result.policy()).put("message", violation.message());
             }
         }
         if (!result.exception().isEmpty()) {
@@ -74,15 +75,15 @@ final class ReviewResponse {
     }
 
     /** Denies the request. The first denial determines the reason. */
-    void refuse(Reason why, String message) {
-        if (refusals.isEmpty()) {
-            reason = why;
+    void reject(Reason statusReason, String message) {
+        if (rejections.isEmpty()) {
+            reason = statusReason;
         }
-        refusals.add(message);
+        rejections.add(message);
     }
 
     void patch(ArrayNode operations) {
-        if (refusals.isEmpty() && !operations.isEmpty()) {
+        if (rejections.isEmpty() && !operations.isEmpty()) {
             response.put("patchType", "JSONPatch")
                     .put("patch", Base64.getEncoder().encodeToString(Json.bytes(operations)));
         }
@@ -92,22 +93,22 @@ final class ReviewResponse {
         response.withObjectProperty("auditAnnotations").put(key, value);
     }
 
-    AdmissionReviews.Answer answer() {
-        response.put("allowed", refusals.isEmpty());
-        if (!refusals.isEmpty()) {
+    AdmissionReviews.Answer build() {
+        response.put("allowed", rejections.isEmpty());
+        if (!rejections.isEmpty()) {
             response.putObject("status")
                     .put("code", reason.code())
                     .put("reason", reason.word())
-                    .put("message", String.join("; ", refusals));
+                    .put("message", String.join("; ", rejections));
         }
-        if (!audited.isEmpty()) {
-            annotate("validation_failure", Json.text(audited));
+        if (!auditEntries.isEmpty()) {
+            annotate("validation_failure", Json.text(auditEntries));
         }
         if (!exceptions.isEmpty()) {
             annotate("exceptions", String.join(", ", exceptions));
         }
         ObjectNode review = Json.object().put("apiVersion", VERSION).put("kind", KIND);
         review.set("response", response);
-        return new AdmissionReviews.Answer(refusals.isEmpty(), Json.bytes(review));
+        return new AdmissionReviews.Answer(rejections.isEmpty(), Json.bytes(review));
     }
 }

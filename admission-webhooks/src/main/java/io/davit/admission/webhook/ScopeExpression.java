@@ -45,12 +45,12 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
     }
 
     String text() {
-        String own = and(
+        String direct = and(
                 matches(scope.policy()),
                 matches(scope.binding()),
                 detail == Detail.CONDITIONS && !converted ? PortableConditions.of(scope) : TRUE);
         String name = and(scope.namespaceName().stream().map(each -> meets(NAMESPACE, each)));
-        return and(or(NAMESPACE + " == ''", name), or(own, templates()));
+        return and(or(NAMESPACE + " == ''", name), or(direct, templates()));
     }
 
     /** Returns the condition for cluster-scoped requests alone. A namespace selector applies only to a Namespace among them. */
@@ -105,9 +105,9 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
     private String covers(ResourceRule rule) {
         return and(
                 resources(rule.resources()),
-                among("request.operation", rule.operations()),
-                converted ? TRUE : among("request.resource.group", rule.groups()),
-                converted ? TRUE : among("request.resource.version", rule.versions()),
+                matchesAny("request.operation", rule.operations()),
+                converted ? TRUE : matchesAny("request.resource.group", rule.groups()),
+                converted ? TRUE : matchesAny("request.resource.version", rule.versions()),
                 rule.names().isEmpty() ? TRUE : in("request.?name.orValue('')", rule.names()),
                 switch (rule.scope()) {
                     case "Cluster" -> IS_CLUSTER_SCOPED;
@@ -125,10 +125,11 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
                     .add(parts[0]);
         }
         return or(bySubresource.entrySet().stream()
-                .map(each -> and(among(RESOURCE, each.getValue()), among(SUBRESOURCE, List.of(each.getKey())))));
+                .map(each ->
+                        and(matchesAny(RESOURCE, each.getValue()), matchesAny(SUBRESOURCE, List.of(each.getKey())))));
     }
 
-    private static String among(String operand, List<String> values) {
+    private static String matchesAny(String operand, List<String> values) {
         return values.contains(ANY) ? TRUE : in(operand, values);
     }
 

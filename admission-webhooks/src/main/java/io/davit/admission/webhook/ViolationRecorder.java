@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ViolationRecorder implements BiConsumer<ReviewedRequest, Result> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ViolationRecorder.class);
-    private static final int LONGEST_MESSAGE = 2_000;
+    private static final int MAX_MESSAGE_LENGTH = 2_000;
 
     private final Events events;
 
@@ -39,7 +39,7 @@ public final class ViolationRecorder implements BiConsumer<ReviewedRequest, Resu
     public void accept(ReviewedRequest request, Result result) {
         boolean denied = result.outcome() == Result.Outcome.DENY;
         Action action = denied ? Action.Deny : Action.Audit;
-        String message = result.counting().stream()
+        String message = result.nonExemptViolations().stream()
                 .filter(each -> each.action() == action)
                 .map(Result.Violation::message)
                 .distinct()
@@ -58,7 +58,7 @@ public final class ViolationRecorder implements BiConsumer<ReviewedRequest, Resu
                     Json.quote(name),
                     Json.quote(user),
                     request.dryRun(),
-                    Json.quote(Messages.redact(message.substring(0, Math.min(message.length(), LONGEST_MESSAGE)))));
+                    Json.quote(Messages.redact(message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH)))));
         }
         // An Event about a denied Event would be denied in turn.
         if (!request.dryRun() && !object.getKind().equals("Event")) {
@@ -80,15 +80,15 @@ public final class ViolationRecorder implements BiConsumer<ReviewedRequest, Resu
 
     /** A new object is identified by its {@code generateName}, if it has one, so that a controller's retries are counted. */
     private static GenericKubernetesResource reference(ReviewedRequest request) {
-        ObjectNode old = request.oldObject(request.sent());
+        ObjectNode old = request.oldObject(request.sentVersion());
         Meta meta = Meta.of(
-                old != null ? old : Objects.requireNonNullElseGet(request.object(request.sent()), Json::object));
+                old != null ? old : Objects.requireNonNullElseGet(request.object(request.sentVersion()), Json::object));
         String name = old == null && !meta.generateName().isEmpty()
                 ? meta.generateName().replaceFirst("[.-]+$", "")
                 : meta.name().isEmpty() ? request.name() : meta.name();
         GenericKubernetesResource reference = new GenericKubernetesResource();
-        reference.setApiVersion(request.sent().kind().apiVersion());
-        reference.setKind(request.sent().kind().kind());
+        reference.setApiVersion(request.sentVersion().kind().apiVersion());
+        reference.setKind(request.sentVersion().kind().kind());
         reference.setMetadata(new ObjectMetaBuilder()
                 .withName(name)
                 .withNamespace(

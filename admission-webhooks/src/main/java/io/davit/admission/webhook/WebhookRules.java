@@ -78,16 +78,16 @@ public final class WebhookRules {
                 .sorted()
                 .toList();
         List<ValidatingWebhook> entries = new ArrayList<>();
-        int room = MAX_CONDITIONS;
+        int remaining = MAX_CONDITIONS;
         for (String version : versions) {
             List<PolicyScope> matching = scopes.stream()
                     .filter(scope -> !rules(scope, version).isEmpty())
                     .toList();
             List<Part> parts =
                     failurePolicy == FailurePolicy.Fail && matching.stream().anyMatch(PolicyScope::rejects)
-                            ? divided(matching, mutates, !version.equals(ORIGINAL), room)
-                            : List.of(Part.whole(FailurePolicy.Ignore, matching));
-            room -= lengths(parts).sum();
+                            ? partition(matching, mutates, !version.equals(ORIGINAL), remaining)
+                            : List.of(Part.singlePart(FailurePolicy.Ignore, matching));
+            remaining -= lengths(parts).sum();
             parts.stream()
                     .filter(part -> !part.scopes().isEmpty())
                     .forEach(part -> entries.add(entry(prefix, version, part)));
@@ -96,12 +96,13 @@ public final class WebhookRules {
     }
 
     /** Gives up detail until the conditions fit, which only lets more requests fail closed. */
-    private static List<Part> divided(List<PolicyScope> scopes, boolean mutates, boolean converted, int room) {
+    private static List<Part> partition(List<PolicyScope> scopes, boolean mutates, boolean converted, int remaining) {
         return Stream.of(Detail.CONDITIONS, Detail.OBJECT_LABELS, Detail.REQUEST)
                 .map(detail -> new RequestPartition(scopes, mutates, converted, detail).parts())
-                .filter(parts -> lengths(parts).sum() <= room && lengths(parts).allMatch(each -> each <= MAX_CONDITION))
+                .filter(parts ->
+                        lengths(parts).sum() <= remaining && lengths(parts).allMatch(each -> each <= MAX_CONDITION))
                 .findFirst()
-                .orElse(List.of(Part.whole(FailurePolicy.Fail, scopes)));
+                .orElse(List.of(Part.singlePart(FailurePolicy.Fail, scopes)));
     }
 
     private static IntStream lengths(List<Part> parts) {

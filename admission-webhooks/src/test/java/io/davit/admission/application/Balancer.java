@@ -72,7 +72,7 @@ final class Balancer implements AutoCloseable {
             open.put(client, port);
             Thread.ofVirtual().start(() -> copy(replica, client));
             copy(client, replica);
-        } catch (IOException refused) {
+        } catch (IOException rejection) {
             // The client sees its connection end.
         } finally {
             open.remove(client);

@@ -3,7 +3,7 @@ package io.davit.admission.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.davit.admission.application.Cluster.Answer;
+import io.davit.admission.application.Cluster.Response;
 import io.davit.admission.application.Installation.Replica;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class BrokenClustersTest {
 
-    private static final String GIVEN = System.getProperty("davit.test.kubeconfig", "");
+    private static final String KUBECONFIG = System.getProperty("davit.test.kubeconfig", "");
     private static final String[] STRICT = {
         "--davit.admission.failure-policy=Fail",
         "--davit.admission.ready.image-tags=Deny",
@@ -60,7 +60,7 @@ class BrokenClustersTest {
     private final Store store = MemoryStore.create();
     private final Keyring keyring = Cluster.keyring();
     private Cluster cluster =
-            GIVEN.isEmpty() ? Cluster.start(store, keyring, options -> options) : Cluster.of(Path.of(GIVEN));
+            KUBECONFIG.isEmpty() ? Cluster.start(store, keyring, options -> options) : Cluster.of(Path.of(KUBECONFIG));
     private final Installation installation = new Installation(cluster, own, own, "policies");
 
     BrokenClustersTest() throws IOException {
@@ -68,7 +68,7 @@ class BrokenClustersTest {
     }
 
     @AfterEach
-    void tidyUp() throws IOException {
+    void cleanUp() throws IOException {
         installation.close();
         validating().delete();
         cluster.client()
@@ -83,7 +83,7 @@ class BrokenClustersTest {
     }
 
     @Test
-    void allNodesGoDownAndComeUp() throws IOException {
+    void recoversAfterAllNodesRestart() throws IOException {
         Stream.of(installation.start(STRICT), installation.start(STRICT))
                 .toList()
                 .forEach(installation::kill);
@@ -100,7 +100,7 @@ class BrokenClustersTest {
     }
 
     @Test
-    void replicasThatCannotBeReachedStayWithdrawn() throws Exception {
+    void unreachableReplicasStayUnregistered() throws Exception {
         Replica replica = installation.start(STRICT);
         installation.startWatchdog(cluster.config(own));
         installation.isolate(replica);
@@ -124,7 +124,7 @@ class BrokenClustersTest {
     }
 
     @Test
-    void theCertificatesExpiredWhileNothingRan() throws IOException {
+    void recoversFromCertificatesThatExpiredWhileDown() throws IOException {
         installation.kill(installation.start(STRICT));
         replaceIdentity(Clock.offset(Clock.systemUTC(), Duration.ofDays(-20 * 365)));
 
@@ -134,7 +134,7 @@ class BrokenClustersTest {
     }
 
     @Test
-    void theAuthorityIsReplaced() throws IOException {
+    void recoversWhenTheCaIsReplaced() throws IOException {
         List<Replica> replicas = List.of(installation.start(STRICT), installation.start(STRICT));
         String bundle = replaceIdentity(Clock.systemUTC());
         Cluster.await(
@@ -150,7 +150,7 @@ class BrokenClustersTest {
     }
 
     @Test
-    void theWebhookIsRemovedOrEditedByHand() throws IOException {
+    void repairsARemovedOrEditedRegistration() throws IOException {
         installation.start(STRICT);
         validating().delete();
         Cluster.await("the configuration", () -> validating().get() != null);
@@ -165,7 +165,7 @@ class BrokenClustersTest {
     }
 
     @Test
-    void anUpgradeUnderLoadFailsNoWriteAndLetsNoneSlipThrough(@TempDir Path directory) throws Exception {
+    void anUpgradeUnderLoadNeitherFailsNorSkipsAdmission(@TempDir Path directory) throws Exception {
         List<Replica> old = List.of(installation.start(STRICT), installation.start(STRICT));
         Files.writeString(directory.resolve("label.yaml"), Examples.LABELLING);
         AtomicBoolean upgrading = new AtomicBoolean(true);
@@ -194,8 +194,8 @@ class BrokenClustersTest {
     }
 
     @Test
-    void theApiServerStartsFirst(@TempDir Path directory) throws IOException {
-        assumeTrue(GIVEN.isEmpty(), "a given cluster is not restarted");
+    void recoversWhenTheApiServerStartsFirst(@TempDir Path directory) throws IOException {
+        assumeTrue(KUBECONFIG.isEmpty(), "a given cluster is not restarted");
         Files.writeString(directory.resolve("nothing.yaml"), """
                 apiVersion: admissionregistration.k8s.io/v1
                 kind: ValidatingAdmissionPolicy
@@ -243,7 +243,7 @@ class BrokenClustersTest {
     }
 
     @Test
-    void theLastReplicaToStopWithdraws() throws IOException {
+    void theLastReplicaUnregistersOnStop() throws IOException {
         installation.stop(installation.start(STRICT));
         assertThat(validating().get().getWebhooks()).isEmpty();
     }
@@ -253,7 +253,7 @@ class BrokenClustersTest {
         Cluster.await("an admission", () -> deploy(shop, "nginx:1.29").isOk());
     }
 
-    private Answer deploy(String namespace, String image) {
+    private Response deploy(String namespace, String image) {
         return cluster.dryRun(Examples.deployment(namespace, "web", image));
     }
 

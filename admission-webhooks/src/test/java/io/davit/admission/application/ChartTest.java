@@ -22,12 +22,12 @@ class ChartTest extends ChartContract {
     }
 
     @Test
-    void offersTheReadyMadePolicies() throws Exception {
+    void offersTheBuiltInPolicies() throws Exception {
         JsonNode ready = read("values.yaml").at("/policies/ready");
         assertThat(ready.propertyNames()).containsExactlyElementsOf(BuiltInPolicies.names());
         assertThat(ready.propertyNames().stream()
                         .filter(name -> ready.path(name).asBoolean()))
-                .containsExactlyElementsOf(BuiltInPolicies.USUAL);
+                .containsExactlyElementsOf(BuiltInPolicies.DEFAULTS);
         assertThat(read("values.schema.json")
                         .at("/properties/policies/properties/ready/propertyNames/enum")
                         .valueStream()
@@ -36,10 +36,10 @@ class ChartTest extends ChartContract {
     }
 
     @Test
-    void knowsWhatTheScanListsForEach() throws Exception {
+    void declaresTheScannedResourcesOfEachPolicy() throws Exception {
         JsonNode scanned = read("files/scanned.yaml");
-        Examples.compiled(Examples.policies(BuiltInPolicies.names(), Action.Warn, Map.of(), ""))
-                .validating()
+        Examples.compile(Examples.policies(BuiltInPolicies.names(), Action.Warn, Map.of(), ""))
+                .validatingConstraints()
                 .forEach((name, constraints) -> assertThat(
                                 scanned.path(name).valueStream().map(JsonNode::asString))
                         .as(name)

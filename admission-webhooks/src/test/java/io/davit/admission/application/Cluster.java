@@ -49,7 +49,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Cluster implements AutoCloseable {
 
     private static final String TOKEN = "admin-token";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Config config;
     private final KubernetesClient client;
@@ -57,7 +57,7 @@ final class Cluster implements AutoCloseable {
     private final Map<GroupVersionKind, ServedResource> resources = new ConcurrentHashMap<>();
 
     /** What became of a request. */
-    record Answer(int code, ObjectNode body, List<String> warnings) {
+    record Response(int code, ObjectNode body, List<String> warnings) {
 
         boolean isOk() {
             return code < 300;
@@ -141,7 +141,7 @@ final class Cluster implements AutoCloseable {
     }
 
     ClusterReader reader() {
-        return WatchedObjects.reader(ClusterClient.of(client, PATIENCE));
+        return WatchedObjects.reader(ClusterClient.of(client, TIMEOUT));
     }
 
     static List<Manifest> manifests(String yaml) {
@@ -158,8 +158,8 @@ final class Cluster implements AutoCloseable {
     }
 
     void add(ObjectNode object) {
-        Answer answer = create(object);
-        assertThat(answer.isOk()).as(answer.message()).isTrue();
+        Response response = create(object);
+        assertThat(response.isOk()).as(response.message()).isTrue();
     }
 
     void addNamespace(String name) {
@@ -168,15 +168,15 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    Answer create(ObjectNode object) {
+    Response create(ObjectNode object) {
         return send("POST", path(object), "application/json", object);
     }
 
-    Answer dryRun(ObjectNode object) {
+    Response dryRun(ObjectNode object) {
         return send("POST", path(object) + "?dryRun=All", "application/json", object);
     }
 
-    Answer patch(ObjectNode object, String patch) {
+    Response patch(ObjectNode object, String patch) {
         return send(
                 "PATCH",
                 path(object) + "/" + Meta.of(object).name(),
@@ -189,8 +189,9 @@ final class Cluster implements AutoCloseable {
     }
 
     void delete(ObjectNode object) {
-        Answer answer = send("DELETE", path(object) + "/" + Meta.of(object).name(), "application/json", Json.object());
-        assertThat(answer.isOk()).as(answer.message()).isTrue();
+        Response response =
+                send("DELETE", path(object) + "/" + Meta.of(object).name(), "application/json", Json.object());
+        assertThat(response.isOk()).as(response.message()).isTrue();
     }
 
     private String path(ObjectNode object) {
@@ -205,7 +206,7 @@ final class Cluster implements AutoCloseable {
         return Objects.requireNonNull(resources.get(kind)).path(namespace.isEmpty() ? "default" : namespace);
     }
 
-    private Answer send(String method, String path, String type, JsonNode body) {
+    private Response send(String method, String path, String type, JsonNode body) {
         HttpResponse<byte[]> response = client.getHttpClient()
                 .sendAsync(
                         client.getHttpClient()
@@ -215,7 +216,7 @@ final class Cluster implements AutoCloseable {
                                 .build(),
                         byte[].class)
                 .join();
-        return new Answer(
+        return new Response(
                 response.code(),
                 Json.parseObject(response.body()),
                 response.headers("Warning").stream()
@@ -238,8 +239,8 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    static void await(String what, BooleanSupplier condition) {
-        Await.atMost(PATIENCE).alias(what).until(condition::getAsBoolean);
+    static void await(String description, BooleanSupplier condition) {
+        Await.atMost(TIMEOUT).alias(description).until(condition::getAsBoolean);
     }
 
     @Override

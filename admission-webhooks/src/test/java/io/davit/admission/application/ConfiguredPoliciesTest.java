@@ -35,7 +35,7 @@ class ConfiguredPoliciesTest {
     @TempDir
     private Path directory;
 
-    static Stream<Arguments> mistakes() {
+    static Stream<Arguments> errors() {
         return Stream.of(
                 Arguments.of(
                         Examples.REPLICA_LIMIT.replace("int(params.data.most)", "int("),
@@ -78,16 +78,16 @@ class ConfiguredPoliciesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("mistakes")
-    void aMistakeInAFileStopsTheStart(String text, String where, String what) throws IOException {
+    @MethodSource("errors")
+    void anInvalidFileFailsStartup(String text, String location, String description) throws IOException {
         Files.writeString(directory.resolve("own"), text);
         assertThatThrownBy(() -> read(Map.of("ready.image-tags", "true"), Clock.systemUTC()))
                 .isInstanceOf(FailureAnalyzedException.class)
-                .hasMessageContainingAll(where, what);
+                .hasMessageContainingAll(location, description);
     }
 
     @Test
-    void aMistakeInTheSettingsDoes() {
+    void anInvalidSettingFailsStartup() {
         assertThatThrownBy(() -> read(Map.of("ready.image-tags", "Enforce"), Clock.systemUTC()))
                 .hasMessageContaining("must be true, false, Deny, Warn or Audit");
         assertThatThrownBy(() -> read(Map.of("ready.image-registries", "true"), Clock.systemUTC()))
@@ -97,27 +97,27 @@ class ConfiguredPoliciesTest {
     }
 
     @Test
-    void anExceptionHoldsToTheEndOfItsDay() throws IOException {
+    void anExceptionExpiresAtTheEndOfItsDay() throws IOException {
         Files.writeString(directory.resolve("own"), Examples.exception("a", "image-tags", "shop", "", "2027-03-31"));
         assertThat(outcomeAt("2027-03-31T23:59:59Z")).isEqualTo(Result.Outcome.EXCEPTED);
         assertThat(outcomeAt("2027-04-01T00:00:00Z")).isEqualTo(Result.Outcome.WARN);
     }
 
     private Result.Outcome outcomeAt(String time) {
-        KnownObjects known = new KnownObjects();
+        KnownObjects knownObjects = new KnownObjects();
         return read(Map.of("ready.image-tags", "true"), Clock.fixed(Instant.parse(time), ZoneOffset.UTC))
-                .judge(
-                        ReviewedRequest.creating(
+                .validate(
+                        ReviewedRequest.forCreate(
                                 new GroupVersionResource("apps", "v1", "deployments"),
                                 Examples.deployment("shop", "web", "nginx"),
-                                known::namespace),
-                        known)
+                                knownObjects::namespace),
+                        knownObjects)
                 .getFirst()
                 .outcome();
     }
 
     @Test
-    void byDefaultNothingIsRefused() {
+    void byDefaultNothingIsRejected() {
         assertThat(new Binder(new MapConfigurationPropertySource())
                         .bindOrCreate("davit.admission", AdmissionProperties.class))
                 .isEqualTo(new AdmissionProperties(

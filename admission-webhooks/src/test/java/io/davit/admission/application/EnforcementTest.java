@@ -157,7 +157,7 @@ class EnforcementTest extends OnKubernetes {
     @Order(6)
     void suspendsTheWatchOfAKindWithTooManyObjects() {
         GroupVersionKind kind = new GroupVersionKind("", "v1", "Secret");
-        List<RequiredObjects> needed = List.of(new RequiredObjects(kind, "platform"));
+        List<RequiredObjects> required = List.of(new RequiredObjects(kind, "platform"));
         List<ObjectNode> secrets = IntStream.range(0, 12)
                 .mapToObj(i -> object("Secret", "platform", "s" + i))
                 .toList();
@@ -166,16 +166,16 @@ class EnforcementTest extends OnKubernetes {
         InstantSource clock = () -> Objects.requireNonNull(now.get());
         try (WatchedObjects watched =
                 new WatchedObjects(ClusterClient.of(cluster.client()), 10_000, clock.withZone(ZoneOffset.UTC))) {
-            watched.watch(needed);
+            watched.watch(required);
             secrets.stream().skip(1).forEach(cluster::delete);
-            watched.refresh(needed);
-            assertThat(watched.known().evicted()).containsExactly(new RequiredObjects(kind, ""));
+            watched.refresh(required);
+            assertThat(watched.knownObjects().evicted()).containsExactly(new RequiredObjects(kind, ""));
 
             now.set(Instant.EPOCH.plus(Duration.ofMinutes(5)));
-            watched.refresh(needed);
+            watched.refresh(required);
 
-            assertThat(watched.known().evicted()).isEmpty();
-            assertThat(watched.known().all(kind)).hasSize(1);
+            assertThat(watched.knownObjects().evicted()).isEmpty();
+            assertThat(watched.knownObjects().all(kind)).hasSize(1);
         }
     }
 

@@ -105,9 +105,9 @@ final class Examples {
 
     private Examples() {}
 
-    static String limit(String namespace, int most) {
+    static String limit(String namespace, int max) {
         return "{apiVersion: v1, kind: ConfigMap, metadata: {name: limit, namespace: %s}, data: {most: '%d'}}"
-                .formatted(namespace, most);
+                .formatted(namespace, max);
     }
 
     static ObjectNode deployment(String namespace, String name, String image) {
@@ -154,14 +154,14 @@ final class Examples {
     /** Built-in policies with one action, and further manifests. */
     static List<Manifest> policies(
             Collection<String> ready, Action action, Map<String, String> parameters, String more) {
-        List<Manifest> all = new ArrayList<>(BuiltInPolicies.chosen(
+        List<Manifest> all = new ArrayList<>(BuiltInPolicies.manifestsFor(
                 ready.stream().collect(Collectors.toMap(name -> name, name -> action)), parameters));
         all.addAll(Cluster.manifests(more));
         return PolicyObjects.allBound(all, action);
     }
 
-    static PolicySet compiled(List<Manifest> policies) {
+    static PolicySet compile(List<Manifest> policies) {
         return new PolicySet(
-                PolicyFiles.validated(policies, BuiltInPolicies.JAVA), BuiltInPolicies.JAVA, Clock.systemUTC());
+                PolicyFiles.validate(policies, BuiltInPolicies.JAVA), BuiltInPolicies.JAVA, Clock.systemUTC());
     }
 }

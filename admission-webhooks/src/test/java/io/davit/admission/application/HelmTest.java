@@ -55,7 +55,7 @@ class HelmTest {
     private record Right(String account, String verb, String group, String resource) {}
 
     @Test
-    void installsWithExactlyTheRightsThatAreUsedAndLeavesNothing() throws Exception {
+    void installsWithExactlyThePermissionsThatAreUsedAndLeavesNothing() throws Exception {
         Helm helm = new Helm(home);
         Path log = home.resolve("audit.log");
         try (Cluster cluster = Cluster.audited(log)) {
@@ -226,7 +226,7 @@ class HelmTest {
     }
 
     private static Set<Right> granted(KubernetesClient client) {
-        Set<Right> rights = new HashSet<>();
+        Set<Right> permissions = new HashSet<>();
         client.rbac()
                 .clusterRoleBindings()
                 .list()
@@ -238,7 +238,7 @@ class HelmTest {
                                 .withName(binding.getRoleRef().getName())
                                 .get()
                                 .getRules(),
-                        rights));
+                        permissions));
         client.rbac()
                 .roleBindings()
                 .inNamespace(NAMESPACE)
@@ -252,18 +252,18 @@ class HelmTest {
                                 .withName(binding.getRoleRef().getName())
                                 .get()
                                 .getRules(),
-                        rights));
-        return rights;
+                        permissions));
+        return permissions;
     }
 
-    private static void add(List<Subject> subjects, Supplier<List<PolicyRule>> rules, Set<Right> rights) {
+    private static void add(List<Subject> subjects, Supplier<List<PolicyRule>> rules, Set<Right> permissions) {
         subjects.stream()
                 .map(Subject::getName)
                 .filter(ACCOUNTS::contains)
                 .forEach(account -> rules.get()
                         .forEach(rule -> rule.getVerbs()
                                 .forEach(verb -> rule.getResources()
-                                        .forEach(resource -> rights.add(new Right(
+                                        .forEach(resource -> permissions.add(new Right(
                                                 account,
                                                 verb,
                                                 rule.getApiGroups().getFirst(),
@@ -272,7 +272,7 @@ class HelmTest {
 
     /** An apply that creates is logged as a patch, and needs both verbs. */
     private static Set<Right> used(Path log) {
-        Set<Right> rights = new HashSet<>();
+        Set<Right> permissions = new HashSet<>();
         for (ObjectNode event : Cluster.events(log)) {
             String account =
                     event.at("/user/username").asString("").replace("system:serviceaccount:" + NAMESPACE + ":", "");
@@ -281,7 +281,7 @@ class HelmTest {
                 Stream.of(
                                 event.path("verb").asString(),
                                 created ? "create" : event.path("verb").asString())
-                        .forEach(verb -> rights.add(new Right(
+                        .forEach(verb -> permissions.add(new Right(
                                 account,
                                 verb,
                                 event.at("/objectRef/apiGroup").asString(""),
@@ -293,7 +293,7 @@ class HelmTest {
                                                 : ""))));
             }
         }
-        return rights;
+        return permissions;
     }
 
     /** Whatever is in the namespace, or named after the release. */

@@ -45,7 +45,7 @@ final class Installation implements AutoCloseable {
 
         void awaitRegistered() {
             Webhooks webhooks = context.getBean(Webhooks.class);
-            Cluster.await("registration of " + pod, webhooks::areAsked);
+            Cluster.await("registration of " + pod, webhooks::hasConfirmedRegistration);
         }
 
         String get(String path) {
@@ -137,7 +137,7 @@ final class Installation implements AutoCloseable {
                 .initializers((ApplicationContextInitializer<GenericApplicationContext>) beans -> {
                     beans.registerBean(Config.class, () -> config);
                     beans.registerBean(Interceptor.class, () -> cable);
-                    beans.registerBean(ReactorResourceFactory.class, Installation::ownThreads);
+                    beans.registerBean(ReactorResourceFactory.class, Installation::dedicatedResources);
                 })
                 .registerShutdownHook(false)
                 .run(Stream.concat(
@@ -152,7 +152,7 @@ final class Installation implements AutoCloseable {
     }
 
     /** By default, all applications in a JVM share their threads, and the first to close ends the servers of the others. */
-    private static ReactorResourceFactory ownThreads() {
+    private static ReactorResourceFactory dedicatedResources() {
         ReactorResourceFactory resources = new ReactorResourceFactory();
         resources.setUseGlobalResources(false);
         return resources;

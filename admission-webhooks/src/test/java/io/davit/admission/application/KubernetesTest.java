@@ -114,7 +114,7 @@ class KubernetesTest extends OnKubernetes {
                 "{apiVersion: v1, kind: Pod, metadata: {name: alone, namespace: shop}, spec: {containers: [{name: a, image: nginx}]}}");
 
         Await.atMost(Duration.ofSeconds(60))
-                .ignoreException(ClusterReader.Refused.class)
+                .ignoreException(ClusterReader.RequestFailedException.class)
                 .untilAsserted(() -> assertThat(cluster.reader()
                                 .get("/apis/wgpolicyk8s.io/v1alpha2/namespaces/shop/policyreports/" + NAME)
                                 .path("results")

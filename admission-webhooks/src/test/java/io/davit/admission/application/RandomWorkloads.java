@@ -69,14 +69,14 @@ final class RandomWorkloads {
             "{'securityContext':{'capabilities':{'add':['NET_ADMIN']}}}");
 
     private final Random random;
-    private int made;
+    private int count;
 
     RandomWorkloads(long seed) {
         this.random = new Random(seed);
     }
 
     ObjectNode pod(String namespace) {
-        ObjectNode pod = named("v1", "Pod", namespace);
+        ObjectNode pod = newObject("v1", "Pod", namespace);
         pod.set("spec", podSpec());
         return pod;
     }
@@ -89,7 +89,7 @@ final class RandomWorkloads {
         return switch (random.nextInt(4)) {
             case 0 -> pod(namespace);
             case 1 -> {
-                ObjectNode job = named("batch/v1", "CronJob", namespace);
+                ObjectNode job = newObject("batch/v1", "CronJob", namespace);
                 pod.put("restartPolicy", "Never");
                 job.putObject("spec")
                         .put("schedule", "@daily")
@@ -98,7 +98,8 @@ final class RandomWorkloads {
                 yield job;
             }
             default -> {
-                ObjectNode workload = named("apps/v1", random.nextBoolean() ? "Deployment" : "StatefulSet", namespace);
+                ObjectNode workload =
+                        newObject("apps/v1", random.nextBoolean() ? "Deployment" : "StatefulSet", namespace);
                 ObjectNode spec = workload.putObject("spec").put("replicas", 1 + random.nextInt(5));
                 spec.withObject("/selector/matchLabels").put("app", "web");
                 spec.set("template", template);
@@ -107,10 +108,10 @@ final class RandomWorkloads {
         };
     }
 
-    private ObjectNode named(String apiVersion, String kind, String namespace) {
+    private ObjectNode newObject(String apiVersion, String kind, String namespace) {
         ObjectNode object = Json.object().put("apiVersion", apiVersion).put("kind", kind);
         ObjectNode metadata =
-                object.putObject("metadata").put("namespace", namespace).put("name", "random-" + made++);
+                object.putObject("metadata").put("namespace", namespace).put("name", "random-" + count++);
         if (random.nextInt(5) > 0) {
             metadata.putObject("labels").put("owner", "shop");
         }

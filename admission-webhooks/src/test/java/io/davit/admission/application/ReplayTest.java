@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 class ReplayTest {
 
     @Test
-    void refusesWhatThePolicyWouldHaveRefused(@TempDir Path directory) {
+    void rejectsWhatThePolicyWouldHaveRejected(@TempDir Path directory) {
         Path log = directory.resolve("audit.log");
         ObjectNode good = Examples.deployment("default", "good", "nginx:1.29");
         ObjectNode bad = Examples.deployment("default", "bad", "nginx");
@@ -50,13 +50,13 @@ class ReplayTest {
                 .endsWith("Writes not evaluated, because they are not logged at level RequestResponse: 2");
 
         events.forEach(event -> event.remove("requestObject"));
-        assertThat(replay(events, Instant.MIN).lacksObjects()).isTrue();
+        assertThat(replay(events, Instant.MIN).hasNoObjects()).isTrue();
     }
 
     private static DenialSummary replay(List<ObjectNode> events, Instant since) {
         AuditLogReplay replay = new AuditLogReplay(
-                Examples.compiled(Examples.policies(List.of("image-tags"), Action.Warn, Map.of(), "")), since);
+                Examples.compile(Examples.policies(List.of("image-tags"), Action.Warn, Map.of(), "")), since);
         events.forEach(replay::add);
-        return replay.refusals();
+        return replay.rejections();
     }
 }

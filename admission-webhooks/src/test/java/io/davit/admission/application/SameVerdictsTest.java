@@ -2,7 +2,7 @@ package io.davit.admission.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.admission.application.Cluster.Answer;
+import io.davit.admission.application.Cluster.Response;
 import io.davit.admission.check.ManifestCheck;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.library.BuiltInPolicies;
@@ -56,7 +56,7 @@ class SameVerdictsTest {
             Examples.exception("over", "pod-security-restricted", "expired", "", "2020-01-01"));
 
     @Test
-    void inAnApiServerAWebhookAScanAndFiles(@TempDir Path directory) throws IOException {
+    void apiServerWebhookScanAndFileCheckAgree(@TempDir Path directory) throws IOException {
         List<String> names = BuiltInPolicies.names().stream()
                 .filter(name -> !name.equals("ingress-hosts"))
                 .toList();
@@ -78,13 +78,13 @@ class SameVerdictsTest {
             PolicyExport.of(policies, BuiltInPolicies.JAVA, Clock.systemUTC()).forEach(evaluating::add);
             installation.start(arguments.toArray(String[]::new));
             for (ObjectNode object : objects(names)) {
-                Answer answer = asking.create(object);
-                if (answer.isOk()) {
-                    String title = Manifest.titleOf(answer.body());
+                Response response = asking.create(object);
+                if (response.isOk()) {
+                    String title = Manifest.titleOf(response.body());
                     valid.add(new Manifest(title, 1, object));
                     asked.put(
                             title,
-                            answer.warnings().stream()
+                            response.warnings().stream()
                                     .filter(each -> names.stream().anyMatch(name -> each.endsWith("(" + name + ")")))
                                     .collect(Collectors.toSet()));
                     exported.put(title, ofTheCluster(evaluating.dryRun(object)));
@@ -95,7 +95,7 @@ class SameVerdictsTest {
                     .forEach(each -> checked.put(
                             each.manifest().file(),
                             each.findings().stream()
-                                    .map(found -> said(found.message(), found.policy()))
+                                    .map(finding -> policyMessage(finding.message(), finding.policy()))
                                     .collect(Collectors.toSet())));
 
             assertThat(valid).hasSizeGreaterThan(GENERATED);
@@ -104,7 +104,7 @@ class SameVerdictsTest {
                     .anyMatch(each -> each.endsWith("(" + name + ")")));
             assertSame(asked, exported);
             assertSame(checked, exported);
-            assertScanned(asking, Examples.compiled(policies), exported);
+            assertScanned(asking, Examples.compile(policies), exported);
         }
     }
 
@@ -112,7 +112,7 @@ class SameVerdictsTest {
     private static List<ObjectNode> objects(List<String> policies) {
         List<ObjectNode> objects = new ArrayList<>();
         policies.stream()
-                .map(BuiltInPolicies::tested)
+                .map(BuiltInPolicies::withExamples)
                 .flatMap(policy -> Stream.concat(policy.good().stream(), policy.bad().stream()))
                 .forEach(example -> {
                     Meta.of(example.object()).name("example-" + objects.size());
@@ -126,16 +126,16 @@ class SameVerdictsTest {
         return objects;
     }
 
-    private static Set<String> ofTheCluster(Answer answer) {
-        assertThat(answer.isOk()).as(answer.message()).isTrue();
-        return answer.warnings().stream()
+    private static Set<String> ofTheCluster(Response response) {
+        assertThat(response.isOk()).as(response.message()).isTrue();
+        return response.warnings().stream()
                 .map(OF_THE_CLUSTER::matcher)
                 .filter(Matcher::matches)
-                .map(warning -> said(warning.group("message"), warning.group("policy")))
+                .map(warning -> policyMessage(warning.group("message"), warning.group("policy")))
                 .collect(Collectors.toSet());
     }
 
-    private static String said(String message, String policy) {
+    private static String policyMessage(String message, String policy) {
         return message + " (" + policy + ")";
     }
 
@@ -153,8 +153,8 @@ class SameVerdictsTest {
                 .forEach(each -> Stream.of(each.message().split("; "))
                         .forEach(message -> scanned.computeIfAbsent(
                                         Manifest.titleOf(each.object()), any -> new HashSet<>())
-                                .add(said(message, each.policy()))));
-        assertThat(reports.missed()).isEmpty();
+                                .add(policyMessage(message, each.policy()))));
+        assertThat(reports.recordSkipped()).isEmpty();
         assertThat(reports.listed()).anyMatch(each -> each.status() == ScanReports.Status.skip);
         assertSame(scanned, expected);
     }
@@ -162,7 +162,7 @@ class SameVerdictsTest {
     /** The admission plugin PodSecurity is written in Java, from the same standard. */
     @ParameterizedTest
     @ValueSource(strings = {"v1.26", "v1.28", "v1.30", "v1.31", "v1.33", "v1.34", "v1.36"})
-    void asPodSecurityAdmissionOfTheSameVersion(String version) {
+    void agreesWithPodSecurityAdmission(String version) {
         try (Cluster cluster = Cluster.start()) {
             for (String level : List.of("baseline", "restricted")) {
                 cluster.add("""
@@ -172,7 +172,7 @@ class SameVerdictsTest {
                           name: %1$s
                           labels: {pod-security.kubernetes.io/warn: %1$s, pod-security.kubernetes.io/warn-version: %2$s}
                         """.formatted(level, version));
-                PolicySet policies = Examples.compiled(Examples.policies(
+                PolicySet policies = Examples.compile(Examples.policies(
                         Stream.of("baseline", level)
                                 .distinct()
                                 .map(each -> "pod-security-" + each)
@@ -180,17 +180,17 @@ class SameVerdictsTest {
                         Action.Deny,
                         Map.of(BuiltInPolicies.POD_SECURITY_VERSION, version),
                         ""));
-                KnownObjects known = new KnownObjects();
+                KnownObjects knownObjects = new KnownObjects();
                 RandomWorkloads random = new RandomWorkloads(version.hashCode());
                 for (int i = 0; i < GENERATED / 5; i++) {
-                    Answer answer = cluster.dryRun(random.pod(level));
-                    if (answer.isOk()) {
-                        ReviewedRequest request = ReviewedRequest.creating(
-                                new GroupVersionResource("", "v1", "pods"), answer.body(), known::namespace);
-                        assertThat(policies.judge(request, known).stream()
+                    Response response = cluster.dryRun(random.pod(level));
+                    if (response.isOk()) {
+                        ReviewedRequest request = ReviewedRequest.forCreate(
+                                new GroupVersionResource("", "v1", "pods"), response.body(), knownObjects::namespace);
+                        assertThat(policies.validate(request, knownObjects).stream()
                                         .anyMatch(result -> !result.violations().isEmpty()))
-                                .as("%s %s", answer.body().get("spec"), answer.warnings())
-                                .isEqualTo(answer.warnings().stream()
+                                .as("%s %s", response.body().get("spec"), response.warnings())
+                                .isEqualTo(response.warnings().stream()
                                         .anyMatch(each -> each.contains("would violate PodSecurity")));
                     }
                 }
@@ -199,7 +199,7 @@ class SameVerdictsTest {
     }
 
     @Test
-    void anExportedExceptionEndsByTheClustersClock() {
+    void anExportedExceptionExpiresByTheClustersClock() {
         String exception = Examples.exception("over", "image-tags", "default", "", "2020-01-01");
         Clock exportedAt = Clock.fixed(Instant.parse("2019-12-01T00:00:00Z"), ZoneOffset.UTC);
         try (Cluster cluster = Cluster.start()) {

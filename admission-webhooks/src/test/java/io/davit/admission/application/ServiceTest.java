@@ -3,7 +3,7 @@ package io.davit.admission.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.admission.application.Cluster.Answer;
+import io.davit.admission.application.Cluster.Response;
 import io.davit.admission.application.Installation.Replica;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.verdict.Action;
@@ -122,7 +122,7 @@ class ServiceTest {
         }
 
         @Override
-        public List<String> violations(ObjectNode object, @Nullable ObjectNode old, KnownObjects known) {
+        public List<String> violations(ObjectNode object, @Nullable ObjectNode old, KnownObjects knownObjects) {
             return Meta.of(object).name().equals("test") ? List.of("find a better name") : List.of();
         }
     }
@@ -184,7 +184,7 @@ class ServiceTest {
     }
 
     @Test
-    void followsParametersInTheClusterAndAsksAboutRights() {
+    void watchesParametersAndChecksPermissions() {
         cluster.addNamespace("limited");
         ObjectNode deployment = Examples.deployment("limited", "web", "nginx");
         assertThat(cluster.dryRun(deployment).isOk()).isTrue();
@@ -200,19 +200,19 @@ class ServiceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"v1", "v2"})
-    void showsEachPolicyTheVersionThatItNames(String written) {
-        Answer answer = cluster.dryRun(Cluster.object("""
+    void convertsObjectsToEachPolicysVersion(String written) {
+        Response response = cluster.dryRun(Cluster.object("""
                 apiVersion: autoscaling/%s
                 kind: HorizontalPodAutoscaler
                 metadata: {name: web}
                 spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}
                 """.formatted(written)));
-        assertThat(answer.warnings())
+        assertThat(response.warnings())
                 .containsExactlyInAnyOrder("saw autoscaling/v1 (in-v1)", "saw autoscaling/v2 (in-v2)");
     }
 
     @Test
-    void keepsHostsWithTheirNamespace() {
+    void reservesIngressHostsForTheirNamespace() {
         List.of("bank", "games", "moving").forEach(cluster::addNamespace);
         cluster.add(Examples.ingress("bank", "login.example.com"));
         cluster.add(Examples.ingress("games", "play.example.com"));
@@ -241,7 +241,7 @@ class ServiceTest {
     }
 
     @Test
-    void tellsOnlyTheAuditLogOfWhatIsAudited() {
+    void reportsAuditViolationsOnlyToTheAuditLog() {
         cluster.add("{apiVersion: v1, kind: Secret, metadata: {name: kept}}");
         cluster.client().secrets().inNamespace("default").withName("kept").delete();
 
@@ -293,7 +293,7 @@ class ServiceTest {
     }
 
     @Test
-    void reportsAreForThePodItself() {
+    void servesReportsOnlyInsideThePod() {
         assertThat(ReportRoutes.isLocal(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 1)))
                 .isTrue();
         assertThat(ReportRoutes.isLocal(new InetSocketAddress(InetAddress.ofLiteral("::1"), 1)))
@@ -305,7 +305,7 @@ class ServiceTest {
     }
 
     @Test
-    void saysWhatIsNoReview() {
+    void rejectsAMalformedReview() {
         PolicyWebhook webhook = replica.context().getBean("validatingPolicies", PolicyWebhook.class);
         assertThatThrownBy(() -> webhook.answer("{".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(MalformedReviewException.class)
@@ -326,7 +326,7 @@ class ServiceTest {
                 Json.object().put("apiVersion", "admission.k8s.io/v1").put("kind", "AdmissionReview");
         review.set(
                 "request",
-                ReviewedRequest.about(new GroupVersionResource("", "v1", "pods"), pod)
+                ReviewedRequest.identifyingFields(new GroupVersionResource("", "v1", "pods"), pod)
                         .put("uid", "1")
                         .put("operation", "CREATE")
                         .set("object", pod));

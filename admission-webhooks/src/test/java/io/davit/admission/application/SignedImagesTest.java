@@ -206,8 +206,8 @@ class SignedImagesTest extends OnKubernetes {
 
     private void awaitPinned(ObjectNode pod, String image) {
         Await.atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-            Cluster.Answer answer = cluster.dryRun(pod);
-            assertThat(answer.body().at("/spec/containers/0/image").asString(answer.message()))
+            Cluster.Response response = cluster.dryRun(pod);
+            assertThat(response.body().at("/spec/containers/0/image").asString(response.message()))
                     .isEqualTo(image);
         });
     }

@@ -129,10 +129,10 @@ final class SigstoreMock implements AutoCloseable {
         return """
                 {"mediaType": "application/vnd.dev.sigstore.trustedroot+json;version=0.1", "tlogs": [%s], "ctlogs": [%s],
                  "certificateAuthorities": [%s], "timestampAuthorities": [%s]}
-                """.formatted(log, log, authority(root), authority(timestamper, root));
+                """.formatted(log, log, certificateAuthority(root), certificateAuthority(timestamper, root));
     }
 
-    private ObjectNode authority(X509Certificate... chain) throws GeneralSecurityException {
+    private ObjectNode certificateAuthority(X509Certificate... chain) throws GeneralSecurityException {
         ObjectNode authority = Json.object().put("uri", url());
         authority.putObject("validFor").put("start", "2020-01-01T00:00:00Z");
         for (X509Certificate each : chain) {

@@ -46,7 +46,7 @@ class ManifestCheckTest {
     }
 
     @Test
-    void seesTheNamespacesAmongTheManifests() {
+    void usesNamespacesFromTheManifests() {
         assertThat(findings(TEAM_LABEL, UNLABELLED + """
                 ---
                 apiVersion: v1
@@ -57,7 +57,7 @@ class ManifestCheckTest {
     }
 
     @Test
-    void seesWhatMutatingPoliciesMakeOfAnObject() {
+    void validatesTheMutatedObject() {
         assertThat(findings(TEAM_LABEL, UNLABELLED + """
                 ---
                 apiVersion: admissionregistration.k8s.io/v1
@@ -80,7 +80,7 @@ class ManifestCheckTest {
     }
 
     @Test
-    void tellsWhatAnApiServerWouldNotTake() {
+    void reportsObjectsThatAnApiServerWouldReject() {
         assertThat(findings(List.of(), """
                 apiVersion: v1
                 kind: Service
@@ -93,7 +93,7 @@ class ManifestCheckTest {
     }
 
     @Test
-    void checksCustomResourcesWhoseDefinitionIsThere() {
+    void validatesCustomResourcesAgainstASuppliedCrd() {
         String boat = """
                 apiVersion: example.com/v1
                 kind: Boat
@@ -103,7 +103,7 @@ class ManifestCheckTest {
         assertThat(findings(List.of(), boat.replace("Boat", "Raft")))
                 .singleElement()
                 .satisfies(finding -> {
-                    assertThat(finding.refused()).isFalse();
+                    assertThat(finding.rejected()).isFalse();
                     assertThat(finding.message()).contains("unknown kind Raft in example.com/v1");
                 });
         assertThat(findings(List.of(), boat + """
@@ -129,7 +129,7 @@ class ManifestCheckTest {
     }
 
     @Test
-    void asksNoWebhookThatADefinitionNames() {
+    void callsNoConversionWebhook() {
         assertThat(findings(List.of(), """
                 apiVersion: apiextensions.k8s.io/v1
                 kind: CustomResourceDefinition
@@ -154,7 +154,7 @@ class ManifestCheckTest {
     }
 
     @Test
-    void refusesPoliciesThatNoApiServerTakes() {
+    void rejectsInvalidPolicies() {
         List<Manifest> wrong = manifests("""
                 apiVersion: admissionregistration.k8s.io/v1
                 kind: ValidatingAdmissionPolicy
@@ -225,7 +225,7 @@ class ManifestCheckTest {
                                 policy("apps", "v2", "deployments", "false"))
                         .flatMap(each -> findings(each, "").stream()))
                 .hasSize(3)
-                .allMatch(each -> !each.refused() && each.message().endsWith("resource deployments in apps/v1?"));
+                .allMatch(each -> !each.rejected() && each.message().endsWith("resource deployments in apps/v1?"));
         assertThat(findings(policy("example.org", "v1", "databases", "false"), ""))
                 .isEmpty();
     }

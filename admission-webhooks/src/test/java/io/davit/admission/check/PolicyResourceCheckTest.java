@@ -58,7 +58,7 @@ class PolicyResourceCheckTest {
             List<CheckedManifest> checked = check.check(List.of(), manifests(POLICY + objects));
             assertThat(checked)
                     .as("%s", findings(checked))
-                    .map(CheckedManifest::isRefused)
+                    .map(CheckedManifest::isRejected)
                     .containsExactly(false, false, true, true, true);
             assertThat(findings(checked))
                     .zipSatisfy(

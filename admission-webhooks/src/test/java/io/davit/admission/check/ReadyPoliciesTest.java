@@ -52,8 +52,8 @@ class ReadyPoliciesTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void tellGoodObjectsFromBadOnes(String name) {
-        TestedPolicy policy = BuiltInPolicies.tested(name);
+    void acceptGoodExamplesAndRejectBadOnes(String name) {
+        TestedPolicy policy = BuiltInPolicies.withExamples(name);
         assertThat(check.check(policy.manifests(), policy.good()))
                 .isNotEmpty()
                 .allSatisfy(each -> assertThat(each.findings()).isEmpty());
@@ -61,15 +61,15 @@ class ReadyPoliciesTest {
                 .isNotEmpty()
                 .allSatisfy(each -> assertThat(each.findings())
                         .isNotEmpty()
-                        .allMatch(found -> found.policy().equals(name)));
+                        .allMatch(finding -> finding.policy().equals(name)));
     }
 
     @ParameterizedTest
     @MethodSource("names")
     void haveABadExampleForEachOfTheirRules(String name) {
-        TestedPolicy policy = BuiltInPolicies.tested(name);
+        TestedPolicy policy = BuiltInPolicies.withExamples(name);
         // Some rules hold only in older versions of the Pod Security Standards.
-        List<Manifest> oldest = BuiltInPolicies.chosen(
+        List<Manifest> oldest = BuiltInPolicies.manifestsFor(
                 Map.of(name, Action.Deny), Map.of(BuiltInPolicies.POD_SECURITY_VERSION, "v1.25"));
         List<String> messages = Stream.concat(
                         check.check(policy.manifests(), policy.bad()).stream(),
@@ -110,7 +110,7 @@ class ReadyPoliciesTest {
 
     @Test
     void reportABaselineViolationOnce() {
-        String pod = BuiltInPolicies.tested("pod-security-baseline")
+        String pod = BuiltInPolicies.withExamples("pod-security-baseline")
                 .bad()
                 .getFirst()
                 .object()
@@ -124,7 +124,7 @@ class ReadyPoliciesTest {
     @Test
     void letTheControllerAggregateRoles() {
         try (DryRunApiServer api = new DryRunApiServer()) {
-            chosen(List.of("escalating-rights", "wildcard-rights"), Map.of())
+            manifestsFor(List.of("escalating-rights", "wildcard-rights"), Map.of())
                     .forEach(each -> create(api, each.object()));
             String roles = "/apis/rbac.authorization.k8s.io/v1/clusterroles";
             ObjectNode edit = (ObjectNode) Json.parse("""
@@ -139,7 +139,7 @@ class ReadyPoliciesTest {
 
     @Test
     void leaveReplicasToAnAutoscaler() {
-        Manifest single = BuiltInPolicies.tested("several-replicas").bad().getFirst();
+        Manifest single = BuiltInPolicies.withExamples("several-replicas").bad().getFirst();
         assertThat(messages(List.of("several-replicas"), Map.of(), single.object() + """
 
                 ---
@@ -150,7 +150,7 @@ class ReadyPoliciesTest {
                 """))
                 .isEmpty();
         try (DryRunApiServer api = new DryRunApiServer()) {
-            BuiltInPolicies.tested("several-replicas").manifests().forEach(each -> create(api, each.object()));
+            BuiltInPolicies.withExamples("several-replicas").manifests().forEach(each -> create(api, each.object()));
             create(api, single.object());
         }
     }
@@ -158,8 +158,8 @@ class ReadyPoliciesTest {
     @Test
     void reportNothingInANewCluster() {
         PolicySet policies = new PolicySet(
-                PolicyFiles.validated(
-                        chosen(names(), Map.of("registries", "registry.example.com", "labels", "owner")),
+                PolicyFiles.validate(
+                        manifestsFor(names(), Map.of("registries", "registry.example.com", "labels", "owner")),
                         BuiltInPolicies.JAVA),
                 BuiltInPolicies.JAVA,
                 Clock.systemUTC());
@@ -186,7 +186,7 @@ class ReadyPoliciesTest {
     private List<String> messages(List<String> policies, Map<String, String> parameters, String manifests) {
         return check
                 .check(
-                        chosen(policies, parameters),
+                        manifestsFor(policies, parameters),
                         Manifests.read("test.yaml", manifests.getBytes(StandardCharsets.UTF_8)))
                 .stream()
                 .flatMap(each -> each.findings().stream())
@@ -194,8 +194,8 @@ class ReadyPoliciesTest {
                 .toList();
     }
 
-    private static List<Manifest> chosen(List<String> policies, Map<String, String> parameters) {
-        return BuiltInPolicies.chosen(
+    private static List<Manifest> manifestsFor(List<String> policies, Map<String, String> parameters) {
+        return BuiltInPolicies.manifestsFor(
                 policies.stream().collect(Collectors.toMap(name -> name, name -> Action.Deny)), parameters);
     }
 
@@ -203,14 +203,14 @@ class ReadyPoliciesTest {
     @ParameterizedTest
     @MethodSource("inCel")
     void getTheSameVerdictFromAnApiServer(String name) {
-        TestedPolicy policy = BuiltInPolicies.tested(name);
+        TestedPolicy policy = BuiltInPolicies.withExamples(name);
         try (DryRunApiServer api = new DryRunApiServer()) {
             policy.manifests().forEach(each -> create(api, each.object()));
             for (Manifest good : policy.good()) {
-                assertThat(rehearse(api, good).isOk()).as(good.title()).isTrue();
+                assertThat(dryRun(api, good).isOk()).as(good.title()).isTrue();
             }
             for (Manifest bad : policy.bad()) {
-                assertThat(rehearse(api, bad).message())
+                assertThat(dryRun(api, bad).message())
                         .as(bad.title())
                         .contains("ValidatingAdmissionPolicy '" + name + "' with binding '" + name
                                 + "' denied request: ");
@@ -218,13 +218,13 @@ class ReadyPoliciesTest {
         }
     }
 
-    private static DryRunApiServer.Answer rehearse(DryRunApiServer api, Manifest manifest) {
-        return api.rehearse(path(api, manifest.object()), manifest.object());
+    private static DryRunApiServer.Response dryRun(DryRunApiServer api, Manifest manifest) {
+        return api.dryRun(path(api, manifest.object()), manifest.object());
     }
 
     private static void create(DryRunApiServer api, ObjectNode object) {
-        DryRunApiServer.Answer answer = api.apply(path(api, object), object);
-        assertThat(answer.isOk()).as(answer.message()).isTrue();
+        DryRunApiServer.Response response = api.apply(path(api, object), object);
+        assertThat(response.isOk()).as(response.message()).isTrue();
     }
 
     private static String path(DryRunApiServer api, ObjectNode object) {

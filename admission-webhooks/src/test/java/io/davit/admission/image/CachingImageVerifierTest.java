@@ -66,7 +66,7 @@ class CachingImageVerifierTest {
     }
 
     @Test
-    void cachesADigestButFollowsATag() throws Exception {
+    void cachesDigestsButResolvesTagsAgain() throws Exception {
         attach(bundle(SIGNATURE, DIGEST));
         assertThat(verify(":1", "shop")).isEqualTo(VERIFIED);
         assertThat(requests).contains("blob with Authorization null");
@@ -92,7 +92,7 @@ class CachingImageVerifierTest {
     }
 
     @Test
-    void doesNotTakeAnAttestationForASignature() throws Exception {
+    void doesNotAcceptAnAttestationAsASignature() throws Exception {
         attach(bundle("https://spdx.dev/Document", DIGEST));
         assertThat(verify(":1", "shop")).asString().contains("no valid signature");
     }
@@ -153,7 +153,7 @@ class CachingImageVerifierTest {
             case "secrets/stale", "secrets/current" ->
                 object.putObject("data").put(".dockerconfigjson", base64("""
                     {"auths": {"https://%s/v1/": {"username": "ci", "password": "%s"}}}""".formatted(host(registry), name)));
-            default -> throw new ClusterReader.Refused(404, "not found");
+            default -> throw new ClusterReader.RequestFailedException(404, "not found");
         }
         return object;
     }

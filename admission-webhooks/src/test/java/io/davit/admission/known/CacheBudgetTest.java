@@ -13,8 +13,8 @@ class CacheBudgetTest {
 
     private static final GroupVersionKind KIND = new GroupVersionKind("", "v1", "ConfigMap");
 
-    private final KnownObjects known = new KnownObjects();
-    private final CacheBudget budget = new CacheBudget(known, 100_000);
+    private final KnownObjects knownObjects = new KnownObjects();
+    private final CacheBudget budget = new CacheBudget(knownObjects, 100_000);
 
     @Test
     void evictsOnlyTheLargestNamespace() {
@@ -22,10 +22,12 @@ class CacheBudgetTest {
         budget.put(configMap("platform", "a", "2", 20_000));
 
         assertThat(budget.bytes()).isBetween(20_000L, 25_000L);
-        assertThat(known.all(KIND)).containsExactly(configMap("platform", "a", "2", 20_000));
-        assertThat(known.unavailable(new RequiredObjects(KIND, "platform"))).isEmpty();
-        assertThat(known.unavailable(new RequiredObjects(KIND, "tenant"))).isPresent();
-        assertThat(known.unavailable(new RequiredObjects(KIND, "")))
+        assertThat(knownObjects.all(KIND)).containsExactly(configMap("platform", "a", "2", 20_000));
+        assertThat(knownObjects.unavailable(new RequiredObjects(KIND, "platform")))
+                .isEmpty();
+        assertThat(knownObjects.unavailable(new RequiredObjects(KIND, "tenant")))
+                .isPresent();
+        assertThat(knownObjects.unavailable(new RequiredObjects(KIND, "")))
                 .contains("the ConfigMap objects exceed the memory budget of the policy cache");
     }
 
@@ -36,29 +38,29 @@ class CacheBudgetTest {
         budget.put(small);
         budget.put(large);
         budget.restore((_, action) -> List.of(small, large).forEach(action));
-        assertThat(known.all(KIND)).isEmpty();
+        assertThat(knownObjects.all(KIND)).isEmpty();
 
         budget.remove(large);
         budget.restore((_, action) ->
                 List.of(configMap("tenant", "small", "1", 5), large).forEach(action));
-        assertThat(known.evicted()).containsExactly(new RequiredObjects(KIND, "tenant"));
+        assertThat(knownObjects.evicted()).containsExactly(new RequiredObjects(KIND, "tenant"));
 
         budget.restore((_, action) -> action.accept(small));
-        assertThat(known.evicted()).isEmpty();
-        assertThat(known.all(KIND)).containsExactly(small);
+        assertThat(knownObjects.evicted()).isEmpty();
+        assertThat(knownObjects.all(KIND)).containsExactly(small);
 
         budget.remove(small);
         assertThat(budget.bytes()).isZero();
     }
 
     @Test
-    void givesUpAKindWithTooManyObjects() {
+    void untracksAKindWithTooManyObjects() {
         IntStream.range(0, 200).forEach(i -> budget.put(configMap("tenant", "a" + i, "1", 0)));
-        budget.synced(KIND);
+        budget.markSynced(KIND);
 
         assertThat(budget.bytes()).isZero();
         assertThat(budget.untracked()).containsExactly(KIND);
-        assertThat(known.evicted()).containsExactly(new RequiredObjects(KIND, ""));
+        assertThat(knownObjects.evicted()).containsExactly(new RequiredObjects(KIND, ""));
     }
 
     private static ObjectNode configMap(String namespace, String name, String version, int bytes) {

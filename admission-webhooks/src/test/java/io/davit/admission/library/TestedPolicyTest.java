@@ -18,7 +18,7 @@ class TestedPolicyTest {
     private Path directory;
 
     @Test
-    void takesEachDirectoryWithExamples() throws IOException {
+    void loadsEachDirectoryWithExamples() throws IOException {
         write("one/policy.yaml", OBJECT);
         write("one/good.yaml", "\uFEFF" + OBJECT.replace("\n", "\r\n"));
         write("one/bad-names.yml", OBJECT + "---\n" + OBJECT);
@@ -38,7 +38,7 @@ class TestedPolicyTest {
     }
 
     @Test
-    void saysWhatExamplesAre() {
+    void explainsTheExpectedExampleFiles() {
         assertThatThrownBy(() -> TestedPolicy.in(directory))
                 .isInstanceOf(UnreadableManifestException.class)
                 .hasMessageContaining("has no examples: add objects in good.yaml and bad.yaml");

@@ -113,7 +113,7 @@ class ManifestTreeTest {
     private List<String> skipped(Documents documents) {
         return documents.skipped().stream()
                 .map(each -> (each.invalid() ? "invalid " : "") + directory.relativize(Path.of(each.file())) + ":"
-                        + each.line() + " " + each.why())
+                        + each.line() + " " + each.reason())
                 .toList();
     }
 

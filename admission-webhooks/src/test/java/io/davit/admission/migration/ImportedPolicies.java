@@ -41,7 +41,7 @@ final class ImportedPolicies {
                 .map(each -> new Manifest("imported.yaml", 1, each))
                 .toList();
         policies = new PolicySet(
-                PolicyFiles.validated(PolicyResources.expanded(resources, Action.Audit), List.of()),
+                PolicyFiles.validate(PolicyResources.expand(resources, Action.Audit), List.of()),
                 List.of(),
                 Clock.systemUTC());
         cluster = KnownObjects.of(objects(yaml));
@@ -66,7 +66,7 @@ final class ImportedPolicies {
     Response write(@Nullable ObjectNode old, @Nullable ObjectNode object, String user) {
         ObjectNode either = Objects.requireNonNull(object == null ? old : object);
         GroupVersionKind kind = Manifest.kindOf(either);
-        ObjectNode review = ReviewedRequest.about(
+        ObjectNode review = ReviewedRequest.identifyingFields(
                         kind.groupVersion().resource(kind.kind().toLowerCase(Locale.ROOT) + "s"), either)
                 .put("operation", old == null ? "CREATE" : object == null ? "DELETE" : "UPDATE");
         review.set("object", object == null ? null : object.deepCopy())
@@ -78,13 +78,13 @@ final class ImportedPolicies {
         });
         List<Result> results =
                 new ArrayList<>(MutatingPolicyChain.apply(policies, request, cluster, _ -> Optional.empty()));
-        results.addAll(policies.judge(request, cluster));
+        results.addAll(policies.validate(request, cluster));
         return new Response(
                 results.stream()
                         .flatMap(each -> each.violations().stream())
                         .filter(each -> each.action() == Action.Deny)
                         .map(Result.Violation::message)
                         .toList(),
-                request.object(request.sent()));
+                request.object(request.sentVersion()));
     }
 }

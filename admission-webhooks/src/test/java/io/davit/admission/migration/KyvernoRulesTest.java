@@ -110,10 +110,10 @@ class KyvernoRulesTest {
                 instanceof JsonPatch.Result.Patched(ObjectNode expected))) {
             throw new AssertionError("the changes do not apply to " + name);
         }
-        assertThat(normalized(result)).isEqualTo(normalized(expected));
+        assertThat(normalize(result)).isEqualTo(normalize(expected));
     }
 
-    private static String normalized(ObjectNode object) {
+    private static String normalize(ObjectNode object) {
         return Json.text(Json.sorted(CheckableKind.of(Manifest.kindOf(object))
                 .map(kind -> kind.withDefaults(object))
                 .orElse(object)));

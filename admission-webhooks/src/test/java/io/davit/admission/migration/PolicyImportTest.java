@@ -194,6 +194,6 @@ class PolicyImportTest {
 
     private static String verdict(CheckedManifest checked) {
         assertThat(checked.findings()).noneMatch(each -> each.message().contains("resulted in error"));
-        return checked.manifest().title() + (checked.isRefused() ? " denied" : "");
+        return checked.manifest().title() + (checked.isRejected() ? " denied" : "");
     }
 }

@@ -44,7 +44,7 @@ class MutatingPolicyChainTest {
             spec: {policies: [team], namespaces: [shop], names: [%s], until: '%s', reason: legacy}
             """;
 
-    private final KnownObjects known = new KnownObjects();
+    private final KnownObjects knownObjects = new KnownObjects();
     private List<Result> results = List.of();
 
     @ParameterizedTest
@@ -138,7 +138,7 @@ class MutatingPolicyChainTest {
     void exportsNothingThatAnApiServerWouldIgnore() {
         for (String yaml :
                 List.of(policy(TEMPLATES, ADD_TEAM), policy("", ADD_TEAM) + EXCEPTION.formatted("web", "2999-01-01"))) {
-            assertThatThrownBy(() -> PolicyExport.of(validated(yaml), List.of(), Clock.systemUTC()))
+            assertThatThrownBy(() -> PolicyExport.of(validate(yaml), List.of(), Clock.systemUTC()))
                     .hasMessageContaining("use the webhook service");
         }
     }
@@ -183,27 +183,27 @@ class MutatingPolicyChainTest {
 
     private List<String> changes(String policies, ObjectNode object, @Nullable ObjectNode old) {
         GroupVersionKind kind = Manifest.kindOf(object);
-        ObjectNode review = ReviewedRequest.about(
+        ObjectNode review = ReviewedRequest.identifyingFields(
                         new GroupVersionResource(
                                 kind.group(), kind.version(), kind.kind().toLowerCase(Locale.ROOT) + "s"),
                         object)
                 .put("operation", old == null ? "CREATE" : "UPDATE");
         review.set("object", object).set("oldObject", old);
-        ReviewedRequest request = new ReviewedRequest(review, known::namespace, _ -> new DenyAllAuthorizer());
+        ReviewedRequest request = new ReviewedRequest(review, knownObjects::namespace, _ -> new DenyAllAuthorizer());
         results = MutatingPolicyChain.apply(
-                new PolicySet(validated(policies), List.of(), Clock.systemUTC()),
+                new PolicySet(validate(policies), List.of(), Clock.systemUTC()),
                 request,
-                known,
+                knownObjects,
                 _ -> Optional.empty());
-        return JsonPatchDiff.between(object, Objects.requireNonNull(request.object(request.sent())))
+        return JsonPatchDiff.between(object, Objects.requireNonNull(request.object(request.sentVersion())))
                 .valueStream()
                 .map(each ->
                         each.path("path").asString() + "=" + each.path("value").asString(""))
                 .toList();
     }
 
-    private static List<Manifest> validated(String yaml) {
-        return PolicyFiles.validated(PolicyResources.expanded(manifests(yaml), Action.Deny), List.of());
+    private static List<Manifest> validate(String yaml) {
+        return PolicyFiles.validate(PolicyResources.expand(manifests(yaml), Action.Deny), List.of());
     }
 
     private static ObjectNode object(String yaml) {

@@ -39,7 +39,7 @@ class ReportFormatTest {
     }
 
     @Test
-    void junitIsXmlWhateverAMessageSays() throws Exception {
+    void junitOutputEscapesMessages() throws Exception {
         Element suite = (Element) DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
                 .parse(new InputSource(new StringReader(ReportFormat.JUNIT.write(CHECKED))))

@@ -33,7 +33,7 @@ class ImageSignaturesTest {
     private static final String RULE =
             "images: [example.com/*, docker.io/library/*], excludeImages: ['*/debug'], " + KEYS;
 
-    private final KnownObjects known = new KnownObjects();
+    private final KnownObjects knownObjects = new KnownObjects();
     private ImageVerifier verifier = (image, _, _, _) -> CompletableFuture.completedFuture(
             image.repository().equals("signed")
                     ? new Verification.Verified(DIGEST)
@@ -67,7 +67,8 @@ class ImageSignaturesTest {
     void verifiesAndPinsEveryImageField(String spec) {
         ReviewedRequest signed = request(spec.formatted("example.com/signed:1"), null);
         assertThat(admit(RULE, Action.Deny, signed).messages()).isEmpty();
-        assertThat(String.valueOf(signed.object(signed.sent()))).contains("\"example.com/signed:1@" + DIGEST + "\"");
+        assertThat(String.valueOf(signed.object(signed.sentVersion())))
+                .contains("\"example.com/signed:1@" + DIGEST + "\"");
         assertThat(admit(RULE, Action.Deny, request(spec.formatted("nginx"), null))
                         .messages())
                 .containsExactly("image nginx is not verified: unsigned");
@@ -79,7 +80,10 @@ class ImageSignaturesTest {
         assertThat(admit(RULE, Action.Audit, request).messages()).isEmpty();
         assertThat(admit(RULE + ", pinDigest: false", Action.Deny, request).messages())
                 .isEmpty();
-        assertThat(compiled(RULE, Action.Deny).judge(request, known).getFirst().messages())
+        assertThat(compile(RULE, Action.Deny)
+                        .validate(request, knownObjects)
+                        .getFirst()
+                        .messages())
                 .singleElement()
                 .asString()
                 .contains("was not pinned");
@@ -118,7 +122,7 @@ class ImageSignaturesTest {
             images: ["*"], keyless: {identities: [{issuer: a, subjectRegExp: "("}]} | missing closing
             """)
     void rejectsAnInvalidRule(String rule, String message) {
-        assertThatThrownBy(() -> compiled(rule.replace("KEYS", KEYS), Action.Deny))
+        assertThatThrownBy(() -> compile(rule.replace("KEYS", KEYS), Action.Deny))
                 .hasMessageContaining(message)
                 .hasMessageNotContaining("secret");
     }
@@ -128,22 +132,22 @@ class ImageSignaturesTest {
         try (ManifestCheck check = new ManifestCheck()) {
             assertThat(check.check(List.of(policy(RULE)), List.of(podWith(pod("nginx")))))
                     .singleElement()
-                    .matches(each -> each.isUnchecked() && !each.isRefused());
+                    .matches(each -> each.isUnchecked() && !each.isRejected());
         }
         assertThatThrownBy(() -> PolicyExport.of(
-                        PolicyResources.expanded(List.of(policy(RULE)), Action.Deny), List.of(), Clock.systemUTC()))
+                        PolicyResources.expand(List.of(policy(RULE)), Action.Deny), List.of(), Clock.systemUTC()))
                 .hasMessageContaining("spec.verifyImages has no effect");
     }
 
     private Result admit(String rule, Action action, ReviewedRequest request) {
-        PolicySet policies = compiled(rule, action);
-        MutatingPolicyChain.apply(policies, request, known, _ -> Optional.empty());
-        return policies.judge(request, known).getFirst();
+        PolicySet policies = compile(rule, action);
+        MutatingPolicyChain.apply(policies, request, knownObjects, _ -> Optional.empty());
+        return policies.validate(request, knownObjects).getFirst();
     }
 
-    private PolicySet compiled(String rule, Action action) {
+    private PolicySet compile(String rule, Action action) {
         return new PolicySet(
-                PolicyFiles.validated(PolicyResources.expanded(List.of(policy(rule)), action), List.of()),
+                PolicyFiles.validate(PolicyResources.expand(List.of(policy(rule)), action), List.of()),
                 List.of(),
                 Clock.systemUTC(),
                 verifier);
@@ -151,12 +155,12 @@ class ImageSignaturesTest {
 
     private ReviewedRequest request(String spec, @Nullable String oldSpec) {
         ObjectNode pod = podWith(spec).object();
-        ObjectNode review = ReviewedRequest.about(Workload.POD.resource(), pod)
+        ObjectNode review = ReviewedRequest.identifyingFields(Workload.POD.resource(), pod)
                 .put("uid", "1")
                 .put("operation", oldSpec == null ? "CREATE" : "UPDATE");
         review.set("object", pod)
                 .set("oldObject", oldSpec == null ? null : podWith(oldSpec).object());
-        return new ReviewedRequest(review, known::namespace, _ -> new DenyAllAuthorizer());
+        return new ReviewedRequest(review, knownObjects::namespace, _ -> new DenyAllAuthorizer());
     }
 
     private static String pod(String image) {

@@ -25,7 +25,7 @@ class PolicySetTest {
     private static final String TEMPLATES = "davit.io/pod-templates: 'true'";
     private static final String EXISTING = "davit.io/allow-existing-violations: 'true'";
 
-    private final KnownObjects known = new KnownObjects();
+    private final KnownObjects knownObjects = new KnownObjects();
 
     private static String policy(String annotations, String more) {
         return """
@@ -76,18 +76,18 @@ class PolicySetTest {
         "v1,ReplicationController"
     })
     void appliesAPolicyForPodsToTemplates(String apiVersion, String kind) {
-        PolicySet policies = compiled(policy(TEMPLATES, ""));
-        assertThat(judge(policies, workload(apiVersion, kind, "bad"), null))
+        PolicySet policies = compile(policy(TEMPLATES, ""));
+        assertThat(validate(policies, workload(apiVersion, kind, "bad"), null))
                 .flatMap(Result::messages)
                 .containsExactly("Pod runs bad");
         assertThat(outcomes(policies, workload(apiVersion, kind, "good"), null)).containsExactly(Outcome.ALLOW);
-        assertThat(outcomes(compiled(policy("", "")), workload(apiVersion, kind, "bad"), null))
+        assertThat(outcomes(compile(policy("", "")), workload(apiVersion, kind, "bad"), null))
                 .isEmpty();
     }
 
     @Test
     void checksOnlyNewTemplatesOfTheListedResources() {
-        PolicySet policies = compiled(policy("davit.io/pod-templates: 'deployments, cronjobs'", ""));
+        PolicySet policies = compile(policy("davit.io/pod-templates: 'deployments, cronjobs'", ""));
         assertThat(outcomes(policies, deployment("bad"), deployment("good"))).containsExactly(Outcome.DENY);
         assertThat(outcomes(policies, deployment("bad"), deployment("bad"))).isEmpty();
         assertThat(outcomes(policies, workload("batch/v1", "Job", "bad"), null)).isEmpty();
@@ -98,15 +98,15 @@ class PolicySetTest {
     @Test
     void givesATemplateTheDefaultsOfAPod() {
         PolicySet policies =
-                compiled(policy(TEMPLATES, "  - expression: object.spec.containers[0].resources.requests.cpu == '1'"));
+                compile(policy(TEMPLATES, "  - expression: object.spec.containers[0].resources.requests.cpu == '1'"));
         assertThat(outcomes(policies, deployment("good"), null)).containsExactly(Outcome.ALLOW);
     }
 
     @Test
     void rejectsInvalidAnnotations() {
-        assertThatThrownBy(() -> compiled(policy("davit.io/pod-templates: Deployment", "")))
+        assertThatThrownBy(() -> compile(policy("davit.io/pod-templates: Deployment", "")))
                 .hasMessageContainingAll("test.yaml:1", "davit.io/pod-templates", "deployments", "'Deployment'");
-        assertThatThrownBy(() -> compiled(policy("davit.io/allow-existing-violations: always", "")))
+        assertThatThrownBy(() -> compile(policy("davit.io/allow-existing-violations: always", "")))
                 .hasMessageContaining("must be true, false or any");
         assertThatThrownBy(() -> PolicyExport.of(manifests(policy(TEMPLATES, "")), List.of(), Clock.systemUTC()))
                 .hasMessageContaining("has no effect in an API server");
@@ -114,13 +114,12 @@ class PolicySetTest {
 
     @Test
     void allowsExistingViolationsOnRequest() {
-        PolicySet policies = compiled(policy(EXISTING + ", " + TEMPLATES, ""));
+        PolicySet policies = compile(policy(EXISTING + ", " + TEMPLATES, ""));
         ObjectNode annotated = pod("bad", "annotations: {a: b}");
         assertThat(outcomes(policies, annotated, pod("bad", ""))).containsExactly(Outcome.WARN);
         assertThat(outcomes(policies, annotated, pod("good", ""))).containsExactly(Outcome.DENY);
         assertThat(outcomes(policies, pod("worse", ""), pod("bad", ""))).containsExactly(Outcome.DENY);
-        assertThat(outcomes(compiled(policy("", "")), annotated, pod("bad", "")))
-                .containsExactly(Outcome.DENY);
+        assertThat(outcomes(compile(policy("", "")), annotated, pod("bad", ""))).containsExactly(Outcome.DENY);
 
         ObjectNode restarted = deployment("bad");
         restarted.withObject("/spec/template/metadata/annotations").put("restartedAt", "now");
@@ -129,7 +128,7 @@ class PolicySetTest {
 
     @Test
     void alwaysAllowsAViolatorToLoseFinalizers() {
-        PolicySet policies = compiled(policy("", ""));
+        PolicySet policies = compile(policy("", ""));
         String held = "finalizers: [example.com/keep]";
         String deleted = "deletionTimestamp: '2026-01-01T00:00:00Z'";
         assertThat(outcomes(policies, pod("bad", ""), pod("bad", held))).containsExactly(Outcome.WARN);
@@ -161,7 +160,7 @@ class PolicySetTest {
             namespaceSelector: {matchLabels: {tier: system}}                     | DENY     | DENY
             """)
     void selectsExceptionsByKindAndLabel(String fields, Outcome ofDeployment, Outcome ofPod) {
-        PolicySet policies = compiled(policy(TEMPLATES, exception(fields)));
+        PolicySet policies = compile(policy(TEMPLATES, exception(fields)));
         assertThat(outcomes(policies, deployment("bad"), null)).containsExactly(ofDeployment);
         assertThat(outcomes(policies, pod("bad", ""), null)).containsExactly(ofPod);
     }
@@ -174,7 +173,7 @@ class PolicySetTest {
             kinds: [deployments]                                                 | must be a kind
             """)
     void rejectsAnExceptionThatIsWiderThanItLooks(String fields, String message) {
-        assertThatThrownBy(() -> compiled(policy("", exception(fields)))).hasMessageContaining(message);
+        assertThatThrownBy(() -> compile(policy("", exception(fields)))).hasMessageContaining(message);
     }
 
     @ParameterizedTest
@@ -195,30 +194,30 @@ class PolicySetTest {
                 {apiVersion: v1, kind: ConfigMap, metadata: {name: far, namespace: bank}}
                 ---
                 {apiVersion: v1, kind: Node, metadata: {name: worker}}
-                """).forEach(each -> known.put(each.object()));
-        PolicySet policies = compiled(policy(
+                """).forEach(each -> knownObjects.put(each.object()));
+        PolicySet policies = compile(policy(
                 "davit.io/lookups: \"found: {apiVersion: v1, %s}\", %s".formatted(lookup, TEMPLATES),
                 "  - expression: \"%s\"".formatted(expression)));
-        assertThat(judge(policies, deployment("good"), null))
+        assertThat(validate(policies, deployment("good"), null))
                 .singleElement()
                 .satisfies(result -> assertThat(result.messages()).isEmpty());
-        assertThat(policies.needed()).hasSize(2);
+        assertThat(policies.requiredObjects()).hasSize(2);
     }
 
     @Test
     void rejectsInvalidLookups() {
-        assertThatThrownBy(() -> compiled(policy("davit.io/lookups: 'a: {kind: Node, name: b}'", "")))
+        assertThatThrownBy(() -> compile(policy("davit.io/lookups: 'a: {kind: Node, name: b}'", "")))
                 .hasMessageContainingAll("lookups.a.apiVersion", "lookups.a.name");
-        assertThatThrownBy(() -> compiled(policy("davit.io/lookups: nodes", "")))
+        assertThatThrownBy(() -> compile(policy("davit.io/lookups: nodes", "")))
                 .hasMessageContaining("must be an object");
     }
 
     @Test
     void warnsOfAReplicaLimitThatIgnoresTheScaleSubresource() {
         String limit = policy("", "  - expression: object.spec.replicas <= 5");
-        assertThat(compiled(limit.replace("[pods]", "[deployments]")).warnings().get("images"))
+        assertThat(compile(limit.replace("[pods]", "[deployments]")).warnings().get("images"))
                 .contains("deployments/scale");
-        assertThat(compiled(limit.replace("[pods]", "[deployments, deployments/scale]"))
+        assertThat(compile(limit.replace("[pods]", "[deployments, deployments/scale]"))
                         .warnings())
                 .isEmpty();
     }
@@ -233,7 +232,7 @@ class PolicySetTest {
         kube-system:replicaset-controller, web-1, good, DENY
         """)
     void exceptionsFollowOnlyVerifiedOwners(String account, String uid, String image, Outcome expected) {
-        PolicySet policies = compiled(policy("", "") + """
+        PolicySet policies = compile(policy("", "") + """
         ---
         apiVersion: davit.io/v1
         kind: PolicyException
@@ -249,7 +248,7 @@ class PolicySetTest {
     void podsKeepOnlyTheExistingViolationsOfCheckedOwners() {
         String controller = "kube-system:replicaset-controller";
         PolicySet policies =
-                compiled(policy(EXISTING + ", " + TEMPLATES, "").replace("object.kind", "object.metadata.name"));
+                compile(policy(EXISTING + ", " + TEMPLATES, "").replace("object.kind", "object.metadata.name"));
 
         assertThat(createOwnedPod(policies, controller, "web-1", deployment("bad"), "bad"))
                 .isEqualTo(Outcome.WARN);
@@ -257,7 +256,7 @@ class PolicySetTest {
                 .isEqualTo(Outcome.DENY);
         assertThat(createOwnedPod(policies, "shop:default", "web-1", deployment("bad"), "bad"))
                 .isEqualTo(Outcome.DENY);
-        assertThat(createOwnedPod(compiled(policy(EXISTING, "")), controller, "web-1", deployment("bad"), "bad"))
+        assertThat(createOwnedPod(compile(policy(EXISTING, "")), controller, "web-1", deployment("bad"), "bad"))
                 .isEqualTo(Outcome.DENY);
     }
 
@@ -279,32 +278,33 @@ class PolicySetTest {
         ObjectNode pod = pod(
                 image, "ownerReferences: [{kind: ReplicaSet, name: web-1, uid: %s, controller: true}]".formatted(uid));
         Meta.of(pod).name("web-1-abcde");
-        ObjectNode review = ReviewedRequest.about(Workload.POD.resource(), pod)
+        ObjectNode review = ReviewedRequest.identifyingFields(Workload.POD.resource(), pod)
                 .put("operation", "CREATE")
                 .set("object", pod);
         review.putObject("userInfo").put("username", "system:serviceaccount:" + account);
-        ReviewedRequest request = new ReviewedRequest(review, known::namespace, any -> new DenyAllAuthorizer());
+        ReviewedRequest request = new ReviewedRequest(review, knownObjects::namespace, any -> new DenyAllAuthorizer());
         request.inheritFrom(
                 Owners.forAdmission((_, _, name) -> Optional.of(name.equals("web") ? deployment : replicaSet)));
-        return policies.judge(request, known).getFirst().outcome();
+        return policies.validate(request, knownObjects).getFirst().outcome();
     }
 
     private List<Outcome> outcomes(PolicySet policies, ObjectNode object, @Nullable ObjectNode old) {
-        return judge(policies, object, old).stream().map(Result::outcome).toList();
+        return validate(policies, object, old).stream().map(Result::outcome).toList();
     }
 
-    private List<Result> judge(PolicySet policies, ObjectNode object, @Nullable ObjectNode old) {
+    private List<Result> validate(PolicySet policies, ObjectNode object, @Nullable ObjectNode old) {
         GroupVersionKind kind = Manifest.kindOf(object);
-        ObjectNode request = ReviewedRequest.about(
+        ObjectNode request = ReviewedRequest.identifyingFields(
                         kind.groupVersion().resource(kind.kind().toLowerCase(Locale.ROOT) + "s"), object)
                 .put("operation", old == null ? "CREATE" : "UPDATE");
         request.set("object", object).set("oldObject", old);
-        return policies.judge(new ReviewedRequest(request, known::namespace, any -> new DenyAllAuthorizer()), known);
+        return policies.validate(
+                new ReviewedRequest(request, knownObjects::namespace, any -> new DenyAllAuthorizer()), knownObjects);
     }
 
-    private static PolicySet compiled(String yaml) {
+    private static PolicySet compile(String yaml) {
         return new PolicySet(
-                PolicyFiles.validated(PolicyObjects.allBound(manifests(yaml), Action.Deny), List.of()),
+                PolicyFiles.validate(PolicyObjects.allBound(manifests(yaml), Action.Deny), List.of()),
                 List.of(),
                 Clock.systemUTC());
     }

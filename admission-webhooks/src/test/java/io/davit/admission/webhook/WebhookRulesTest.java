@@ -66,14 +66,14 @@ class WebhookRulesTest {
     @ParameterizedTest
     @MethodSource("policies")
     void callsOneWebhookWhichFailsClosedExactlyIfAPolicyCouldDeny(String yaml) {
-        PolicySet policies = compiled(yaml + deny("audit", ALL, "").replace("Deny", "Audit"));
+        PolicySet policies = compile(yaml + deny("audit", ALL, "").replace("Deny", "Audit"));
         Map<WebhookMatch, String> webhooks = webhooks(policies);
 
         for (String kind : List.of("Pod", "Deployment", "Namespace", "Node")) {
             for (int namespace = 0; namespace < LABELS.size(); namespace++) {
                 for (String labels : LABELS) {
                     ReviewedRequest request = request(kind, namespace, labels);
-                    boolean denied = policies.judge(request, new KnownObjects()).stream()
+                    boolean denied = policies.validate(request, new KnownObjects()).stream()
                             .anyMatch(each -> each.outcome() == Result.Outcome.DENY);
                     assertThat(called(webhooks, request))
                             .as("%s %s in ns%d", kind, labels, namespace)
@@ -92,7 +92,7 @@ class WebhookRulesTest {
                 failing.replace("validations:", "failurePolicy: Ignore\n  validations:"),
                 failing
                         + "{apiVersion: davit.io/v1, kind: PolicyException, metadata: {name: a}, spec: {policies: [a], namespaces: [ns0], until: 2999-01-01, reason: old}}")) {
-            assertThat(called(webhooks(compiled(yaml)), request("Pod", 0, "{}")))
+            assertThat(called(webhooks(compile(yaml)), request("Pod", 0, "{}")))
                     .as(yaml)
                     .containsExactly("Fail");
         }
@@ -100,7 +100,7 @@ class WebhookRulesTest {
 
     @Test
     void failsClosedInAllNamespacesIfThereAreTooManySelectors() {
-        PolicySet policies = compiled(IntStream.range(0, 6)
+        PolicySet policies = compile(IntStream.range(0, 6)
                 .mapToObj(i -> deny("p" + i, PODS + ", namespaceSelector: {matchLabels: {k%d: v}}".formatted(i), ""))
                 .collect(Collectors.joining()));
         Map<WebhookMatch, String> webhooks = webhooks(policies);
@@ -139,7 +139,7 @@ class WebhookRulesTest {
                 .getFirst()
                 .object();
         Meta.of(stored).label(Selectors.NAMESPACE_NAME, "ns" + namespace);
-        return ReviewedRequest.creating(
+        return ReviewedRequest.forCreate(
                 Manifest.kindOf(object).groupVersion().resource(kind.toLowerCase(Locale.ROOT) + "s"),
                 object,
                 any -> stored);
@@ -160,19 +160,19 @@ class WebhookRulesTest {
         List<String> called = new ArrayList<>();
         webhooks.forEach((webhook, failurePolicy) -> {
             if (webhook.of(request) != null) {
-                switch (webhook.conditions(request, request.itself())) {
-                    case MatchConditionResult.Hold _ -> called.add(failurePolicy);
-                    case MatchConditionResult.Fail(String why) -> called.add(why);
-                    case MatchConditionResult.DoNotHold _ -> {}
+                switch (webhook.conditions(request, request.requestVersion())) {
+                    case MatchConditionResult.Matched _ -> called.add(failurePolicy);
+                    case MatchConditionResult.Fail(String reason) -> called.add(reason);
+                    case MatchConditionResult.NotMatched _ -> {}
                 }
             }
         });
         return called;
     }
 
-    private static PolicySet compiled(String yaml) {
+    private static PolicySet compile(String yaml) {
         return new PolicySet(
-                PolicyFiles.validated(PolicyResources.expanded(manifests(yaml), Action.Deny), List.of()),
+                PolicyFiles.validate(PolicyResources.expand(manifests(yaml), Action.Deny), List.of()),
                 List.of(),
                 Clock.systemUTC());
     }

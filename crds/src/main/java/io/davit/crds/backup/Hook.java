@@ -54,7 +54,7 @@ public record Hook(
     }
 
     /** Returns the namespace of the pods, given that of the object that defines the hook. */
-    public String namespaceOr(String home) {
-        return namespace == null ? home : namespace;
+    public String namespaceOr(String homeNamespace) {
+        return namespace == null ? homeNamespace : namespace;
     }
 }

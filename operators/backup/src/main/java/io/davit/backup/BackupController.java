@@ -56,7 +56,7 @@ public final class BackupController {
     /** Returns the run that is due. Like the stored backups, runs outlive their Backup. */
     @Desired(keep = true, awaited = false)
     Optional<BackupRun> next(Backup backup, List<BackupRun> runs, Now now) {
-        return BackupSchedules.due(backup, own(backup, runs), now)
+        return BackupSchedules.due(backup, runsOf(backup, runs), now)
                 .flatMap(ScheduleDecision::start)
                 .map(time -> {
                     BackupRun run = new BackupRun();
@@ -92,19 +92,22 @@ public final class BackupController {
 
     @Reported
     Backup.Status status(Backup backup, List<BackupRun> runs, Now now) {
-        List<BackupRun> own = own(backup, runs);
+        List<BackupRun> ownedRuns = runsOf(backup, runs);
         Backup.Status before = backup.getStatus();
         // A run that could not be created is still due: its time is recorded only once the BackupRun exists.
-        Optional<ScheduleDecision> due = BackupSchedules.due(backup, own, now)
+        Optional<ScheduleDecision> due = BackupSchedules.due(backup, ownedRuns, now)
                 .filter(each -> each.start().isEmpty());
         Backup.Status status = new Backup.Status(
-                lastVerified(before, own, now),
-                due.flatMap(each -> BackupSchedules.settled(backup, each))
+                lastVerified(before, ownedRuns, now),
+                due.flatMap(each -> BackupSchedules.lastHandledTime(backup, each))
                         .orElse(before == null ? null : before.lastScheduleTime()),
                 backup.getSpec().suspend()
                         ? null
-                        : next(backup, due.map(ScheduleDecision::last).orElse(now.instant()), now),
-                Math.toIntExact(own.stream().filter(RunStatus::isVerified).count()),
+                        : next(
+                                backup,
+                                due.map(ScheduleDecision::lastScheduleTime).orElse(now.instant()),
+                                now),
+                Math.toIntExact(ownedRuns.stream().filter(RunStatus::isVerified).count()),
                 (before == null ? 0 : before.missedRuns())
                         + due.map(ScheduleDecision::missed).orElse(0L));
         meters.show(backup, status, now.instant());
@@ -133,17 +136,17 @@ public final class BackupController {
     /** Reports the result of the latest finished run. */
     @Reported
     Optional<Condition> verified(Backup backup, List<BackupRun> runs) {
-        return own(backup, runs).stream()
-                .filter(RunStatus::hasEnded)
+        return runsOf(backup, runs).stream()
+                .filter(RunStatus::isFinished)
                 .max(Comparator.comparing(run -> Instant.parse(run.getMetadata().getCreationTimestamp())))
                 .map(run -> {
-                    Condition condition = RunStatus.verified(run.getStatus());
+                    Condition condition = RunStatus.verify(run.getStatus());
                     condition.setMessage("%s: %s".formatted(name(run), condition.getMessage()));
                     return condition;
                 });
     }
 
-    private static List<BackupRun> own(Backup backup, List<BackupRun> runs) {
+    private static List<BackupRun> runsOf(Backup backup, List<BackupRun> runs) {
         return runs.stream()
                 .filter(run -> run.getSpec().backupRef().getName().equals(name(backup)))
                 .toList();

@@ -33,14 +33,14 @@ final class BackupMetrics {
      * Every Backup is reconciled hourly. One that was not seen for this long has been deleted, and its meters are
      * removed.
      */
-    private static final Duration GONE = Duration.ofHours(3);
+    private static final Duration STALE_AFTER = Duration.ofHours(3);
 
     private final MeterRegistry registry;
     private final InstantSource clock;
-    private final Map<String, Shown> backups = new ConcurrentHashMap<>();
+    private final Map<String, BackupGauges> backups = new ConcurrentHashMap<>();
 
     /** The runs that ended last. A run is reported again if its status could not be written. */
-    private final LinkedHashSet<String> counted = new LinkedHashSet<>();
+    private final LinkedHashSet<String> countedRuns = new LinkedHashSet<>();
 
     BackupMetrics(MeterRegistry registry, InstantSource clock) {
         this.registry = registry;
@@ -50,29 +50,30 @@ final class BackupMetrics {
     /**
      * The state of a Backup at one point in time.
      *
-     * @param verified the start time of the latest verified run, or the Backup's creation time if there is none
+     * @param lastVerified the start time of the latest verified run, or the Backup's creation time if there is none
      * @param interval the time between two scheduled runs; null without a schedule
      */
-    private record Seen(
-            Instant at, Instant verified, @Nullable Duration interval, long missed) {}
+    private record Observation(
+            Instant at, Instant lastVerified, @Nullable Duration interval, long missed) {}
 
-    private static final class Shown {
-        private volatile Seen seen;
+    private static final class BackupGauges {
+        private volatile Observation observation;
 
-        Shown(Seen seen) {
-            this.seen = seen;
+        BackupGauges(Observation observation) {
+            this.observation = observation;
         }
     }
 
     void show(Backup backup, Backup.Status status, Instant now) {
         Instant created = Instant.parse(backup.getMetadata().getCreationTimestamp());
-        Seen seen = new Seen(
+        Observation observation = new Observation(
                 now,
                 status.lastVerifiedTime() == null ? created : status.lastVerifiedTime(),
                 interval(backup, now).orElse(null),
                 status.missedRuns());
         String key = Cache.metaNamespaceKeyFunc(backup);
-        backups.computeIfAbsent(key, any -> register(backup.getMetadata(), new Shown(seen))).seen = seen;
+        backups.computeIfAbsent(key, any -> register(backup.getMetadata(), new BackupGauges(observation))).observation =
+                observation;
     }
 
     private static Optional<Duration> interval(Backup backup, Instant now) {
@@ -81,7 +82,7 @@ final class BackupMetrics {
                 times.after(now).flatMap(next -> times.after(next).map(after -> Duration.between(next, after))));
     }
 
-    private Shown register(ObjectMeta backup, Shown shown) {
+    private BackupGauges register(ObjectMeta backup, BackupGauges gauges) {
         Tags tags = tags(backup.getNamespace(), backup.getName());
         // Register the counters at zero: Prometheus detects no increase in a counter that starts at 1.
         RESULTS.forEach(result -> runs(tags, result));
@@ -89,23 +90,27 @@ final class BackupMetrics {
                 "verified.age",
                 "Time since the newest verified run started",
                 tags,
-                shown,
-                seen -> Duration.between(seen.verified(), clock.instant()).toSeconds());
+                gauges,
+                observation -> Duration.between(observation.lastVerified(), clock.instant())
+                        .toSeconds());
         gauge(
                 "interval",
                 "Interval between scheduled runs",
                 tags,
-                shown,
-                seen -> seen.interval() == null ? Double.NaN : seen.interval().toSeconds());
-        Gauge.builder(NAME + "missed.runs", shown, each -> value(each, Seen::missed))
+                gauges,
+                observation -> observation.interval() == null
+                        ? Double.NaN
+                        : observation.interval().toSeconds());
+        Gauge.builder(NAME + "missed.runs", gauges, each -> value(each, Observation::missed))
                 .description("Scheduled runs that missed their start deadline")
                 .tags(tags)
                 .register(registry);
-        return shown;
+        return gauges;
     }
 
-    private void gauge(String name, String description, Tags tags, Shown shown, ToDoubleFunction<Seen> value) {
-        Gauge.builder(NAME + name, shown, each -> value(each, value))
+    private void gauge(
+            String name, String description, Tags tags, BackupGauges gauges, ToDoubleFunction<Observation> value) {
+        Gauge.builder(NAME + name, gauges, each -> value(each, value))
                 .description(description)
                 .baseUnit("seconds")
                 .tags(tags)
@@ -113,17 +118,19 @@ final class BackupMetrics {
                 .register(registry);
     }
 
-    private double value(Shown shown, ToDoubleFunction<Seen> value) {
-        Seen seen = shown.seen;
-        return seen.at().plus(GONE).isBefore(clock.instant()) ? Double.NaN : value.applyAsDouble(seen);
+    private double value(BackupGauges gauges, ToDoubleFunction<Observation> value) {
+        Observation observation = gauges.observation;
+        return observation.at().plus(STALE_AFTER).isBefore(clock.instant())
+                ? Double.NaN
+                : value.applyAsDouble(observation);
     }
 
-    synchronized void ended(BackupRun run, BackupRun.Status status) {
-        if (!counted.add(run.getMetadata().getUid())) {
+    synchronized void recordFinished(BackupRun run, BackupRun.Status status) {
+        if (!countedRuns.add(run.getMetadata().getUid())) {
             return;
         }
-        if (counted.size() > MAX_COUNTED) {
-            counted.removeFirst();
+        if (countedRuns.size() > MAX_COUNTED) {
+            countedRuns.removeFirst();
         }
         Tags tags =
                 tags(run.getMetadata().getNamespace(), run.getSpec().backupRef().getName());

@@ -33,18 +33,18 @@ public record BackupOperators(
      *
      * @param client a client with full permissions
      * @param api a client with the same connection
-     * @param home the default backup location
-     * @param most the maximum number of concurrent runs
+     * @param defaultLocation the default backup location
+     * @param max the maximum number of concurrent runs
      */
     public static BackupOperators of(
             KubernetesClient client,
             ClusterClient api,
             Events events,
-            DefaultLocation home,
-            int most,
+            DefaultLocation defaultLocation,
+            int max,
             Clock clock,
             MeterRegistry registry) {
-        return of(client, api, events, home, DataMover.DEFAULT, most, clock, registry);
+        return of(client, api, events, defaultLocation, DataMover.DEFAULT, max, clock, registry);
     }
 
     /** Creates the controllers with custom data mover settings. */
@@ -52,9 +52,9 @@ public record BackupOperators(
             KubernetesClient client,
             ClusterClient api,
             Events events,
-            DefaultLocation home,
+            DefaultLocation defaultLocation,
             DataMover mover,
-            int most,
+            int max,
             Clock clock,
             MeterRegistry registry) {
         return of(
@@ -62,9 +62,9 @@ public record BackupOperators(
                 api,
                 events,
                 new ClusterBackupEngine(client, api, clock, mover),
-                home,
+                defaultLocation,
                 FileBlobStore::new,
-                most,
+                max,
                 clock,
                 registry);
     }
@@ -74,13 +74,13 @@ public record BackupOperators(
             ClusterClient api,
             Events events,
             BackupEngine backupEngine,
-            DefaultLocation home,
+            DefaultLocation defaultLocation,
             Function<Path, BlobStore> directories,
-            int most,
+            int max,
             Clock clock,
             MeterRegistry registry) {
         String namespace = Objects.requireNonNullElse(client.getNamespace(), "default");
-        LocationResolver locations = new LocationResolver(api, events, home, namespace, directories, clock);
+        LocationResolver locations = new LocationResolver(api, events, defaultLocation, namespace, directories, clock);
         GitLocations git = new GitLocations(locations, clock);
         LocationGarbageCollector garbage =
                 new LocationGarbageCollector(api, namespace, UUID.randomUUID().toString(), clock);
@@ -95,7 +95,7 @@ public record BackupOperators(
         return new BackupOperators(
                 new BackupController(retentionTask, meters),
                 new BackupRunController(
-                        new BackupTask(api, locations, git, backupEngine, retentionTask, clock, most), meters),
+                        new BackupTask(api, locations, git, backupEngine, retentionTask, clock, max), meters),
                 new RestoreController(new RestoreTask(locations, backupEngine, history, clock), history),
                 new BackupLocationController(locations, git, storedRuns, garbage),
                 new BackupRunDeletionController(

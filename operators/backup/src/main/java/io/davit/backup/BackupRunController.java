@@ -32,7 +32,7 @@ public final class BackupRunController {
 
     @Ready
     boolean completed(BackupRun run, BackupRun.Status copy) {
-        Condition verified = RunStatus.verified(copy);
+        Condition verified = RunStatus.verify(copy);
         if (verified.getStatus().equals("False")) {
             throw new Stalled(verified.getReason(), verified.getMessage());
         }
@@ -49,8 +49,8 @@ public final class BackupRunController {
     Optional<BackupRun.Status> status(
             BackupRun run, TaskState<BackupRun.Status> copy, Optional<BackupRun.Status> recheck) {
         Optional<BackupRun.Status> status = recheck.or(() -> RunStatus.of(copy));
-        status.filter(each -> RunStatus.hasEnded(each) && !RunStatus.hasEnded(run))
-                .ifPresent(each -> meters.ended(run, each));
+        status.filter(each -> RunStatus.isFinished(each) && !RunStatus.isFinished(run))
+                .ifPresent(each -> meters.recordFinished(run, each));
         int restarts = Math.max(
                 copy.failedAttempts(),
                 copy.status().map(BackupRun.Status::restarts).orElse(0));
@@ -59,6 +59,6 @@ public final class BackupRunController {
 
     @Reported
     Condition verified(BackupRun run, TaskState<BackupRun.Status> copy, Optional<BackupRun.Status> recheck) {
-        return RunStatus.verified(recheck.or(() -> RunStatus.of(copy)).orElse(null));
+        return RunStatus.verify(recheck.or(() -> RunStatus.of(copy)).orElse(null));
     }
 }

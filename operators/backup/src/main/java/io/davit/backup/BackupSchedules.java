@@ -59,7 +59,7 @@ final class BackupSchedules {
                 .map(schedule -> ScheduleDecision.of(
                         rules,
                         schedule,
-                        told(backup, now),
+                        scheduleStart(backup, now),
                         runs.stream()
                                 .map(run -> run.getSpec().scheduledTime())
                                 .filter(Objects::nonNull)
@@ -69,17 +69,17 @@ final class BackupSchedules {
     }
 
     /** Returns the time from which due runs are counted. A Backup whose schedule was just added has missed none. */
-    private static Instant told(Backup backup, Now now) {
+    private static Instant scheduleStart(Backup backup, Now now) {
         Backup.Status status = backup.getStatus();
         if (status != null && status.lastScheduleTime() != null) {
             return status.lastScheduleTime();
         }
         return status != null && status.nextScheduleTime() == null
                 ? now.instant().truncatedTo(ChronoUnit.SECONDS)
-                : created(backup);
+                : creationTime(backup);
     }
 
-    private static Instant created(Backup backup) {
+    private static Instant creationTime(Backup backup) {
         return Instant.parse(backup.getMetadata().getCreationTimestamp());
     }
 
@@ -87,11 +87,11 @@ final class BackupSchedules {
      * Returns the latest scheduled time that has been handled. Times before the Backup was created are ignored: with clock
      * skew, the creation time can be in the future.
      */
-    static Optional<Instant> settled(Backup backup, ScheduleDecision scheduleDecision) {
-        return Optional.of(scheduleDecision.last()).filter(last -> last.isAfter(created(backup)));
+    static Optional<Instant> lastHandledTime(Backup backup, ScheduleDecision scheduleDecision) {
+        return Optional.of(scheduleDecision.lastScheduleTime()).filter(last -> last.isAfter(creationTime(backup)));
     }
 
     static boolean isInProgress(BackupRun run) {
-        return run.getMetadata().getDeletionTimestamp() == null && !RunStatus.hasEnded(run);
+        return run.getMetadata().getDeletionTimestamp() == null && !RunStatus.isFinished(run);
     }
 }

@@ -55,7 +55,7 @@ final class BackupTask {
     private final RunQueue queue;
 
     /**
-     * @param most the maximum number of concurrent runs
+     * @param max the maximum number of concurrent runs
      */
     BackupTask(
             ClusterClient api,
@@ -64,14 +64,14 @@ final class BackupTask {
             BackupEngine backupEngine,
             RetentionTask retentionTask,
             InstantSource clock,
-            int most) {
+            int max) {
         this.api = api;
         this.locations = locations;
         this.git = git;
         this.backupEngine = backupEngine;
         this.retentionTask = retentionTask;
         this.clock = clock;
-        this.queue = new RunQueue(most, clock);
+        this.queue = new RunQueue(max, clock);
     }
 
     /**
@@ -93,13 +93,13 @@ final class BackupTask {
             }
             endOthers(run, backup);
             // Exclusive after a crash, so that a run that crashes the operator does not fail other runs.
-            try (RunQueue.Turn turn = queue.enqueue(run.getMetadata().getNamespace(), task.attempt() > 1)) {
-                if (!turn.tryStart()) {
+            try (RunQueue.Ticket ticket = queue.enqueue(run.getMetadata().getNamespace(), task.attempt() > 1)) {
+                if (!ticket.tryStart()) {
                     task.report(RunStatus.of("waiting for other runs"));
-                    task.queued(turn::awaitStart);
+                    task.queued(ticket::awaitStart);
                 }
-                return copyNow(run, backup, turn, status -> {
-                    turn.progressed();
+                return copyNow(run, backup, ticket, status -> {
+                    ticket.recordProgress();
                     retries.report(status);
                 });
             }
@@ -113,8 +113,8 @@ final class BackupTask {
             if (!git.has(backup)) {
                 try (Repository repository = locations.open(backup)) {
                     return repository
-                            .run(id(run), copy -> RunMetadata.isOf(copy, run))
-                            .filter(copy -> copy.verification().isPresent())
+                            .run(id(run), storedRun -> RunMetadata.belongsTo(storedRun, run))
+                            .filter(storedRun -> storedRun.verification().isPresent())
                             .map(RunStatus::of);
                 }
             }
@@ -151,7 +151,7 @@ final class BackupTask {
                             other.getSpec().backupRef().equals(run.getSpec().backupRef())
                                     && other.getSpec().scheduledTime() != null
                                     && other.getSpec().scheduledTime().isBefore(time)
-                                    && !RunStatus.hasEnded(other))
+                                    && !RunStatus.isFinished(other))
                     .forEach(other -> {
                         LOG.info(
                                 "BackupRun {} replaces {}",
@@ -163,7 +163,7 @@ final class BackupTask {
     }
 
     private BackupRun.Status copyNow(
-            BackupRun run, Backup backup, RunQueue.Turn turn, Consumer<BackupRun.Status> progress)
+            BackupRun run, Backup backup, RunQueue.Ticket ticket, Consumer<BackupRun.Status> progress)
             throws InterruptedException {
         RunId id = id(run);
         Optional<RunWriter> files = git.begin(backup, id);
@@ -171,17 +171,17 @@ final class BackupTask {
             return RunStatus.of(write(run, backup, files.get(), 0, progress));
         }
         try (Repository repository = locations.open(backup)) {
-            Run copy = repository
-                    .run(id, each -> RunMetadata.isOf(each, run))
+            Run storedRun = repository
+                    .run(id, each -> RunMetadata.belongsTo(each, run))
                     .orElseGet(() -> capture(repository, run, backup, id, progress));
-            settleSnapshots(backup, id, Optional.of(copy));
-            if (copy.verification().isEmpty()) {
-                progress.accept(RunStatus.of("verifying the backup", copy));
-                turn.awaitVerification();
-                copy = verified(backup, copy, progress);
+            settleSnapshots(backup, id, Optional.of(storedRun));
+            if (storedRun.verification().isEmpty()) {
+                progress.accept(RunStatus.of("verifying the backup", storedRun));
+                ticket.awaitVerification();
+                storedRun = verify(backup, storedRun, progress);
             }
-            tidy(backup, repository);
-            return RunStatus.of(copy);
+            applyRetention(backup, repository);
+            return RunStatus.of(storedRun);
         }
     }
 
@@ -199,7 +199,7 @@ final class BackupTask {
             }
             // Another replica may have committed it first.
             return repository
-                    .run(id, each -> RunMetadata.isOf(each, run))
+                    .run(id, each -> RunMetadata.belongsTo(each, run))
                     .orElseThrow(() -> new RepositoryException(
                             Reason.Exists,
                             "the location already has a backup %s from an earlier BackupRun with this name; use another name"
@@ -223,11 +223,11 @@ final class BackupTask {
             report.accept(meter.current());
             settleSnapshots(backup, id(run), Optional.empty()); // earlier attempts can no longer commit the run
             CaptureResult captureResult = backupEngine.capture(
-                    backup, writer, new CaptureContext(run.getMetadata().getUid(), meter, doing -> {
-                        step.set(doing);
+                    backup, writer, new CaptureContext(run.getMetadata().getUid(), meter, action -> {
+                        step.set(action);
                         report.accept(meter.current());
                     }));
-            MissingResources.of(captureResult.facts())
+            MissingResources.of(captureResult.metadata())
                     .forEach(missing -> LOG.warn(
                             "BackupRun {} is partial, without {}: {}",
                             writer.id(),
@@ -237,7 +237,7 @@ final class BackupTask {
                 return writer.commit(RunMetadata.of(captureResult, run));
             } catch (RepositoryException e) {
                 if (e.reason() != Reason.Unavailable) { // otherwise the commit may have succeeded
-                    Capture.giveUp(api, captureResult, backup.getMetadata().getNamespace(), e);
+                    Capture.abort(api, captureResult, backup.getMetadata().getNamespace(), e);
                 }
                 throw e;
             }
@@ -254,28 +254,28 @@ final class BackupTask {
     /**
      * Verifies the backup. Reopens the location, as a restore would, because its key may have been lost or replaced.
      */
-    private Run verified(Backup backup, Run copy, Consumer<BackupRun.Status> progress) {
+    private Run verify(Backup backup, Run run, Consumer<BackupRun.Status> progress) {
         try (Repository repository = locations.open(backup)) {
-            Verification result = test(repository, copy);
+            Verification result = test(repository, run);
             if (!result.passed()) {
-                progress.accept(RunStatus.of("verifying earlier backups, because this one failed verification", copy));
-                testOthers(repository, copy);
+                progress.accept(RunStatus.of("verifying earlier backups, because this one failed verification", run));
+                verifyOtherRuns(repository, run);
             }
-            repository.add(copy.id(), result);
+            repository.add(run.id(), result);
             return repository
-                    .run(copy.id())
+                    .run(run.id())
                     .orElseThrow(() -> new RepositoryException(
-                            Reason.Missing, "backup " + copy.id() + " was deleted during verification"));
+                            Reason.Missing, "backup " + run.id() + " was deleted during verification"));
         }
     }
 
-    private Verification test(Repository repository, Run copy) {
-        try (RunReader reader = repository.read(copy.id())) {
+    private Verification test(Repository repository, Run run) {
+        try (RunReader reader = repository.read(run.id())) {
             Verification result = backupEngine.verify(reader);
             if (!result.passed()) {
-                LOG.warn("BackupRun {} failed verification: {}", copy.id(), result.message());
+                LOG.warn("BackupRun {} failed verification: {}", run.id(), result.message());
             } else if (result.unrestorable() > 0) {
-                LOG.warn("BackupRun {} is only partly restorable: {}", copy.id(), result.message());
+                LOG.warn("BackupRun {} is only partly restorable: {}", run.id(), result.message());
             }
             return result;
         }
@@ -284,23 +284,23 @@ final class BackupTask {
     /**
      * Verifies the other backups again: they may share the corrupt data, in which case retention must not count them.
      */
-    private void testOthers(Repository repository, Run failed) {
-        for (Run copy : repository.runs(failed.id().series())) {
-            if (copy.isVerified() && !copy.id().equals(failed.id())) {
+    private void verifyOtherRuns(Repository repository, Run failed) {
+        for (Run run : repository.runs(failed.id().series())) {
+            if (run.isVerified() && !run.id().equals(failed.id())) {
                 try {
-                    repository.add(copy.id(), test(repository, copy));
+                    repository.add(run.id(), test(repository, run));
                 } catch (RepositoryException e) {
                     if (e.reason() != Reason.Missing) {
                         throw e;
                     }
-                    LOG.debug("Backup {} was deleted concurrently", copy.id());
+                    LOG.debug("Backup {} was deleted concurrently", run.id());
                 }
             }
         }
     }
 
     /** Applies retention. A failure does not affect the run; the Backup reports persistent failures. */
-    private void tidy(Backup backup, Repository repository) {
+    private void applyRetention(Backup backup, Repository repository) {
         try {
             retentionTask.applyRetention(backup, repository);
         } catch (RuntimeException e) {

@@ -27,21 +27,21 @@ import org.slf4j.LoggerFactory;
 final class LocationGarbageCollector {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocationGarbageCollector.class);
-    private static final Duration PAUSE = Duration.ofHours(1);
-    private static final Duration SKEW = Duration.ofMinutes(1);
+    private static final Duration INTERVAL = Duration.ofHours(1);
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
     private final ClusterClient api;
-    private final String home;
+    private final String homeNamespace;
     private final String identity;
     private final InstantSource clock;
 
     /**
-     * @param home the operator's namespace, which holds the Lease of the default location
+     * @param homeNamespace the operator's namespace, which holds the Lease of the default location
      * @param identity unique to each operator instance
      */
-    LocationGarbageCollector(ClusterClient api, String home, String identity, InstantSource clock) {
+    LocationGarbageCollector(ClusterClient api, String homeNamespace, String identity, InstantSource clock) {
         this.api = api;
-        this.home = home;
+        this.homeNamespace = homeNamespace;
         this.identity = identity;
         this.clock = clock;
     }
@@ -55,7 +55,7 @@ final class LocationGarbageCollector {
 
     /** @param location null for the operator's default location */
     void collect(String namespace, @Nullable LocalObjectReference location, Repository repository) {
-        boolean isDue = location == null ? acquire(home, "davit-backup") : acquire(namespace, lease(location));
+        boolean isDue = location == null ? acquire(homeNamespace, "davit-backup") : acquire(namespace, lease(location));
         if (isDue) {
             try {
                 LOG.info("Garbage-collected a backup location: {}", repository.collectGarbage());
@@ -89,7 +89,7 @@ final class LocationGarbageCollector {
                 .editOrNewSpec()
                 .withHolderIdentity(identity)
                 .withRenewTime(time)
-                .withLeaseDurationSeconds(Math.toIntExact(PAUSE.toSeconds()))
+                .withLeaseDurationSeconds(Math.toIntExact(INTERVAL.toSeconds()))
                 .endSpec()
                 .build();
         try {
@@ -113,6 +113,6 @@ final class LocationGarbageCollector {
             return false;
         }
         Instant renewed = lease.getSpec().getRenewTime().toInstant();
-        return !renewed.isAfter(now.plus(SKEW)) && renewed.plus(PAUSE).isAfter(now);
+        return !renewed.isAfter(now.plus(CLOCK_SKEW)) && renewed.plus(INTERVAL).isAfter(now);
     }
 }

@@ -46,25 +46,25 @@ public final class OrphanedPodCleaner implements AutoCloseable {
     }
 
     void delete() {
-        attempt("pending hooks", () -> new BackupHooks(client, api).runAbandoned(run -> !RunStatus.hasEnded(run)));
-        attempt("leftover pods", () -> new ExecPods(client).allOwn().forEach(this::deleteIfLeftOver));
+        attempt("pending hooks", () -> new BackupHooks(client, api).runAbandoned(run -> !RunStatus.isFinished(run)));
+        attempt("leftover pods", () -> new ExecPods(client).listHelperPods().forEach(this::deleteIfOrphaned));
         attempt(
                 "leftover snapshots",
                 () -> UncommittedSnapshots.deleteTemporary(
-                        api, (namespace, name) -> hasEnded(new ExecPods.Requester("BackupRun", namespace, name))));
+                        api, (namespace, name) -> isFinished(new ExecPods.Requester("BackupRun", namespace, name))));
     }
 
-    private static void attempt(String what, Runnable work) {
+    private static void attempt(String description, Runnable work) {
         try {
             work.run();
         } catch (RuntimeException e) {
-            LOG.warn("Could not list {}: {}", what, FailureCause.describe(e));
+            LOG.warn("Could not list {}: {}", description, FailureCause.describe(e));
         }
     }
 
-    private void deleteIfLeftOver(Pod pod) {
+    private void deleteIfOrphaned(Pod pod) {
         try {
-            if (ExecPods.requester(pod).filter(this::hasEnded).isPresent()) {
+            if (ExecPods.requester(pod).filter(this::isFinished).isPresent()) {
                 client.resource(pod).withGracePeriod(0).delete();
                 LOG.info("Deleted leftover {}", ExecPods.container(pod, null));
             }
@@ -73,15 +73,15 @@ public final class OrphanedPodCleaner implements AutoCloseable {
         }
     }
 
-    private boolean hasEnded(ExecPods.Requester requester) {
+    private boolean isFinished(ExecPods.Requester requester) {
         return switch (requester.kind()) {
             case "BackupRun" ->
                 api.get(BackupRun.class, requester.namespace(), requester.name())
-                        .map(RunStatus::hasEnded)
+                        .map(RunStatus::isFinished)
                         .orElse(true);
             case "Restore" ->
                 api.get(Restore.class, requester.namespace(), requester.name())
-                        .map(RestoreTask::hasEnded)
+                        .map(RestoreTask::isFinished)
                         .orElse(true);
             default -> false;
         };

@@ -79,9 +79,10 @@ public final class RestoreController {
     @Reported
     Optional<Restore.Status> status(Restore resource, TaskState<Restore.Status> restore) {
         return restore.status()
-                .filter(RestoreTask::hasEnded)
+                .filter(RestoreTask::isFinished)
                 .or(() -> TaskRetries.failure(restore)
-                        .map(failure -> RestoreTask.failed(restore.status().orElse(null), failure)))
+                        .map(failure ->
+                                RestoreTask.failedStatus(restore.status().orElse(null), failure)))
                 .or(restore::status)
                 .map(status -> restore.failedAttempts() == 0 ? status : status.withRestarts(restore.failedAttempts()));
     }

@@ -41,11 +41,11 @@ final class RestoreTask {
         this.history = history;
     }
 
-    static boolean hasEnded(Restore restore) {
-        return hasEnded(restore.getStatus());
+    static boolean isFinished(Restore restore) {
+        return isFinished(restore.getStatus());
     }
 
-    static boolean hasEnded(Restore.@Nullable Status status) {
+    static boolean isFinished(Restore.@Nullable Status status) {
         return status != null && (status.completionTime() != null || status.failure() != null);
     }
 
@@ -69,7 +69,7 @@ final class RestoreTask {
                 .formatted(status.failed(), status.total(), first);
     }
 
-    static Restore.Status failed(Restore.@Nullable Status before, Failure failure) {
+    static Restore.Status failedStatus(Restore.@Nullable Status before, Failure failure) {
         if (before == null) {
             return new Restore.Status(null, null, null, null, null, null, null, null).withFailure(failure);
         }
@@ -95,7 +95,7 @@ final class RestoreTask {
      * Carries over what earlier attempts restored. Otherwise a restore command would run again after the next
      * interruption and overwrite newer data.
      */
-    static Restore.Status keeping(Restore.@Nullable Status before, Restore.Status status) {
+    static Restore.Status withEarlierResults(Restore.@Nullable Status before, Restore.Status status) {
         List<String> warnings = Stream.concat(Stream.ofNullable(before), Stream.of(status))
                 .flatMap(each -> Stream.ofNullable(each.warnings()).flatMap(List::stream))
                 .distinct()
@@ -120,12 +120,12 @@ final class RestoreTask {
         Restore.Status before = restore.getStatus();
         try (Repository repository = locations.open(restore)) {
             List<String> warnings = new ArrayList<>();
-            RunId id = chosen(restore)
+            RunId id = selectedRun(restore)
                     .map(run -> before != null && before.run() != null ? run : repository.resolve(run))
                     .orElseGet(() -> newest(repository, series(restore), warnings::add));
             Restore.Status started = before != null && ClusterRestorer.hasReachedHooks(before)
                     ? before
-                    : keeping(
+                    : withEarlierResults(
                             before,
                             new Restore.Status("reading the backup", id.name(), null, null, null, null, null, null)
                                     .withWarnings(warnings));
@@ -137,8 +137,8 @@ final class RestoreTask {
                     backupEngine.deleteLeftoverPods(restore.getMetadata().getUid());
                 }
                 AtomicLong stored = new AtomicLong(restoredData(started));
-                return keeping(started, backupEngine.restore(restore, reader, step -> {
-                    Restore.Status status = keeping(started, step);
+                return withEarlierResults(started, backupEngine.restore(restore, reader, step -> {
+                    Restore.Status status = withEarlierResults(started, step);
                     long restored = restoredData(status);
                     if (stored.getAndSet(restored) < restored) {
                         retries.checkpoint(status);
@@ -159,7 +159,7 @@ final class RestoreTask {
     }
 
     /** Returns the run that the Restore has selected or specifies. */
-    static Optional<RunId> chosen(Restore restore) {
+    static Optional<RunId> selectedRun(Restore restore) {
         return Optional.ofNullable(restore.getStatus())
                 .map(Restore.Status::run)
                 .or(() -> Optional.ofNullable(restore.getSpec().run()))

@@ -132,33 +132,35 @@ final class RetentionTask {
             Backup backup, String series, List<BackupRun> runs, Repository repository, Instant now) {
         repository.invalidateDamagedRuns(series);
         List<Run> stored = repository.runs(series);
-        runs.forEach(run ->
-                stored.stream().filter(copy -> RunMetadata.isOf(copy, run)).forEach(copy -> recheck(run, copy)));
+        runs.forEach(run -> stored.stream()
+                .filter(storedRun -> RunMetadata.belongsTo(storedRun, run))
+                .forEach(storedRun -> recheck(run, storedRun)));
         RunOwnership ownership = RunOwnership.of(
                 stored,
                 repository.cluster(stored).orElseThrow(),
                 backup.getSpec().takeover(),
-                copy -> runs.stream().anyMatch(run -> RunMetadata.isOf(copy, run)));
+                storedRun -> runs.stream().anyMatch(run -> RunMetadata.belongsTo(storedRun, run)));
         List<Run> expired = RetentionPolicy.of(backup.getSpec(), BackupSchedules.zone(backup))
-                .expired(ownership.own(), now);
-        for (Run copy : new RunDeleter(api)
-                .withoutRestored(VolumeCoverage.withoutLastCopies(expired, ownership.own(), repository))) {
-            if (repository.isLocked(copy.id())) {
-                LOG.debug("Keeping expired run {}, because its location denies deleting it", copy.id());
+                .expired(ownership.owned(), now);
+        for (Run storedRun : new RunDeleter(api)
+                .withoutRestored(VolumeCoverage.withoutLastCopies(expired, ownership.owned(), repository))) {
+            if (repository.isLocked(storedRun.id())) {
+                LOG.debug("Keeping expired run {}, because its location denies deleting it", storedRun.id());
                 continue;
             }
-            runs.stream().filter(run -> RunMetadata.isOf(copy, run)).forEach(api::delete);
-            Capture.release(api, copy);
-            repository.delete(copy.id());
-            LOG.info("Deleted expired run {} of Backup {}", copy.id(), series);
+            runs.stream().filter(run -> RunMetadata.belongsTo(storedRun, run)).forEach(api::delete);
+            Capture.release(api, storedRun);
+            repository.delete(storedRun.id());
+            LOG.info("Deleted expired run {} of Backup {}", storedRun.id(), series);
         }
         return ownership.notice();
     }
 
     /** Has a BackupRun reload its status if a later verification has had another result. */
-    private void recheck(BackupRun run, Run copy) {
-        copy.verification()
-                .filter(result -> RunStatus.hasEnded(run) && result.passed() != RunStatus.isVerified(run))
+    private void recheck(BackupRun run, Run storedRun) {
+        storedRun
+                .verification()
+                .filter(result -> RunStatus.isFinished(run) && result.passed() != RunStatus.isVerified(run))
                 .ifPresent(result -> api.send(
                         "PATCH",
                         "/apis/davit.io/v1/namespaces/%s/backupruns/%s"
@@ -177,12 +179,12 @@ final class RetentionTask {
 
     /** Cleans up the volume snapshots of incomplete runs whose BackupRuns were deleted. */
     private void settleSnapshots(String series, List<BackupRun> runs, Repository repository, Instant now) {
-        Set<String> going = runs.stream()
+        Set<String> deleting = runs.stream()
                 .filter(BackupSchedules::isInProgress)
                 .map(run -> run.getMetadata().getName())
                 .collect(Collectors.toSet());
         UncommittedSnapshots.runs(api, series, now.minus(DAY)).stream()
-                .filter(run -> !going.contains(run.name()))
+                .filter(run -> !deleting.contains(run.name()))
                 .forEach(run -> UncommittedSnapshots.settle(api, run, repository.run(repository.resolve(run))));
     }
 }

@@ -25,7 +25,7 @@ public final class RunDeleter {
 
     /** @throws Waiting if a Restore or the run's BackupRun is still working on it */
     public void requireUnused(Run run) {
-        if (backupRun(run).filter(each -> !RunStatus.hasEnded(each)).isPresent()) {
+        if (backupRun(run).filter(each -> !RunStatus.isFinished(each)).isPresent()) {
             throw new Waiting("InUse", "run %s is still being verified".formatted(run.id()));
         }
         if (withoutRestored(List.of(run)).isEmpty()) {
@@ -42,8 +42,8 @@ public final class RunDeleter {
             return runs;
         }
         Set<RunId> restored = api.list(Restore.class, null)
-                .filter(restore -> !RestoreTask.hasEnded(restore))
-                .map(RestoreTask::chosen)
+                .filter(restore -> !RestoreTask.isFinished(restore))
+                .map(RestoreTask::selectedRun)
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());
         return runs.stream()
@@ -60,7 +60,7 @@ public final class RunDeleter {
                         BackupRun.class,
                         run.id().series().replaceFirst("/.*", ""),
                         run.id().unqualified().name())
-                .filter(each -> RunMetadata.isOf(run, each));
+                .filter(each -> RunMetadata.belongsTo(run, each));
     }
 
     /**

@@ -85,17 +85,18 @@ final class RunDeletionTask {
     /** Returns warnings about what is left behind. */
     private List<String> delete(
             BackupRunDeletion request, Repository repository, RunId id, Consumer<Status> checkpoint) {
-        Optional<DeletionCandidate> found = DeletionCandidate.find(repository, id);
+        Optional<DeletionCandidate> candidate = DeletionCandidate.find(repository, id);
         Optional<Instant> accepted = accepted(request);
-        Optional<Run> readable = found.flatMap(DeletionCandidate::run);
+        Optional<Run> readable = candidate.flatMap(DeletionCandidate::run);
         if (accepted.isPresent()) {
-            if (found.isEmpty() || (readable.isPresent() && !accepted.equals(readable.map(RunDeletionTask::started)))) {
+            if (candidate.isEmpty()
+                    || (readable.isPresent() && !accepted.equals(readable.map(RunDeletionTask::started)))) {
                 return List.of();
             }
         } else {
-            checkCluster(request.getSpec(), found.orElseThrow(() -> notFound(request, id)), repository);
+            checkCluster(request.getSpec(), candidate.orElseThrow(() -> notFound(request, id)), repository);
         }
-        if (found.filter(DeletionCandidate::isLastVerified).isPresent()
+        if (candidate.filter(DeletionCandidate::isLastVerified).isPresent()
                 && !Boolean.TRUE.equals(request.getSpec().allowLastVerified())) {
             throw new BackupException(
                     "LastVerifiedRun",
@@ -108,13 +109,13 @@ final class RunDeletionTask {
         }
         Run run = readable.get();
         deleter.requireUnused(run);
-        boolean own = isOwn(run, repository);
+        boolean owned = isOwned(run, repository);
         if (accepted.isEmpty()) {
             request.setStatus(new Status(started(run), null, null, null));
             checkpoint.accept(request.getStatus());
         }
         deleter.delete(repository, run);
-        return own || Capture.snapshots(run).isEmpty()
+        return owned || Capture.snapshots(run).isEmpty()
                 ? List.of()
                 : List.of("these VolumeSnapshotContents may remain in the cluster that wrote the run: "
                         + String.join(
@@ -139,7 +140,7 @@ final class RunDeletionTask {
                             "Damaged",
                             "run %s cannot be read; to delete it anyway, set spec.cluster to %s"
                                     .formatted(id, cluster)));
-            if (!isOwn(run, repository)) {
+            if (!isOwned(run, repository)) {
                 throw new BackupException(
                         "ForeignRun",
                         "this cluster is not known to have written run %s; to delete it anyway, set spec.cluster to %s"
@@ -148,7 +149,7 @@ final class RunDeletionTask {
         }
     }
 
-    private boolean isOwn(Run run, Repository repository) {
+    private boolean isOwned(Run run, Repository repository) {
         String cluster = repository.cluster(repository.runs(run.id().series())).orElseThrow();
         return RunOwnership.of(
                         List.of(run),

@@ -19,32 +19,33 @@ final class RunMetadata {
     private RunMetadata() {}
 
     static ObjectNode of(CaptureResult captureResult, BackupRun run) {
-        ObjectNode facts = captureResult.facts().deepCopy();
-        ObjectNode own = facts.putObject(RUN);
-        own.put(UID, run.getMetadata().getUid());
-        own.put(OBJECTS, captureResult.objects());
-        own.put(SKEW, captureResult.skew());
-        captureResult.revision().ifPresent(revision -> own.put(REVISION, revision));
-        return facts;
+        ObjectNode metadata = captureResult.metadata().deepCopy();
+        ObjectNode runNode = metadata.putObject(RUN);
+        runNode.put(UID, run.getMetadata().getUid());
+        runNode.put(OBJECTS, captureResult.objects());
+        runNode.put(SKEW, captureResult.skew());
+        captureResult.revision().ifPresent(revision -> runNode.put(REVISION, revision));
+        return metadata;
     }
 
-    static boolean isOf(Run copy, BackupRun run) {
-        return copy.facts()
+    static boolean belongsTo(Run storedRun, BackupRun run) {
+        return storedRun
+                .metadata()
                 .path(RUN)
                 .path(UID)
                 .asString("")
                 .equals(run.getMetadata().getUid());
     }
 
-    static long objects(Run copy) {
-        return copy.facts().path(RUN).path(OBJECTS).asLong(0);
+    static long objects(Run run) {
+        return run.metadata().path(RUN).path(OBJECTS).asLong(0);
     }
 
-    static long skew(Run copy) {
-        return copy.facts().path(RUN).path(SKEW).asLong(0);
+    static long skew(Run run) {
+        return run.metadata().path(RUN).path(SKEW).asLong(0);
     }
 
-    static String revision(Run copy) {
-        return copy.facts().path(RUN).path(REVISION).asString("");
+    static String revision(Run run) {
+        return run.metadata().path(RUN).path(REVISION).asString("");
     }
 }

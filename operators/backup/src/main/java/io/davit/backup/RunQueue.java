@@ -21,8 +21,8 @@ final class RunQueue {
 
     private final int limit;
     private final InstantSource clock;
-    private final List<Turn> waiting = new ArrayList<>();
-    private final List<Turn> running = new ArrayList<>();
+    private final List<Ticket> waiting = new ArrayList<>();
+    private final List<Ticket> running = new ArrayList<>();
 
     /** The round of the run that started last. In each round, a namespace starts one run. */
     private long currentRound;
@@ -33,43 +33,43 @@ final class RunQueue {
     }
 
     /** @param exclusive whether no other run may make progress at the same time */
-    synchronized Turn enqueue(String namespace, boolean exclusive) {
+    synchronized Ticket enqueue(String namespace, boolean exclusive) {
         long next = Stream.concat(waiting.stream(), running.stream())
-                .filter(turn -> turn.namespace.equals(namespace))
-                .mapToLong(turn -> turn.round + 1)
+                .filter(ticket -> ticket.namespace.equals(namespace))
+                .mapToLong(ticket -> ticket.round + 1)
                 .max()
                 .orElse(0);
-        Turn turn = new Turn(namespace, exclusive ? limit : 1, Math.max(next, currentRound));
-        waiting.add(turn);
-        return turn;
+        Ticket ticket = new Ticket(namespace, exclusive ? limit : 1, Math.max(next, currentRound));
+        waiting.add(ticket);
+        return ticket;
     }
 
-    private synchronized boolean tryStart(Turn turn) {
+    private synchronized boolean tryStart(Ticket ticket) {
         boolean isNext = waiting.stream()
                 .filter(each -> count(other -> other.namespace.equals(each.namespace)) < 2L * limit)
                 .min(Comparator.comparingLong(each -> each.round))
-                .filter(turn::equals)
+                .filter(ticket::equals)
                 .isPresent();
         int used = running.stream()
-                .filter(Turn::isActive)
+                .filter(Ticket::isActive)
                 .mapToInt(each -> each.weight)
                 .sum();
-        if (isNext && used + turn.weight <= limit && running.size() < 3L * limit) {
-            waiting.remove(turn);
-            running.add(turn);
-            currentRound = Math.max(currentRound, turn.round);
-            turn.progressed();
+        if (isNext && used + ticket.weight <= limit && running.size() < 3L * limit) {
+            waiting.remove(ticket);
+            running.add(ticket);
+            currentRound = Math.max(currentRound, ticket.round);
+            ticket.recordProgress();
             notifyAll();
         }
-        return running.contains(turn);
+        return running.contains(ticket);
     }
 
-    private long count(Predicate<Turn> which) {
-        return running.stream().filter(which).count();
+    private long count(Predicate<Ticket> filter) {
+        return running.stream().filter(filter).count();
     }
 
     /** A run's place in the queue, and then its permission to work, until it is closed. */
-    final class Turn implements AutoCloseable {
+    final class Ticket implements AutoCloseable {
 
         private final String namespace;
         private final int weight;
@@ -77,7 +77,7 @@ final class RunQueue {
         private volatile Instant lastProgress = Instant.MIN;
         private boolean verifying;
 
-        private Turn(String namespace, int weight, long round) {
+        private Ticket(String namespace, int weight, long round) {
             this.namespace = namespace;
             this.weight = weight;
             this.round = round;
@@ -87,7 +87,7 @@ final class RunQueue {
             return RunQueue.this.tryStart(this);
         }
 
-        Turn awaitStart() throws InterruptedException {
+        Ticket awaitStart() throws InterruptedException {
             synchronized (RunQueue.this) {
                 // Nothing signals that a run has stalled.
                 while (!tryStart()) {
@@ -97,7 +97,7 @@ final class RunQueue {
             return this;
         }
 
-        void progressed() {
+        void recordProgress() {
             lastProgress = clock.instant();
         }
 

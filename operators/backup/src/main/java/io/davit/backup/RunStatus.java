@@ -54,65 +54,66 @@ final class RunStatus {
     }
 
     /** Returns the status while the backup is being verified. */
-    static Status of(String progress, Run copy) {
-        return of(progress, copy, null);
+    static Status of(String progress, Run run) {
+        return of(progress, run, null);
     }
 
     /** Returns the latest status of the task, with its failure. */
     static Optional<Status> of(TaskState<Status> task) {
         return task.status()
-                .filter(RunStatus::hasEnded)
+                .filter(RunStatus::isFinished)
                 .or(() -> TaskRetries.failure(task)
                         .map(failure -> failed(task.status().orElse(null), failure)))
                 .or(task::status);
     }
 
     /** Returns the final status. */
-    static Status of(Run copy) {
+    static Status of(Run run) {
         return of(
-                summary(copy)
-                        + (copy.isPartial() ? ", " + MissingResources.summary(MissingResources.of(copy)) : "")
-                        + omittedVolumes(copy),
-                copy,
-                copy.verification().map(Verification::time).orElse(copy.completed()));
+                summary(run)
+                        + (run.isPartial() ? ", " + MissingResources.summary(MissingResources.of(run)) : "")
+                        + omittedVolumes(run),
+                run,
+                run.verification().map(Verification::time).orElse(run.completed()));
     }
 
-    private static Status of(String progress, Run copy, @Nullable Instant ended) {
-        String revision = RunMetadata.revision(copy);
-        Optional<Verification> partial = copy.verification().filter(test -> test.unrestorable() > 0);
-        DataSummary data = DataSummary.of(copy);
-        List<String> warnings = RunWarnings.of(copy);
+    private static Status of(String progress, Run run, @Nullable Instant endTime) {
+        String revision = RunMetadata.revision(run);
+        Optional<Verification> partial = run.verification().filter(verification -> verification.unrestorable() > 0);
+        DataSummary data = DataSummary.of(run);
+        List<String> warnings = RunWarnings.of(run);
         return new Status(
                 progress,
-                seconds(copy.started()),
-                ended == null ? null : seconds(ended),
-                RunMetadata.objects(copy),
-                copy.bytes(),
-                copy.storedBytes(),
+                seconds(run.started()),
+                endTime == null ? null : seconds(endTime),
+                RunMetadata.objects(run),
+                run.bytes(),
+                run.storedBytes(),
                 revision.isEmpty() ? null : revision,
-                RunMetadata.skew(copy),
-                copy.verification().map(RunStatus::of).orElse(null),
+                RunMetadata.skew(run),
+                run.verification().map(RunStatus::of).orElse(null),
                 null,
                 partial.map(Verification::unrestorable).orElse(null),
-                partial.map(test -> test.unrestorableObjects().stream()
+                partial.map(verification -> verification.unrestorableObjects().stream()
                                 .map(each -> new BackupRun.UnrestorableObject(each.object(), each.cause()))
                                 .toList())
                         .orElse(null),
                 null,
-                copy.isPartial() ? MissingResources.of(copy) : null,
-                unlessZero(data.volumes()),
-                unlessZero(data.omittedVolumes()),
-                unlessZero(RunWarnings.count(copy)),
+                run.isPartial() ? MissingResources.of(run) : null,
+                zeroToNull(data.volumes()),
+                zeroToNull(data.omittedVolumes()),
+                zeroToNull(RunWarnings.count(run)),
                 warnings.isEmpty() ? null : warnings,
                 null);
     }
 
-    private static @Nullable Long unlessZero(long count) {
+    private static @Nullable Long zeroToNull(long count) {
         return count == 0 ? null : count;
     }
 
-    private static BackupRun.Verification of(Verification test) {
-        return new BackupRun.Verification(seconds(test.time()), test.passed(), test.compared(), test.message());
+    private static BackupRun.Verification of(Verification verification) {
+        return new BackupRun.Verification(
+                seconds(verification.time()), verification.passed(), verification.compared(), verification.message());
     }
 
     static Status failed(@Nullable Status before, Failure failure) {
@@ -131,26 +132,28 @@ final class RunStatus {
                 failure);
     }
 
-    private static String summary(Run copy) {
-        return copy.verification()
-                .map(test -> test.passed()
+    private static String summary(Run run) {
+        return run.verification()
+                .map(verification -> verification.passed()
                         ? "verified"
-                                + (test.unrestorable() == 0 ? "" : ", %d unrestorable".formatted(test.unrestorable()))
-                        : "verification failed: " + test.message())
+                                + (verification.unrestorable() == 0
+                                        ? ""
+                                        : ", %d unrestorable".formatted(verification.unrestorable()))
+                        : "verification failed: " + verification.message())
                 .orElse("exported to Git, not verified");
     }
 
-    private static String omittedVolumes(Run copy) {
-        long count = DataSummary.of(copy).omittedVolumes();
+    private static String omittedVolumes(Run run) {
+        long count = DataSummary.of(run).omittedVolumes();
         return count == 0 ? "" : ", without the data of %d %s".formatted(count, count == 1 ? "PVC" : "PVCs");
     }
 
     /** Returns whether the run has finished. */
-    static boolean hasEnded(BackupRun run) {
-        return hasEnded(run.getStatus());
+    static boolean isFinished(BackupRun run) {
+        return isFinished(run.getStatus());
     }
 
-    static boolean hasEnded(@Nullable Status status) {
+    static boolean isFinished(@Nullable Status status) {
         return status != null && (status.failure() != null || status.completionTime() != null);
     }
 
@@ -177,24 +180,24 @@ final class RunStatus {
                 && status.completionTime() != null;
     }
 
-    static Condition verified(@Nullable Status status) {
+    static Condition verify(@Nullable Status status) {
         Failure failure = status == null ? null : status.failure();
         if (failure != null) {
             return condition("False", failure.reason(), failure.message());
         }
-        BackupRun.Verification test = status == null ? null : status.verification();
-        if (test == null && status != null && status.completionTime() != null) {
+        BackupRun.Verification verification = status == null ? null : status.verification();
+        if (verification == null && status != null && status.completionTime() != null) {
             return condition("Unknown", "Files", "Git exports are not verified");
         }
-        if (test == null) {
+        if (verification == null) {
             return condition("Unknown", "Progressing", "The backup has not been verified yet");
         }
         boolean partial = status != null && status.unrestorable() != null;
         boolean missing = status != null && isPartial(status);
         return condition(
-                test.passed() ? "True" : "False",
-                !test.passed() ? "Different" : missing ? "Partial" : partial ? "PartlyRestored" : "Restored",
-                "%s, at %s".formatted(test.message(), test.time()));
+                verification.passed() ? "True" : "False",
+                !verification.passed() ? "Different" : missing ? "Partial" : partial ? "PartlyRestored" : "Restored",
+                "%s, at %s".formatted(verification.message(), verification.time()));
     }
 
     private static Condition condition(String status, String reason, String message) {

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
  */
 final class UnstoredRunCleaner {
 
-    private static final int MOST = 10;
-    private static final Duration WEEK = Duration.ofDays(7);
+    private static final int HISTORY_LIMIT = 10;
+    private static final Duration MAX_AGE = Duration.ofDays(7);
 
     private UnstoredRunCleaner() {}
 
@@ -24,13 +24,14 @@ final class UnstoredRunCleaner {
      * @param runs the runs of one Backup
      */
     static List<BackupRun> of(List<BackupRun> runs, Instant now) {
-        List<BackupRun> ended = runs.stream()
+        List<BackupRun> finished = runs.stream()
                 .filter(UnstoredRunCleaner::hasNoCopy)
                 .sorted(Comparator.comparing(UnstoredRunCleaner::time).reversed())
                 .toList();
-        return IntStream.range(0, ended.size())
-                .filter(i -> i >= MOST || time(ended.get(i)).plus(WEEK).isBefore(now))
-                .mapToObj(ended::get)
+        return IntStream.range(0, finished.size())
+                .filter(i -> i >= HISTORY_LIMIT
+                        || time(finished.get(i)).plus(MAX_AGE).isBefore(now))
+                .mapToObj(finished::get)
                 .toList();
     }
 

@@ -116,12 +116,13 @@ class AccessPolicyTest {
             Await.atMost(Duration.ofSeconds(20))
                     .pollInterval(Duration.ofMillis(50))
                     .alias("the policies deny " + spec)
-                    .until(() -> !refusal(alice, kindAndSpec[0], kindAndSpec[1]).isEmpty());
+                    .until(() ->
+                            !rejection(alice, kindAndSpec[0], kindAndSpec[1]).isEmpty());
         }
     }
 
     /** Why the user may not make such an object in namespace a; empty if it may be made. */
-    private static String refusal(KubernetesClient user, String kind, String spec) {
+    private static String rejection(KubernetesClient user, String kind, String spec) {
         try {
             server.create(user, """
                     apiVersion: davit.io/v1
@@ -179,13 +180,13 @@ class AccessPolicyTest {
             BackupLocation | {gcs: {bucket: abc}}                                                    | own credentials
             BackupLocation | {directory: {path: x}, encryption: {kms: {endpoint: 'unix:///a'}}}      | own credentials
             """)
-    void letsATeamReachItsOwnNamespaceOnly(String kind, String spec, @Nullable String refusal) {
-        if (refusal == null) {
-            assertThat(refusal(alice, kind, spec)).isEmpty();
+    void letsATeamReachItsOwnNamespaceOnly(String kind, String spec, @Nullable String rejection) {
+        if (rejection == null) {
+            assertThat(rejection(alice, kind, spec)).isEmpty();
         } else {
-            assertThat(refusal(alice, kind, spec)).contains(refusal);
+            assertThat(rejection(alice, kind, spec)).contains(rejection);
         }
-        assertThat(refusal(server.admin(), kind, spec)).isEmpty();
+        assertThat(rejection(server.admin(), kind, spec)).isEmpty();
     }
 
     @ParameterizedTest
@@ -200,12 +201,12 @@ class AccessPolicyTest {
             {sources: [{cluster: true, namespaces: [e], volumes: {}}]}            | create pods
             {source: e, hooks: {pre: [{name: a, podSelector: {}, command: [a]}]}} | pods/exec
             """)
-    void readingEverythingAllowsPatternsButNeitherVolumesNorHooks(String spec, @Nullable String refusal) {
+    void readingEverythingAllowsPatternsButNeitherVolumesNorHooks(String spec, @Nullable String rejection) {
         try (KubernetesClient erin = server.client("erin")) {
-            if (refusal == null) {
-                assertThat(refusal(erin, "Backup", spec)).isEmpty();
+            if (rejection == null) {
+                assertThat(rejection(erin, "Backup", spec)).isEmpty();
             } else {
-                assertThat(refusal(erin, "Backup", spec)).contains(refusal);
+                assertThat(rejection(erin, "Backup", spec)).contains(rejection);
             }
         }
     }
@@ -225,36 +226,37 @@ class AccessPolicyTest {
             24 | {volume: {namespace: %1$s, claimName: a}}, {volume: {namespace: %1$s, claimName: b}} | create pods in
             12 | {command: {namespace: %s, name: db, image: db, dump: [env]}}                 | pods/exec
             """)
-    void checksEveryNamespaceOfABackup(int limit, String source, String refusal) {
-        assertThat(refusal(alice, "Backup", sources(names(limit), source))).isEmpty();
-        assertThat(refusal(alice, "Backup", sources(names(limit + 1), source))).contains("at most 24");
+    void checksEveryNamespaceOfABackup(int limit, String source, String rejection) {
+        assertThat(rejection(alice, "Backup", sources(names(limit), source))).isEmpty();
+        assertThat(rejection(alice, "Backup", sources(names(limit + 1), source)))
+                .contains("at most 24");
         for (int i = 0; i < limit; i++) {
             List<String> namespaces = new ArrayList<>(names(limit));
             namespaces.set(i, "b");
-            assertThat(refusal(alice, "Backup", sources(namespaces, source))).contains(refusal);
+            assertThat(rejection(alice, "Backup", sources(namespaces, source))).contains(rejection);
         }
     }
 
     @Test
     void checksEveryNamespaceOfARestore() {
         String spec = "{backup: nightly, namespaces: %s, namespaceMapping: {%s}}";
-        assertThat(refusal(alice, "Restore", spec.formatted(names(12), ""))).isEmpty();
-        assertThat(refusal(alice, "Restore", spec.formatted(names(13), ""))).contains("at most 12");
+        assertThat(rejection(alice, "Restore", spec.formatted(names(12), ""))).isEmpty();
+        assertThat(rejection(alice, "Restore", spec.formatted(names(13), ""))).contains("at most 12");
         for (int i = 0; i < 12; i++) {
             List<String> namespaces = new ArrayList<>(names(12));
-            assertThat(refusal(alice, "Restore", spec.formatted(namespaces, namespaces.get(i) + ": b")))
+            assertThat(rejection(alice, "Restore", spec.formatted(namespaces, namespaces.get(i) + ": b")))
                     .contains("all permissions there");
             namespaces.set(i, "b");
-            assertThat(refusal(alice, "Restore", spec.formatted(namespaces, "b: a")))
+            assertThat(rejection(alice, "Restore", spec.formatted(namespaces, "b: a")))
                     .contains("list its secrets");
         }
     }
 
     /** A copy of one's own may have a RoleBinding to any ClusterRole. */
     @Test
-    void refusesToRestoreForWhoeverHasOnlySomeRights() {
+    void deniesARestoreWithPartialPermissions() {
         try (KubernetesClient dora = server.client("dora")) {
-            assertThat(refusal(dora, "Restore", "{backup: nightly, namespaces: [a]}"))
+            assertThat(rejection(dora, "Restore", "{backup: nightly, namespaces: [a]}"))
                     .contains("all permissions there");
         }
     }
@@ -266,7 +268,7 @@ class AccessPolicyTest {
             Restore        | {backup: nightly, namespaces: [a]}
             BackupLocation | {directory: {path: x}}
             """)
-    void refusesWhoeverMayNotSeeSecrets(String kind, String spec) {
-        assertThat(refusal(carl, kind, spec)).contains("secrets");
+    void deniesUsersWhoCannotReadSecrets(String kind, String spec) {
+        assertThat(rejection(carl, kind, spec)).contains("secrets");
     }
 }

@@ -32,23 +32,23 @@ class BackupSchedulesTest {
     }
 
     @Test
-    void aFirstScheduleHoldsFromNowOn() {
+    void aNewScheduleAppliesFromNow() {
         ScheduleDecision first = due(new Backup.Status(null, null, null, 0, 0));
         assertThat(first.start()).isEmpty();
         assertThat(first.missed()).isZero();
-        assertThat(first.last()).isEqualTo(NOW.instant());
+        assertThat(first.lastScheduleTime()).isEqualTo(NOW.instant());
     }
 
     /** The cluster's clock is two minutes ahead of the operator's, and has passed a full hour already. */
     @Test
-    void nothingIsDueBeforeTheBackupWasMade() {
+    void nothingIsDueBeforeTheBackupWasCreated() {
         Backup backup = hourly("2026-12-20T13:00:30Z", null);
         for (String time : List.of("2026-12-20T12:58:30Z", "2026-12-20T13:00:00Z", "2026-12-20T13:59:59Z")) {
             ScheduleDecision scheduleDecision =
                     BackupSchedules.due(backup, List.of(), Now.at(time)).orElseThrow();
             assertThat(scheduleDecision.start()).as(time).isEmpty();
             assertThat(scheduleDecision.missed()).as(time).isZero();
-            assertThat(BackupSchedules.settled(backup, scheduleDecision))
+            assertThat(BackupSchedules.lastHandledTime(backup, scheduleDecision))
                     .as(time)
                     .isEmpty();
         }
@@ -58,7 +58,7 @@ class BackupSchedulesTest {
     }
 
     @Test
-    void whatWasDueBeforeTheOperatorSawItIsMadeUpFor() {
+    void catchesUpOnRunsDueBeforeTheFirstReconcile() {
         assertThat(due(null).start()).contains(NOON);
         assertThat(due(new Backup.Status(null, null, NOON, 0, 0)).start()).contains(NOON);
     }

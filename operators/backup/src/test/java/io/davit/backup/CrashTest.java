@@ -85,10 +85,10 @@ class CrashTest {
     }
 
     /** After so many requests nothing gets through any more, as if the process had gone. */
-    private static final class Life {
+    private static final class CrashPoint {
         private final AtomicInteger left;
 
-        Life(int requests) {
+        CrashPoint(int requests) {
             this.left = new AtomicInteger(requests);
         }
 
@@ -98,18 +98,18 @@ class CrashTest {
             }
         }
 
-        boolean isOver() {
+        boolean hasCrashed() {
             return left.get() <= 0;
         }
     }
 
-    private record MortalPlace(BlobStore place, Life life) implements BlobStore {
+    private record MortalPlace(BlobStore place, CrashPoint life) implements BlobStore {
         @Override
         public boolean create(String name, byte[] content) {
             life.use();
-            boolean made = place.create(name, content);
+            boolean created = place.create(name, content);
             life.use(); // the answer may be lost, too
-            return made;
+            return created;
         }
 
         @Override
@@ -142,15 +142,15 @@ class CrashTest {
         }
     }
 
-    private record MortalRequests(Life life) implements Interceptor {
+    private record MortalRequests(CrashPoint crashPoint) implements Interceptor {
         @Override
         public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-            life.use();
+            crashPoint.use();
         }
     }
 
     /** Copies made-up objects. A test of a copy finds whether all of them are there. */
-    private static class MadeUp implements BackupEngine {
+    private static class FakeCapture implements BackupEngine {
         @Override
         public CaptureResult capture(Backup backup, RunWriter run, CaptureContext context) {
             for (int i = 0; i < ENTRIES; i++) {
@@ -162,11 +162,11 @@ class CrashTest {
 
         @Override
         public Verification verify(RunReader run) {
-            boolean passed = isWhole(run);
+            boolean passed = isComplete(run);
             return new Verification(run.run().completed(), passed, ENTRIES, passed ? "all" : "not all");
         }
 
-        static boolean isWhole(RunReader run) {
+        static boolean isComplete(RunReader run) {
             List<Entry> entries = run.entries().toList();
             return entries.size() == ENTRIES
                     && entries.stream()
@@ -195,30 +195,34 @@ class CrashTest {
         }
     }
 
-    /** @param patience with requests: those that a life ends in are never answered */
-    private static OperatorCluster operator(Life life, OperatorClock clock, Duration patience) {
-        return operator(server, new MadeUp(), life, clock, patience);
+    /** @param timeout with requests: those that a life ends in are never answered */
+    private static OperatorCluster operator(CrashPoint crashPoint, OperatorClock clock, Duration timeout) {
+        return operator(server, new FakeCapture(), crashPoint, clock, timeout);
     }
 
     private static OperatorCluster operator(
-            TestServer server, BackupEngine backupEngine, Life life, OperatorClock clock, Duration patience) {
+            TestServer server,
+            BackupEngine backupEngine,
+            CrashPoint crashPoint,
+            OperatorClock clock,
+            Duration timeout) {
         KubernetesJson json = new KubernetesJson();
-        KubernetesClient client = ClientVariant.of(server.client("admin"), "crash", new MortalRequests(life));
+        KubernetesClient client = ClientVariant.of(server.client("admin"), "crash", new MortalRequests(crashPoint));
         BackupOperators operators = BackupOperators.of(
                 client,
-                ClusterClient.of(client, patience),
+                ClusterClient.of(client, timeout),
                 (_, _, _, _) -> {},
                 backupEngine,
                 new DefaultLocation(folder, folder.resolve("key")),
-                directory -> new MortalPlace(new FileBlobStore(directory), life),
+                directory -> new MortalPlace(new FileBlobStore(directory), crashPoint),
                 2,
                 clock,
                 new SimpleMeterRegistry());
         Settings settings = new Settings(
                 Set.of(),
                 10,
-                patience,
-                patience,
+                timeout,
+                timeout,
                 Duration.ofSeconds(1),
                 new Settings.Retry(Duration.ofMillis(20), Duration.ofMillis(100), 2),
                 Optional.empty(),
@@ -246,7 +250,7 @@ class CrashTest {
     }
 
     @Test
-    void losesDoublesAndPraisesNoRun() throws Exception {
+    void neverLosesDuplicatesOrFalselyCompletesARun() throws Exception {
         server.create(server.admin(), """
                 apiVersion: davit.io/v1
                 kind: Backup
@@ -256,11 +260,11 @@ class CrashTest {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
         Random random = new Random(7);
         for (int i = 0; i < CRASHES; i++) {
-            Life life = new Life(20 + random.nextInt(120));
-            try (OperatorCluster operator = operator(life, clock, Duration.ofSeconds(2))) {
+            CrashPoint crashPoint = new CrashPoint(20 + random.nextInt(120));
+            try (OperatorCluster operator = operator(crashPoint, clock, Duration.ofSeconds(2))) {
                 clock.advance(QUARTER);
                 operator.start();
-                for (int wait = 0; wait < 100 && !life.isOver() && !operator.isQuiet(); wait++) {
+                for (int wait = 0; wait < 100 && !crashPoint.hasCrashed() && !operator.isIdle(); wait++) {
                     Thread.sleep(10);
                 }
             } catch (RuntimeException endedWhileItStarted) {
@@ -269,11 +273,11 @@ class CrashTest {
             assertGreenOnesAreGood(clock);
         }
         assertGreenOnesAreGood(clock);
-        try (OperatorCluster operator = operator(new Life(Integer.MAX_VALUE), clock, Duration.ofSeconds(30))) {
+        try (OperatorCluster operator = operator(new CrashPoint(Integer.MAX_VALUE), clock, Duration.ofSeconds(30))) {
             operator.start();
             for (int i = 0; i < 6; i++) {
                 clock.advance(QUARTER);
-                awaitQuiet(operator);
+                awaitIdle(operator);
             }
         }
         assertGreenOnesAreGood(clock);
@@ -299,7 +303,7 @@ class CrashTest {
     void failsARunThatKeepsStoppingTheOperator() {
         List<String> cleaned = new CopyOnWriteArrayList<>();
         AtomicInteger started = new AtomicInteger();
-        BackupEngine endless = new MadeUp() {
+        BackupEngine endless = new FakeCapture() {
             @Override
             public CaptureResult capture(Backup backup, RunWriter run, CaptureContext context) {
                 context.progress().accept("copies the volume data");
@@ -332,10 +336,10 @@ class CrashTest {
                     "this is attempt 2 of 3",
                     "this is attempt 3 of 3",
                     "failed: the operator stopped during the last of 3 attempts")) {
-                Life life = new Life(Integer.MAX_VALUE);
+                CrashPoint crashPoint = new CrashPoint(Integer.MAX_VALUE);
                 int attempts = started.get();
-                try (OperatorCluster operator =
-                        operator(own, endless, life, new OperatorClock(Clock.systemUTC()), Duration.ofSeconds(30))) {
+                try (OperatorCluster operator = operator(
+                        own, endless, crashPoint, new OperatorClock(Clock.systemUTC()), Duration.ofSeconds(30))) {
                     operator.start();
                     own.admin()
                             .genericKubernetesResources("davit.io/v1", "BackupRun")
@@ -350,15 +354,15 @@ class CrashTest {
                                     30,
                                     TimeUnit.SECONDS);
                     Await.atMost(Duration.ofSeconds(30)).until(() -> started.get() == Math.min(attempts + 1, 3));
-                    life.left.set(0);
+                    crashPoint.left.set(0);
                 }
             }
         }
         assertThat(cleaned).hasSize(2).containsOnly("default/huge/fatal");
     }
 
-    private static void awaitQuiet(OperatorCluster operator) {
-        Await.atMost(Duration.ofSeconds(30)).alias("the operator is idle").until(operator::isQuiet);
+    private static void awaitIdle(OperatorCluster operator) {
+        Await.atMost(Duration.ofSeconds(30)).alias("the operator is idle").until(operator::isIdle);
     }
 
     private static Repository repository(Clock clock) throws IOException {
@@ -383,7 +387,7 @@ class CrashTest {
                 try (RunReader reader = repository.read(
                         Objects.requireNonNull(copies.get(run.getMetadata().getName()))
                                 .id())) {
-                    assertThat(MadeUp.isWhole(reader)).isTrue();
+                    assertThat(FakeCapture.isComplete(reader)).isTrue();
                 }
             }
         }

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class InMemoryRun implements RunWriter, RunReader {
 
     private final Map<String, byte[]> contents = new ConcurrentSkipListMap<>();
-    private ObjectNode facts = JsonNodeFactory.instance.objectNode();
+    private ObjectNode metadata = JsonNodeFactory.instance.objectNode();
 
     @Override
     public RunId id() {
@@ -68,13 +68,14 @@ public final class InMemoryRun implements RunWriter, RunReader {
 
     @Override
     public Run commit(ObjectNode known) {
-        facts = known;
+        metadata = known;
         return run();
     }
 
     @Override
     public Run run() {
-        return new Run(id(), Instant.EPOCH, Instant.EPOCH, contents.size(), bytes(), bytes(), facts, Optional.empty());
+        return new Run(
+                id(), Instant.EPOCH, Instant.EPOCH, contents.size(), bytes(), bytes(), metadata, Optional.empty());
     }
 
     @Override

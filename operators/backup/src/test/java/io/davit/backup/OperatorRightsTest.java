@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** With the rights of its chart the operator backs up all there is, and writes only what is its own. */
 class OperatorRightsTest {
 
-    private static final Path RIGHTS = Path.of("../../charts/backup/files/rbac");
+    private static final Path PERMISSIONS = Path.of("../../charts/backup/files/rbac");
 
     private static final String OPERATOR = """
             apiVersion: rbac.authorization.k8s.io/v1
@@ -98,8 +98,8 @@ class OperatorRightsTest {
         server.create(
                 server.admin(),
                 OPERATOR.formatted(
-                        Files.readString(RIGHTS.resolve("cluster.yaml")),
-                        Files.readString(RIGHTS.resolve("watched.yaml"))));
+                        Files.readString(PERMISSIONS.resolve("cluster.yaml")),
+                        Files.readString(PERMISSIONS.resolve("watched.yaml"))));
     }
 
     @AfterAll
@@ -142,12 +142,12 @@ class OperatorRightsTest {
 
     /** Waits until an object in {@code default} has such a condition, and returns its message. */
     private static String await(String kind, String name, String type, String status, String reason) {
-        GenericKubernetesResource found = server.admin()
+        GenericKubernetesResource object = server.admin()
                 .genericKubernetesResources("davit.io/v1", kind)
                 .inNamespace("default")
                 .withName(name)
                 .waitUntilCondition(each -> message(each, type, status, reason).isPresent(), 60, TimeUnit.SECONDS);
-        return message(found, type, status, reason).orElseThrow();
+        return message(object, type, status, reason).orElseThrow();
     }
 
     private static Optional<String> message(

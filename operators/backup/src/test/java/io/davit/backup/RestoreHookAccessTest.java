@@ -50,8 +50,8 @@ class RestoreHookAccessTest {
                 assertThat(denial(server, bob)).contains("all permissions there");
                 assertThat(denial(server, alice)).isEmpty();
             });
-            assertThat(mayExec(bob)).isFalse();
-            assertThat(mayExec(alice)).isTrue();
+            assertThat(canExec(bob)).isFalse();
+            assertThat(canExec(alice)).isTrue();
         }
     }
 
@@ -64,7 +64,7 @@ class RestoreHookAccessTest {
         }
     }
 
-    private static boolean mayExec(KubernetesClient user) {
+    private static boolean canExec(KubernetesClient user) {
         return new AccessChecker(user)
                 .has(new ResourceAttributesBuilder()
                         .withNamespace("default")

@@ -37,12 +37,15 @@ class RestoreTaskTest {
         Change failed = new Change(DATABASE.object(), "Failed", "no disk");
         Change other = new Change("secrets/shop/b", "Created", null);
 
-        assertThat(RestoreTask.keeping(before, status(null)).changes()).containsExactly(DATABASE);
-        assertThat(RestoreTask.keeping(before, status(List.of(skipped, other))).changes())
+        assertThat(RestoreTask.withEarlierResults(before, status(null)).changes())
+                .containsExactly(DATABASE);
+        assertThat(RestoreTask.withEarlierResults(before, status(List.of(skipped, other)))
+                        .changes())
                 .containsExactly(DATABASE, other);
-        assertThat(RestoreTask.keeping(before, status(List.of(failed))).changes())
+        assertThat(RestoreTask.withEarlierResults(before, status(List.of(failed)))
+                        .changes())
                 .containsExactly(failed);
-        assertThat(RestoreTask.keeping(null, status(null)).changes()).isNull();
+        assertThat(RestoreTask.withEarlierResults(null, status(null)).changes()).isNull();
     }
 
     @ParameterizedTest
@@ -51,13 +54,13 @@ class RestoreTaskTest {
             backup: nightly              | run: tuesday | shop/nightly | tuesday
             backup: farm/daily, run: one |              | farm/daily   | one
             """)
-    void knowsWhichCopyARestoreReads(String spec, String status, String series, String run) {
-        assertThat(RestoreTask.chosen(restore(spec, status == null ? "" : status)))
+    void identifiesTheRunThatARestoreReads(String spec, String status, String series, String run) {
+        assertThat(RestoreTask.selectedRun(restore(spec, status == null ? "" : status)))
                 .contains(new RunId(series, run));
     }
 
     @Test
-    void aRestoreThatHasNotChosenReadsNone() {
-        assertThat(RestoreTask.chosen(restore("backup: nightly", ""))).isEmpty();
+    void aRestoreWithoutASelectedRunReadsNone() {
+        assertThat(RestoreTask.selectedRun(restore("backup: nightly", ""))).isEmpty();
     }
 }

@@ -110,10 +110,10 @@ class RunDeletionTaskTest {
     void open() throws IOException {
         InstantSource clock = InstantSource.system();
         byte[] key = KeyEncryptionKey.random();
-        DefaultLocation home = new DefaultLocation(folder, Files.write(folder.resolve("key"), key));
+        DefaultLocation defaultLocation = new DefaultLocation(folder, Files.write(folder.resolve("key"), key));
         repository = Repository.open(new FileBlobStore(folder.resolve("own")), KeyEncryptionKey.of(key), clock);
         LocationResolver locations =
-                new LocationResolver(api, (_, _, _, _) -> {}, home, "default", this::interruptible, clock);
+                new LocationResolver(api, (_, _, _, _) -> {}, defaultLocation, "default", this::interruptible, clock);
         task = new RunDeletionTask(
                 api,
                 locations,
@@ -174,7 +174,7 @@ class RunDeletionTaskTest {
     }
 
     private Run run(String name) {
-        return RunFixtures.verified(repository, cluster, SERIES, name);
+        return RunFixtures.verify(repository, cluster, SERIES, name);
     }
 
     @Test
@@ -211,8 +211,8 @@ class RunDeletionTaskTest {
     void concurrentRequestsLeaveTheLastCompleteRun() {
         ObjectNode partial = Json.object();
         partial.putObject(Run.MISSING).put("widgets.example.com", "unavailable");
-        RunFixtures.verified(repository, cluster, SERIES, "partial", partial);
-        RunFixtures.verified(repository, "west", SERIES, "foreign");
+        RunFixtures.verify(repository, cluster, SERIES, "partial", partial);
+        RunFixtures.verify(repository, "west", SERIES, "foreign");
         List<BackupRunDeletion> requests = Stream.of("a", "b", "c")
                 .map(name -> request("run: " + run(name).id().name()))
                 .toList();
@@ -250,10 +250,10 @@ class RunDeletionTaskTest {
                         "kind", "VolumeSnapshotContent",
                         "metadata", Map.of("name", "disk", "labels", Map.of("davit.io/backup-snapshot", "default"))));
         BackupRun backupRun = api.get(BackupRun.class, "default", "busy").orElseThrow();
-        ObjectNode facts = Json.object();
-        facts.putObject("run").put("uid", backupRun.getMetadata().getUid());
-        facts.putArray("snapshots").add("disk");
-        Run busy = RunFixtures.verified(repository, cluster, SERIES, "busy", facts);
+        ObjectNode metadata = Json.object();
+        metadata.putObject("run").put("uid", backupRun.getMetadata().getUid());
+        metadata.putArray("snapshots").add("disk");
+        Run busy = RunFixtures.verify(repository, cluster, SERIES, "busy", metadata);
         BackupRunDeletion request = request("run: busy, allowLastVerified: true");
         Map<String, Instant> completed = Map.of("completionTime", Instant.EPOCH);
 

@@ -15,14 +15,14 @@ public final class RunFixtures {
 
     private RunFixtures() {}
 
-    public static Run verified(Repository repository, String cluster, String series, String name) {
-        return verified(repository, cluster, series, name, Json.object());
+    public static Run verify(Repository repository, String cluster, String series, String name) {
+        return verify(repository, cluster, series, name, Json.object());
     }
 
-    public static Run verified(Repository repository, String cluster, String series, String name, ObjectNode facts) {
+    public static Run verify(Repository repository, String cluster, String series, String name, ObjectNode metadata) {
         try (RunWriter writer = repository.usedBy(_ -> new Origin(cluster, 0)).begin(new RunId(series, name))) {
             writer.add("data", name.getBytes(StandardCharsets.UTF_8));
-            Run run = writer.commit(facts);
+            Run run = writer.commit(metadata);
             repository.add(run.id(), new Verification(run.completed(), true, 1, "intact"));
             return repository.run(run.id()).orElseThrow();
         }

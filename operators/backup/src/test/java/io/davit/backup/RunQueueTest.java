@@ -10,18 +10,18 @@ class RunQueueTest {
     private Instant now = Instant.EPOCH;
     private final RunQueue queue = new RunQueue(2, () -> now);
 
-    private RunQueue.Turn started(String namespace) {
-        RunQueue.Turn turn = queue.enqueue(namespace, false);
+    private RunQueue.Ticket started(String namespace) {
+        RunQueue.Ticket turn = queue.enqueue(namespace, false);
         assertThat(turn.tryStart()).isTrue();
         return turn;
     }
 
     @Test
-    void namespacesTakeTurns() {
-        RunQueue.Turn first = started("shop");
+    void schedulesNamespacesRoundRobin() {
+        RunQueue.Ticket first = started("shop");
         started("shop");
-        RunQueue.Turn third = queue.enqueue("shop", false);
-        RunQueue.Turn other = queue.enqueue("mail", false);
+        RunQueue.Ticket third = queue.enqueue("shop", false);
+        RunQueue.Ticket other = queue.enqueue("mail", false);
         assertThat(other.tryStart()).isFalse();
 
         first.close();
@@ -42,19 +42,19 @@ class RunQueueTest {
     }
 
     @Test
-    void runsThatProgressOrVerifyKeepTheirTurns() throws InterruptedException {
-        RunQueue.Turn copying = started("shop");
+    void progressingOrVerifyingRunsKeepTheirSlots() throws InterruptedException {
+        RunQueue.Ticket copying = started("shop");
         started("shop").awaitVerification();
         now = now.plus(RunQueue.STALLED_AFTER);
-        copying.progressed();
+        copying.recordProgress();
 
         assertThat(queue.enqueue("mail", false).tryStart()).isFalse();
     }
 
     @Test
     void anExclusiveRunWorksAlone() {
-        RunQueue.Turn first = started("shop");
-        RunQueue.Turn exclusive = queue.enqueue("mail", true);
+        RunQueue.Ticket first = started("shop");
+        RunQueue.Ticket exclusive = queue.enqueue("mail", true);
         assertThat(exclusive.tryStart()).isFalse();
 
         first.close();

@@ -19,12 +19,12 @@ class RunStatusTest {
     }
 
     @Test
-    void filesHaveNoTestAndNoCopyThatIsKept() {
+    void aGitExportIsNeitherVerifiedNorRetained() {
         BackupRun files = run(new BackupRun.Status("written", END, END, null, null, null, null, null, null, null));
         BackupRun early = run(RunStatus.of("copies"));
 
-        assertThat(RunStatus.verified(files.getStatus()).getReason()).isEqualTo("Files");
-        assertThat(RunStatus.verified(early.getStatus()).getReason()).isEqualTo("Progressing");
+        assertThat(RunStatus.verify(files.getStatus()).getReason()).isEqualTo("Files");
+        assertThat(RunStatus.verify(early.getStatus()).getReason()).isEqualTo("Progressing");
         assertThat(RunStatus.isGood(files)).isTrue();
         assertThat(RunStatus.isGood(early)).isFalse();
         assertThat(UnstoredRunCleaner.of(List.of(files, early), END.plus(Duration.ofDays(6))))

@@ -101,7 +101,7 @@ final class SmallHeapTest {
                                     BackupFixtures.of(BackupFixtures.namespace("default")),
                                     writer,
                                     CaptureContext.of(_ -> {}))
-                            .facts());
+                            .metadata());
                 }
                 try (RunReader reader = repository.read(id)) {
                     System.out.println(backupEngine.verify(reader).message());

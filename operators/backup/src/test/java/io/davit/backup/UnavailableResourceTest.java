@@ -102,11 +102,11 @@ class UnavailableResourceTest {
                 run.entries(),
                 run.bytes(),
                 run.storedBytes(),
-                run.facts(),
+                run.metadata(),
                 Optional.of(new BackupVerifier().verify(partial))));
         assertThat(status.progress()).isEqualTo("verified, partial: missing boats.example.com");
-        assertThat(RunStatus.verified(status).getReason()).isEqualTo("Partial");
-        assertThat(RunStatus.verified(status).getMessage()).contains("missing boats.example.com");
+        assertThat(RunStatus.verify(status).getReason()).isEqualTo("Partial");
+        assertThat(RunStatus.verify(status).getMessage()).contains("missing boats.example.com");
 
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         BackupRun resource = json.serialization().unmarshal("""
@@ -115,7 +115,7 @@ class UnavailableResourceTest {
                 metadata: {name: nightly-1}
                 spec: {backupRef: {name: nightly}}
                 """, BackupRun.class);
-        new BackupMetrics(meters, InstantSource.system()).ended(resource, status);
+        new BackupMetrics(meters, InstantSource.system()).recordFinished(resource, status);
         assertThat(meters.get("davit.backup.runs")
                         .tag("result", "partial")
                         .counter()
@@ -136,7 +136,7 @@ class UnavailableResourceTest {
         InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
                 .copy(BackupFixtures.of(BackupFixtures.namespace("default")), run, any -> {})
-                .facts());
+                .metadata());
         return run;
     }
 

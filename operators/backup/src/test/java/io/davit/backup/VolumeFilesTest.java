@@ -133,7 +133,7 @@ class VolumeFilesTest {
         InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
                 .copy(BackupFixtures.of(sources), run, any -> {})
-                .facts());
+                .metadata());
         return run;
     }
 
@@ -157,9 +157,9 @@ class VolumeFilesTest {
     }
 
     private Pod startMover(DataMover mover) {
-        Pod wanted = HelperPodSpecs.withVolume(namespace, "mover", "data", true, app());
+        Pod desired = HelperPodSpecs.withVolume(namespace, "mover", "data", true, app());
         try (HelperPod pod = new ExecPods(client, "test", null, mover)
-                .start(wanted, PodUser.of(app(), "data").orElseThrow(), TIMEOUT)) {
+                .start(desired, PodUser.of(app(), "data").orElseThrow(), TIMEOUT)) {
             return cluster.get(Pod.class, pod.container().pod());
         }
     }
@@ -262,7 +262,7 @@ class VolumeFilesTest {
         InMemoryRun run = backUp(BackupFixtures.namespace(namespace), volume());
         String path = "volumes/" + namespace + "/data/data";
         run.put(path, Arrays.copyOf(run.get(path), run.get(path).length - 1024));
-        run.run().facts().remove("data");
+        run.run().metadata().remove("data");
         run("echo new > /data/file");
         stopPod();
 

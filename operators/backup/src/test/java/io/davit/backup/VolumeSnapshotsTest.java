@@ -163,7 +163,7 @@ class VolumeSnapshotsTest {
     }
 
     @Test
-    void aSnapshotOutlivesItsClaimAndGoesWithItsRun() {
+    void aSnapshotOutlivesItsPvcAndIsDeletedWithItsRun() {
         KubernetesJson json = new KubernetesJson();
         try (KubernetesClient client =
                 Connections.to(davit.running().config("admin"), json).build()) {
@@ -202,7 +202,7 @@ class VolumeSnapshotsTest {
             CompletableFuture<Void> driver = CompletableFuture.runAsync(() -> serve(api));
             CaptureResult captureResult = capture.copy(backup, run, any -> {});
             driver.join();
-            run.commit(captureResult.facts());
+            run.commit(captureResult.metadata());
             UncommittedSnapshots.settle(api, run.id(), Optional.of(run.run()));
             assertThat(UncommittedSnapshots.runs(api, "shop/nightly", TOMORROW)).isEmpty();
 

@@ -91,7 +91,7 @@ public final class Davit implements Runnable {
     /** The commands that describe the other commands. */
     private static final Set<String> DESCRIBING = Set.of("help", "completion");
 
-    private static final int LEAST_THREADS = 4;
+    private static final int MIN_THREADS = 4;
 
     @Spec
     private CommandSpec spec;
@@ -107,9 +107,9 @@ public final class Davit implements Runnable {
         // Otherwise picocli searches all jars for Groovy.
         System.setProperty("picocli.disable.closures", "true");
         if (arguments.length > 0 && SERVERS.contains(arguments[0])) {
-            Preload.begin();
+            Preload.start();
         }
-        IdleGc.begin();
+        IdleGc.start();
         System.exit(run(arguments));
     }
 
@@ -122,8 +122,7 @@ public final class Davit implements Runnable {
         if (System.getProperty(threads) == null) {
             System.setProperty(
                     threads,
-                    Integer.toString(
-                            Math.max(LEAST_THREADS, Runtime.getRuntime().availableProcessors())));
+                    Integer.toString(Math.max(MIN_THREADS, Runtime.getRuntime().availableProcessors())));
         }
     }
 
@@ -135,17 +134,17 @@ public final class Davit implements Runnable {
      * Builds the command line. Introspecting every subcommand is slow, so only the one named by the first argument is
      * registered, if there is one.
      */
-    public static CommandLine commandLine(String... typed) {
+    public static CommandLine commandLine(String... args) {
         CommandLine davit = new CommandLine(new Davit());
-        List<Class<?>> meant = COMMANDS.stream()
-                .filter(each -> typed.length > 0
-                        && !DESCRIBING.contains(typed[0])
-                        && each.getAnnotation(Command.class).name().equals(typed[0]))
+        List<Class<?>> matching = COMMANDS.stream()
+                .filter(each -> args.length > 0
+                        && !DESCRIBING.contains(args[0])
+                        && each.getAnnotation(Command.class).name().equals(args[0]))
                 .toList();
-        (meant.isEmpty() ? COMMANDS : meant).forEach(each -> davit.addSubcommand(new CommandLine(each)));
+        (matching.isEmpty() ? COMMANDS : matching).forEach(each -> davit.addSubcommand(new CommandLine(each)));
         return davit.setCaseInsensitiveEnumValuesAllowed(true)
-                .setParameterExceptionHandler((problem, arguments) -> misunderstood(problem))
-                .setExecutionExceptionHandler((problem, command, parsed) -> failed(problem, command));
+                .setParameterExceptionHandler((problem, arguments) -> usageError(problem))
+                .setExecutionExceptionHandler((problem, command, parsed) -> handleFailure(problem, command));
     }
 
     @Override
@@ -160,7 +159,7 @@ public final class Davit implements Runnable {
                                 .collect(Collectors.joining(", ")));
     }
 
-    private static int misunderstood(ParameterException problem) {
+    private static int usageError(ParameterException problem) {
         String command = problem.getCommandLine().getCommandSpec().qualifiedName();
         PrintWriter err = problem.getCommandLine().getErr();
         err.println(command + ": " + oneLine(Suggestions.describe(problem)) + " (try " + command + " --help)");
@@ -168,7 +167,7 @@ public final class Davit implements Runnable {
         return ExitCode.USAGE;
     }
 
-    private static int failed(Exception problem, CommandLine command) {
+    private static int handleFailure(Exception problem, CommandLine command) {
         PrintWriter err = command.getErr();
         err.println(command.getCommandSpec().qualifiedName() + ": " + oneLine(CommandException.describe(problem)));
         if (Logging.verbose()) {

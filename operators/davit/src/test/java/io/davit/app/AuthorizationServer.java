@@ -110,7 +110,7 @@ final class AuthorizationServer implements AutoCloseable {
         return "https://127.0.0.1:" + tomcat.getConnector().getLocalPort();
     }
 
-    X509Certificate authority() {
+    X509Certificate ca() {
         return keyring.authority();
     }
 

@@ -40,8 +40,8 @@ final class Browser implements AutoCloseable {
     private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
     private static final Pattern STARTED = Pattern.compile("started successfully on port (\\d+)");
     private static final Path SCREENSHOTS = Path.of("target", "screenshots");
-    private static final int PATIENCE_MILLIS = 60_000;
-    private static final int CLICK_TRIES = 5;
+    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final int CLICK_ATTEMPTS = 5;
 
     private static final List<String> FLAGS = List.of(
             "--headless",
@@ -80,12 +80,12 @@ final class Browser implements AutoCloseable {
         if (System.getProperty("user.name").equals("root")) {
             flags.add("--no-sandbox");
         }
-        Map<String, Object> wanted = Map.of(
+        Map<String, Object> desired = Map.of(
                 "acceptInsecureCerts", true,
-                "timeouts", Map.of("script", 5 * PATIENCE_MILLIS),
+                "timeouts", Map.of("script", 5 * TIMEOUT_MILLIS),
                 "goog:loggingPrefs", Map.of("browser", "SEVERE"),
                 "goog:chromeOptions", Map.of("binary", chromium(), "args", flags));
-        return Map.of("capabilities", Map.of("alwaysMatch", wanted));
+        return Map.of("capabilities", Map.of("alwaysMatch", desired));
     }
 
     void open(String url) {
@@ -106,7 +106,7 @@ final class Browser implements AutoCloseable {
                   if (value || Date.now() > end) resolve(value || null);
                   else setTimeout(() => look.call(this, resolve), 25);
                 }.bind(arguments));
-                """.formatted(PATIENCE_MILLIS, expression), arguments);
+                """.formatted(TIMEOUT_MILLIS, expression), arguments);
         if (found.isNull()) {
             screenshot("failure");
             throw new AssertionError("waited in vain for " + expression + " of " + List.of(arguments)
@@ -116,7 +116,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Waits for a visible element that a selector matches and whose text has these words, and returns its id. */
-    String see(String selector, String words) {
+    String awaitText(String selector, String words) {
         return await(
                         "[...document.querySelectorAll(this[0])].find(each => each.checkVisibility() && !each.disabled"
                                 + " && each.textContent.replace(/\\s+/g, ' ').includes(this[1]))",
@@ -126,7 +126,7 @@ final class Browser implements AutoCloseable {
                 .asString();
     }
 
-    void gone(String selector) {
+    void awaitAbsent(String selector) {
         await("!document.querySelector(this[0])", selector);
     }
 
@@ -139,10 +139,10 @@ final class Browser implements AutoCloseable {
     void click(String selector, String words) {
         for (int tried = 1; ; tried++) {
             try {
-                post("/element/" + see(selector, words) + "/click", Map.of());
+                post("/element/" + awaitText(selector, words) + "/click", Map.of());
                 return;
             } catch (IllegalStateException e) {
-                if (tried == CLICK_TRIES) {
+                if (tried == CLICK_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -254,21 +254,21 @@ final class Browser implements AutoCloseable {
         return value;
     }
 
-    private static String port(BufferedReader said) throws IOException {
-        for (String line = said.readLine(); line != null; line = said.readLine()) {
+    private static String port(BufferedReader reader) throws IOException {
+        for (String line = reader.readLine(); line != null; line = reader.readLine()) {
             Matcher started = STARTED.matcher(line);
             if (started.find()) {
                 // a virtual thread would occupy its carrier while it reads a pipe
-                Thread.ofPlatform().daemon().start(() -> drain(said));
+                Thread.ofPlatform().daemon().start(() -> drain(reader));
                 return started.group(1);
             }
         }
         throw new IllegalStateException("chromedriver has ended");
     }
 
-    private static void drain(BufferedReader said) {
+    private static void drain(BufferedReader reader) {
         try {
-            said.transferTo(Writer.nullWriter());
+            reader.transferTo(Writer.nullWriter());
         } catch (IOException ended) {
             // so has the driver
         }

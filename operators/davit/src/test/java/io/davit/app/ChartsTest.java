@@ -69,7 +69,8 @@ class ChartsTest {
                 0,
                 temp.resolve("kubeconfig"),
                 Duration.ofMinutes(5),
-                ControllerNames.withNodes(ControllerNames.known(), KubeletController.alike(2), ScaleDownTimes.USUAL),
+                ControllerNames.withNodes(
+                        ControllerNames.available(), KubeletController.defaultNodes(2), ScaleDownTimes.DEFAULT),
                 null,
                 false,
                 ServerAddresses.THIS_MACHINE,
@@ -96,7 +97,7 @@ class ChartsTest {
     }
 
     @Test
-    void theControlPlaneIsAsRecorded() throws Exception {
+    void theControlPlaneChartMatchesTheGoldenFile() throws Exception {
         assertGolden(
                 "control-plane.yaml",
                 helm(
@@ -106,7 +107,7 @@ class ChartsTest {
 
     /** The parts have golden tests of their own. */
     @Test
-    void theOperatorsAreTheRecordedPartsAndEachCanBeLeftOut() throws Exception {
+    void theUmbrellaChartMatchesTheGoldenFileAndSubchartsAreOptional() throws Exception {
         assertGolden("operators.txt", String.join("\n", sources(helm("template davit " + OPERATORS))) + "\n");
         for (String part : List.of("backup", "etcd-snapshot", "hpa", "admission-webhooks")) {
             assertThat(sources(helm("template davit " + OPERATORS + " --set " + part + ".enabled=false")))
@@ -236,7 +237,7 @@ class ChartsTest {
     }
 
     @Test
-    void mistakesInValuesAreNamed() {
+    void errorsInValuesAreReported() {
         assertThatThrownBy(() -> helm("template davit " + OPERATORS + " --set bakup.enabled=false"))
                 .hasMessageContaining("bakup");
         assertThatThrownBy(() -> helm("template davit " + OPERATORS + " --set hpa.replicas=many"))
@@ -246,7 +247,7 @@ class ChartsTest {
     }
 
     @Test
-    void theOperatorsInstallUpgradeAndLeaveOnlyWhatTheySay() throws Exception {
+    void theOperatorsInstallUpgradeAndUninstallCleanly() throws Exception {
         String notes = helm("install davit " + OPERATORS + SCHEDULES + " --wait --timeout 2m");
         assertThat(client.apps().deployments().inNamespace("strict").list().getItems())
                 .hasSize(5)
@@ -310,7 +311,7 @@ class ChartsTest {
                 .getStatus()
                 .getToken();
         ClientConfig blue = new ClientConfig(
-                host.address(), ClientConfig.read(host.kubeconfig()).authorities(), false, null, token, "strict");
+                host.address(), ClientConfig.read(host.kubeconfig()).caCertificates(), false, null, token, "strict");
         String kubeconfig = KubeconfigSecret.text(host.kubeconfig(), host.address());
 
         KubeconfigSecret.write(blue, "blue-kubeconfig", kubeconfig);

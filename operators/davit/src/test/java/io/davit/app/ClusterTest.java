@@ -59,7 +59,7 @@ class ClusterTest {
     }
 
     @Test
-    void growsComesBackAndReplacesALostMember() throws Exception {
+    void growsRestartsAndReplacesALostMember() throws Exception {
         up("a", "--cluster");
         List<String> invitation = server("a").invitation();
         up("b", invitation.toArray(String[]::new));
@@ -78,8 +78,8 @@ class ClusterTest {
         for (ProcessHandle etcd : left) {
             etcd.onExit().get(20, TimeUnit.SECONDS);
         }
-        begin("c");
-        begin("b");
+        initCluster("c");
+        initCluster("b");
         server("c").awaitReady();
         server("b").awaitReady();
         assertThat(has("b", "first")).isTrue();
@@ -102,7 +102,7 @@ class ClusterTest {
     }
 
     @Test
-    void bringsTheObjectsThatItHad() throws Exception {
+    void migratesExistingObjectsToEtcd() throws Exception {
         up("a");
         write("a", "before");
         server("a").stop();
@@ -117,18 +117,19 @@ class ClusterTest {
 
     private ObjectNode joinSecret() {
         try (RawApiClient api = api("a")) {
-            RawApiClient.Answer answer = api.get("/api/v1/namespaces/kube-system/secrets/bootstrap-token-davit0");
-            assertThat(answer.ok()).isTrue();
-            return answer.body();
+            RawApiClient.ApiResponse response =
+                    api.get("/api/v1/namespaces/kube-system/secrets/bootstrap-token-davit0");
+            assertThat(response.ok()).isTrue();
+            return response.body();
         }
     }
 
     private void up(String name, String... more) throws IOException {
-        begin(name, more);
+        initCluster(name, more);
         server(name).awaitReady();
     }
 
-    private void begin(String name, String... more) throws IOException {
+    private void initCluster(String name, String... more) throws IOException {
         running.put(name, UpProcess.start(scratch.resolve(name), more));
     }
 
@@ -169,13 +170,13 @@ class ClusterTest {
     }
 
     private static String run(String... arguments) {
-        StringWriter said = new StringWriter();
+        StringWriter output = new StringWriter();
         CommandLine davit = Davit.commandLine();
-        int code = davit.setOut(new PrintWriter(said))
-                .setErr(new PrintWriter(said))
+        int code = davit.setOut(new PrintWriter(output))
+                .setErr(new PrintWriter(output))
                 .execute(arguments);
-        assertThat(code).as(said.toString()).isZero();
-        return said.toString();
+        assertThat(code).as(output.toString()).isZero();
+        return output.toString();
     }
 
     private static void delete(Path directory) throws IOException {

@@ -66,7 +66,7 @@ class ConsoleBenchmarkTest {
             """;
 
     @Test
-    void measures(@TempDir Path data) throws Exception {
+    void measuresTheConsole(@TempDir Path data) throws Exception {
         UpProcess up = UpProcess.start(
                 List.of("-Xmx3g", "-XX:TieredStopAtLevel=4"),
                 data,
@@ -80,9 +80,9 @@ class ConsoleBenchmarkTest {
             create(api);
             try (Browser browser = new Browser()) {
                 load(browser, up.console(), api);
-                say("frames while scrolling: " + browser.run(SCROLL).asString());
+                print("frames while scrolling: " + browser.run(SCROLL).asString());
                 follow(browser, api);
-                say("memory after all that: " + memory(browser));
+                print("memory after all that: " + memory(browser));
                 browser.screenshot("many");
                 assertThat(browser.errors()).isEmpty();
             }
@@ -106,34 +106,35 @@ class ConsoleBenchmarkTest {
         browser.open(console + "#/list/services");
         browser.click("[name=code]", "");
         browser.press(api.post(Console.CODE_PATH).body().path("code").asString() + Browser.ENTER);
-        browser.see(".table tr", "kubernetes");
-        say("memory with one row: " + memory(browser));
+        browser.awaitText(".table tr", "kubernetes");
+        print("memory with one row: " + memory(browser));
         browser.run("history.replaceState(null, '', '#/list/pods')");
         for (int round = 0; round < 3; round++) {
             browser.run("window.first = window.all = 0");
             browser.devTools("Page.reload", Map.of("ignoreCache", true));
             browser.await("window.all && window.first");
-            say(browser.run("return `first screen after ${Math.round(first)} ms, all rows after ${Math.round(all)} ms`")
+            print(browser.run(
+                            "return `first screen after ${Math.round(first)} ms, all rows after ${Math.round(all)} ms`")
                     .asString());
         }
         assertThat(browser.text("h1 + .note").replace(",", "")).isEqualTo(Integer.toString(OBJECTS));
-        say("memory with all rows: " + memory(browser));
+        print("memory with all rows: " + memory(browser));
     }
 
     private static void follow(Browser browser, RawApiClient api) throws InterruptedException {
         browser.run(FOLLOW);
         for (String round : List.of("while the server warms up", "warm")) {
             browser.run("window.delays = []");
-            long began = System.nanoTime();
+            long startTime = System.nanoTime();
             change(api);
-            say("%s, %.0f changes a second; from a write to the screen: %s"
+            print("%s, %.0f changes a second; from a write to the screen: %s"
                     .formatted(
                             round,
-                            CHANGES_A_SECOND * SECONDS / ((System.nanoTime() - began) / 1e9),
+                            CHANGES_A_SECOND * SECONDS / ((System.nanoTime() - startTime) / 1e9),
                             browser.run("return spread(delays)").asString()));
         }
         api.apply(path(0) + "/status", pod(0, "\"status\": {\"reason\": \"Last\"}"));
-        browser.see(".table tbody tr", "Last");
+        browser.awaitText(".table tbody tr", "Last");
     }
 
     /** Every fiftieth change is of the first row, the others are spread over all. */
@@ -185,7 +186,7 @@ class ConsoleBenchmarkTest {
                         .formatted(number, rest));
     }
 
-    private static void say(String line) {
+    private static void print(String line) {
         System.out.println("console: " + line);
     }
 }

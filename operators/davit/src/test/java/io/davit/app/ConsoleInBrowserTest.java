@@ -90,7 +90,7 @@ class ConsoleInBrowserTest {
                         up.console())
                 .asBoolean()) {
             browser.open(up.console());
-            browser.see("h1", "");
+            browser.awaitText("h1", "");
             if (browser.text("h1").startsWith("Sign in")) {
                 enter(code(kubeconfig));
             }
@@ -99,22 +99,22 @@ class ConsoleInBrowserTest {
     }
 
     @AfterEach
-    void thePageHadNoErrors() {
+    void assertNoPageErrors() {
         assertThat(browser.errors()).isEmpty();
     }
 
     @Test
     void findsAFailingPodAndItsReason() {
         show("overview?ns=shop");
-        browser.see(".simple tr", "greedy");
-        browser.see(".chart", "Memory");
-        browser.see(".chart", "allocatable");
+        browser.awaitText(".simple tr", "greedy");
+        browser.awaitText(".chart", "Memory");
+        browser.awaitText(".chart", "allocatable");
         browser.inspect("overview");
         browser.click(".simple a", "Pod greedy");
-        browser.see(".verdict", "needs more memory than its limit of 100Mi");
+        browser.awaitText(".verdict", "needs more memory than its limit of 100Mi");
         browser.inspect("failing-pod");
         browser.click(".tabs a", "Events");
-        browser.see(".simple tr", "Successfully assigned shop/greedy");
+        browser.awaitText(".simple tr", "Successfully assigned shop/greedy");
         browser.inspect("events");
     }
 
@@ -123,14 +123,14 @@ class ConsoleInBrowserTest {
         apply(deployment("blog", 2, "blog:1"));
         apply(deployment("blog", 1, "blog:2").replace("name: blog", "name: blog-canary"));
         show("object/deployments.apps/shop/blog-canary");
-        browser.see("[aria-label=Pods] tr", "Running");
+        browser.awaitText("[aria-label=Pods] tr", "Running");
 
         show("object/deployments.apps/shop/blog");
 
         browser.await("document.querySelectorAll('[aria-label=Pods] tbody tr').length === 2");
         assertThat(browser.text("main")).doesNotContain("canary");
         show("object/deployments.apps/shop/web");
-        browser.see(".chart", "request");
+        browser.awaitText(".chart", "request");
         browser.inspect("workload");
     }
 
@@ -144,12 +144,12 @@ class ConsoleInBrowserTest {
                           {path: /cart, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]}}
                 """);
         show("object/ingresses.networking.k8s.io/shop/front");
-        browser.see(".simple tr", "/cart");
-        browser.see(".simple tr", "Bucket pages");
-        browser.see(".facts a", "Secret front");
+        browser.awaitText(".simple tr", "/cart");
+        browser.awaitText(".simple tr", "Bucket pages");
+        browser.awaitText(".facts a", "Secret front");
         browser.inspect("ingress");
         browser.click(".simple a", "Service web");
-        browser.see("h1", "web");
+        browser.awaitText("h1", "web");
     }
 
     @Test
@@ -157,19 +157,19 @@ class ConsoleInBrowserTest {
         apply(deployment("cart", 1, "cart:1"));
         show("overview");
         browser.press(":");
-        browser.see("dialog input", "");
+        browser.awaitText("dialog input", "");
         browser.press("deploy shop");
         browser.inspect("palette");
         browser.press(ENTER);
-        browser.see("h1", "Deployments");
-        browser.see(".table tr", "cart");
+        browser.awaitText("h1", "Deployments");
+        browser.awaitText(".table tr", "cart");
         browser.press("/cart" + ENTER);
         browser.await("document.querySelectorAll('.table tbody tr').length === 1");
         browser.press("s");
-        browser.see("dialog input", "");
+        browser.awaitText("dialog input", "");
         browser.inspect("scale");
         browser.press("3" + ENTER);
-        browser.see(".table tr", "3/3");
+        browser.awaitText(".table tr", "3/3");
         assertThat(get("/apis/apps/v1/namespaces/shop/deployments/cart")
                         .at("/spec/replicas")
                         .asInt())
@@ -180,39 +180,39 @@ class ConsoleInBrowserTest {
     void editsWithAConflict() {
         apply(configMap("theme", "{color: blue, size: small}"));
         show("object/configmaps/shop/theme/yaml");
-        browser.see(".margin", "setup");
+        browser.awaitText(".margin", "setup");
         replaceInEditor("blue", "green");
         cluster.configMaps()
                 .inNamespace("shop")
                 .withName("theme")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"data\": {\"size\": \"large\"}}");
         browser.press(CONTROL + "s");
-        browser.see("dialog", "The object has changed in the meantime");
-        browser.see("dialog ins", "large");
+        browser.awaitText("dialog", "The object has changed in the meantime");
+        browser.awaitText("dialog ins", "large");
         browser.inspect("conflict");
         browser.click("dialog button", "Apply mine on top");
-        browser.see("dialog", "accepted this in a dry run");
+        browser.awaitText("dialog", "accepted this in a dry run");
         assertThat(data("theme")).containsEntry("color", "blue");
         browser.click("dialog button", "Save");
-        browser.gone("dialog");
+        browser.awaitAbsent("dialog");
         assertThat(data("theme")).isEqualTo(Map.of("color", "green", "size", "large"));
     }
 
     @Test
-    void completesFieldsAndShowsWhatTheDryRunRefuses() {
+    void completesFieldsAndShowsWhatTheDryRunRejects() {
         apply(deployment("search", 1, "search:1"));
         show("object/deployments.apps/shop/search/yaml");
-        browser.see("#field-help", "APIVersion defines");
+        browser.awaitText("#field-help", "APIVersion defines");
         replaceInEditor("spec:", "spec:" + ENTER + "minR");
-        browser.see("[role=option]", "minReadySeconds");
+        browser.awaitText("[role=option]", "minReadySeconds");
         browser.inspect("completion");
         browser.press(ENTER + "-1" + CONTROL + "s");
-        browser.see("dialog .problem", "spec.minReadySeconds: Invalid value: -1");
+        browser.awaitText("dialog .problem", "spec.minReadySeconds: Invalid value: -1");
         browser.click("dialog button", "Cancel");
         replaceInEditor("minReadySeconds: -1", "minReadySeconds: 1");
         browser.click("button", "Review changes");
         browser.click("dialog button", "Save");
-        browser.gone("dialog");
+        browser.awaitAbsent("dialog");
         assertThat(get("/apis/apps/v1/namespaces/shop/deployments/search")
                         .at("/spec/minReadySeconds")
                         .asInt())
@@ -220,7 +220,7 @@ class ConsoleInBrowserTest {
     }
 
     @Test
-    void editsLeaveAloneWhatWasNotEdited() {
+    void editsPreserveUntouchedFields() {
         JsonNode found = browser.run("""
                 return Promise.all([import('./model/changes.js'), import('./model/yaml.js')]).then(([c, y]) => {
                   const odd = JSON.parse('{"metadata": {}, "data": {"__proto__": "no", "constructor": "010", "at": "2026-01-01T00:00:00Z"}}');
@@ -244,23 +244,23 @@ class ConsoleInBrowserTest {
     }
 
     @Test
-    void undoesAChangeByGoingBack() {
+    void revertsToAnEarlierRevision() {
         long before = apply(configMap("prices", "{tea: cheap}"));
         apply(configMap("prices", "{tea: dear, cake: free}"));
         show("object/configmaps/shop/prices");
-        browser.see(".facts", "dear");
+        browser.awaitText(".facts", "dear");
         browser.await("document.querySelector('.timebar input')?.max > this[0]", before);
         browser.run("""
                 const slider = document.querySelector('.timebar input');
                 slider.value = arguments[0];
                 slider.dispatchEvent(new Event('input'));
                 """, before);
-        browser.see(".facts", "cheap");
+        browser.awaitText(".facts", "cheap");
         browser.inspect("past");
         browser.click(".heading button", "Restore this state");
-        browser.see("dialog del", "dear");
+        browser.awaitText("dialog del", "dear");
         browser.click("dialog button", "Save");
-        browser.see(".moment", "Live");
+        browser.awaitText(".moment", "Live");
         assertThat(data("prices")).isEqualTo(Map.of("tea", "cheap"));
     }
 
@@ -286,7 +286,7 @@ class ConsoleInBrowserTest {
         browser.await("Date.now() > this[0] + 1000", then);
 
         show("list/jobs.batch?ns=shop&q=endless&at=" + revision);
-        browser.see(".table tr", "endlessRunning0/1" + seconds + "s");
+        browser.awaitText(".table tr", "endlessRunning0/1" + seconds + "s");
         browser.inspect("past-jobs");
     }
 
@@ -294,39 +294,39 @@ class ConsoleInBrowserTest {
     void followsARollout() {
         apply(deployment("api", 2, "api:1"));
         show("object/deployments.apps/shop/api");
-        browser.see(".verdict", "The rollout is complete");
+        browser.awaitText(".verdict", "The rollout is complete");
         apply(deployment("api", 2, "api:2")
                 .replace("labels:", "annotations: {simulated.davit.io/start-after: 1h}, labels:"));
-        browser.see(".verdict", "Rolling out: 1 of 2 replicas are up to date");
-        browser.see(".simple tr", "ContainerCreating");
+        browser.awaitText(".verdict", "Rolling out: 1 of 2 replicas are up to date");
+        browser.awaitText(".simple tr", "ContainerCreating");
         browser.inspect("rollout");
         apply(deployment("api", 2, "api:3"));
-        browser.see("code", "api:3");
-        browser.see(".verdict", "The rollout is complete");
+        browser.awaitText("code", "api:3");
+        browser.awaitText(".verdict", "The rollout is complete");
         browser.press("o");
-        browser.see(".graph ul ul .node", "Running");
+        browser.awaitText(".graph ul ul .node", "Running");
         browser.inspect("owners");
     }
 
     @Test
-    void seesWhoDeletedAnObjectAndBringsItBack(@TempDir Path directory) {
+    void showsWhoDeletedAnObjectAndRestoresIt(@TempDir Path directory) {
         apply(configMap("coupons", "{summer: ten}"));
         try (OperatorClient jane = new OperatorClient(ClientConfig.read(user(directory, "jane", "edit")))) {
             jane.client().configMaps().inNamespace("shop").withName("coupons").delete();
         }
         show("timeline?ns=shop&people=true");
-        browser.see(".timeline li", "Deleted ConfigMap shop/coupons by jane");
+        browser.awaitText(".timeline li", "Deleted ConfigMap shop/coupons by jane");
         browser.inspect("timeline");
         browser.click(".timeline li:has(.badge.bad) a", "coupons");
-        browser.see(".facts", "summer");
+        browser.awaitText(".facts", "summer");
         browser.click(".heading button", "Restore this state");
         browser.click("dialog button", "Save");
-        browser.see(".moment", "Live");
+        browser.awaitText(".moment", "Live");
         assertThat(data("coupons")).isEqualTo(Map.of("summer", "ten"));
     }
 
     @Test
-    void comparesTwoMomentsWithoutTheValuesOfSecrets() {
+    void comparesTwoRevisionsWithoutSecretValues() {
         String secret = "{apiVersion: v1, kind: Secret, metadata: {name: db, namespace: shop}, data: {password: %s}}";
         apply(secret.formatted("b2xk"));
         long from = apply(configMap("hours", "{open: nine}"));
@@ -334,10 +334,10 @@ class ConsoleInBrowserTest {
         long to = apply(secret.formatted("bmV3"));
         apply(configMap("hours", "{open: eleven}"));
         show("compare?ns=shop&people=true&from=" + from + "&at=" + to);
-        browser.see(".stack li", "ConfigMap shop/hours by kubernetes-admin");
-        browser.see("del", "nine");
-        browser.see("ins", "ten");
-        browser.see("ins", "(secret)");
+        browser.awaitText(".stack li", "ConfigMap shop/hours by kubernetes-admin");
+        browser.awaitText("del", "nine");
+        browser.awaitText("ins", "ten");
+        browser.awaitText("ins", "(secret)");
         assertThat(browser.text("main")).doesNotContain("eleven", "b2xk", "bmV3");
         browser.inspect("compare");
     }
@@ -345,22 +345,22 @@ class ConsoleInBrowserTest {
     @Test
     void readsLogsAndUsesAShell() {
         show("object/pods/shop/talker");
-        browser.see(".badge", "Running");
+        browser.awaitText(".badge", "Running");
         browser.press("l");
-        browser.see(".output", "<b>ready</b> <script>");
+        browser.awaitText(".output", "<b>ready</b> <script>");
         browser.inspect("logs");
         openShell();
         browser.press("stty size" + ENTER);
-        seeTerminalSize();
+        awaitTerminalSize();
         browser.inspect("shell");
         int rows = browser.run("return " + TERMINAL_ROWS).asInt();
         browser.resize(1000, 600, 1);
         browser.await(TERMINAL_ROWS + " < this[0]", rows);
         browser.press("stty size" + ENTER);
-        seeTerminalSize();
+        awaitTerminalSize();
         browser.press("exit 3" + ENTER);
-        browser.see(".bar [role=status]", "exit code");
-        browser.see(".bar button", "Connect");
+        browser.awaitText(".bar [role=status]", "exit code");
+        browser.awaitText(".bar button", "Connect");
     }
 
     @Test
@@ -375,19 +375,19 @@ class ConsoleInBrowserTest {
                  spec: {suspend: true, template: {spec: {restartPolicy: Never, containers: [{name: app, image: app}]}}}}
                 """);
         show("object/cronjobs.batch/shop/report");
-        browser.see(".facts", "0 3 29 2 *");
-        browser.see(".quiet", "There are no Jobs");
+        browser.awaitText(".facts", "0 3 29 2 *");
+        browser.awaitText(".quiet", "There are no Jobs");
         act("Trigger");
-        browser.see(".simple a", "report-manual-");
+        browser.awaitText(".simple a", "report-manual-");
         act("Suspend");
-        browser.see(".facts .badge", "Suspended");
-        browser.see(".heading button", "Resume");
+        browser.awaitText(".facts .badge", "Suspended");
+        browser.awaitText(".heading button", "Resume");
         browser.inspect("cronjob");
         act("Resume");
-        browser.gone(".facts .badge");
+        browser.awaitAbsent(".facts .badge");
         browser.click(".simple a", "report-manual-");
-        browser.see(".chips", "team=sales");
-        browser.see(".chips", "cronjob.kubernetes.io/instantiate=manual");
+        browser.awaitText(".chips", "team=sales");
+        browser.awaitText(".chips", "cronjob.kubernetes.io/instantiate=manual");
     }
 
     @Test
@@ -395,15 +395,15 @@ class ConsoleInBrowserTest {
         apply("{apiVersion: v1, kind: Secret, metadata: {name: keys, namespace: shop},"
                 + " stringData: {password: sésame, user: alibaba}, data: {seed: /w==}}");
         show("object/secrets/shop/keys");
-        browser.see(".simple tr", "password7 bytes");
+        browser.awaitText(".simple tr", "password7 bytes");
         assertThat(browser.text("main")).doesNotContain("sésame");
         browser.click("[aria-label='Reveal password']", "");
-        browser.see(".simple code", "sésame");
+        browser.awaitText(".simple code", "sésame");
         browser.click("[aria-label='Reveal seed']", "");
-        browser.see(".simple code", "Binary data, in base64: /w==");
+        browser.awaitText(".simple code", "Binary data, in base64: /w==");
         browser.inspect("secret");
         browser.click("[aria-label='Hide password']", "");
-        browser.see("[aria-label='Reveal password']", "");
+        browser.awaitText("[aria-label='Reveal password']", "");
         assertThat(browser.text("main")).doesNotContain("sésame", "alibaba");
     }
 
@@ -418,18 +418,18 @@ class ConsoleInBrowserTest {
                          {name: NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]}]}}
                 """);
         show("object/pods/shop/till");
-        browser.see(".badge", "Running");
-        browser.see(
+        browser.awaitText(".badge", "Running");
+        browser.awaitText(
                 ".facts",
                 "Pod IP"
                         + get("/api/v1/namespaces/shop/pods/till")
                                 .at("/status/podIP")
                                 .asString());
-        browser.see(".facts", "8080/TCP (http) of app");
-        browser.see(".environment tr", "OPT_*all keys of ConfigMap options");
-        browser.see(".environment tr", "MODEfast");
-        browser.see(".environment tr", "NODEfield spec.nodeName");
-        browser.see(".environment tr", "PINkey pin of Secret till");
+        browser.awaitText(".facts", "8080/TCP (http) of app");
+        browser.awaitText(".environment tr", "OPT_*all keys of ConfigMap options");
+        browser.awaitText(".environment tr", "MODEfast");
+        browser.awaitText(".environment tr", "NODEfield spec.nodeName");
+        browser.awaitText(".environment tr", "PINkey pin of Secret till");
         assertThat(browser.text("main")).doesNotContain("unseen");
         browser.inspect("pod");
     }
@@ -454,16 +454,16 @@ class ConsoleInBrowserTest {
                 + " spec: {minAvailable: 1, selector: {matchLabels: {app: guarded}}}}");
         show("object/nodes/-/spare");
         act("Cordon");
-        browser.see(".badge", "Cordoned");
+        browser.awaitText(".badge", "Cordoned");
         act("Uncordon");
-        browser.see(".badge", "Schedulable");
+        browser.awaitText(".badge", "Schedulable");
         browser.click(".heading button", "Drain");
-        browser.see("dialog tr", "shop/loosehas no controller");
-        browser.see("dialog form:invalid", "");
+        browser.awaitText("dialog tr", "shop/loosehas no controller");
+        browser.awaitText("dialog form:invalid", "");
         browser.click("dialog label", "Evict pods that no controller will replace");
         browser.click("dialog button", "Drain");
-        browser.see("dialog tr", "shop/guardedCannot evict pod as it would violate the pod's disruption budget");
-        browser.see("dialog", "Waiting for 1 pod.");
+        browser.awaitText("dialog tr", "shop/guardedCannot evict pod as it would violate the pod's disruption budget");
+        browser.awaitText("dialog", "Waiting for 1 pod.");
         browser.inspect("drain");
         cluster.policy()
                 .v1()
@@ -471,8 +471,8 @@ class ConsoleInBrowserTest {
                 .inNamespace("shop")
                 .withName("guarded")
                 .delete();
-        browser.gone("dialog");
-        browser.see(".badge", "Cordoned");
+        browser.awaitAbsent("dialog");
+        browser.awaitText(".badge", "Cordoned");
         assertThat(pods.withField("spec.nodeName", "spare").list().getItems())
                 .extracting(each -> each.getMetadata().getName())
                 .containsExactly("static");
@@ -487,61 +487,61 @@ class ConsoleInBrowserTest {
                 "{apiVersion: v1, kind: ServiceAccount, metadata: {name: old, namespace: shop, labels: {team: retired}}}");
         show("overview");
         browser.click(".goto", "");
-        browser.see("dialog input", "");
+        browser.awaitText("dialog input", "");
         browser.press("retired" + ENTER);
-        browser.see("[role=status]", "1 match");
+        browser.awaitText("[role=status]", "1 match");
         browser.inspect("search");
         browser.click(".simple a", "old");
-        browser.see(".facts", "team=retired");
+        browser.awaitText(".facts", "team=retired");
         browser.press(CONTROL + "d");
         browser.click("dialog button", "Delete");
-        browser.see(".verdict", "This ServiceAccount does not exist");
-        browser.see(".timeline li", "Deleted ServiceAccount shop/old by kubernetes-admin");
+        browser.awaitText(".verdict", "This ServiceAccount does not exist");
+        browser.awaitText(".timeline li", "Deleted ServiceAccount shop/old by kubernetes-admin");
     }
 
     @Test
     void explainsSchedulingConnectionsAutoscalersAndPolicies() {
         show("object/pods/shop/huge");
-        browser.see("pre", "NodeResourcesFit Insufficient cpu (requested 900, free ");
+        browser.awaitText("pre", "NodeResourcesFit Insufficient cpu (requested 900, free ");
         browser.inspect("unschedulable");
         show("connection?ns=shop&from=talker&to=web:80");
-        browser.see(".verdict", "NetworkPolicy shop/closed isolates the pod");
+        browser.awaitText(".verdict", "NetworkPolicy shop/closed isolates the pod");
         browser.inspect("connection");
         show("object/horizontalpodautoscalers.autoscaling/shop/web");
-        browser.see(".verdict", "shop/web scales Deployment web");
-        browser.see(".chart", "Desired replicas");
+        browser.awaitText(".verdict", "shop/web scales Deployment web");
+        browser.awaitText(".chart", "Desired replicas");
         browser.inspect("autoscaler");
         show("policies?ns=shop");
-        browser.see(".simple tr", "Service webshopteamsa Service needs the label team");
-        browser.see(".simple tr", "image-tags");
+        browser.awaitText(".simple tr", "Service webshopteamsa Service needs the label team");
+        browser.awaitText(".simple tr", "image-tags");
         browser.inspect("policies");
     }
 
     @Test
-    void showsABackupWithItsProofAndItsReconciles() {
+    void showsABackupWithItsVerificationAndReconciles() {
         cluster.apiextensions()
                 .v1()
                 .customResourceDefinitions()
                 .withName("backupruns.davit.io")
-                .waitUntilCondition(found -> found != null && found.getStatus() != null, 2, TimeUnit.MINUTES);
+                .waitUntilCondition(crd -> crd != null && crd.getStatus() != null, 2, TimeUnit.MINUTES);
         apply("{apiVersion: davit.io/v1, kind: Backup, metadata: {name: nightly, namespace: shop},"
                 + " spec: {schedule: '0 3 1 1 *', source: shop}}");
         apply("{apiVersion: davit.io/v1, kind: BackupRun, metadata: {name: first, namespace: shop},"
                 + " spec: {backupRef: {name: nightly}}}");
         show("list/backups.davit.io?ns=shop");
-        browser.see(".table th", "Last Verified");
+        browser.awaitText(".table th", "Last Verified");
         browser.click(".table a", "nightly");
         browser.click("button", "Record reconciles");
-        browser.see(".timeline li", "Decision");
-        browser.see(".simple tr", "Verified");
+        browser.awaitText(".timeline li", "Decision");
+        browser.awaitText(".simple tr", "Verified");
         browser.inspect("backup");
         browser.click(".sidebar a", "Backups");
         browser.click(".simple a", "first");
-        browser.see(".verdict", "Verified");
+        browser.awaitText(".verdict", "Verified");
     }
 
     @Test
-    void markupStaysText() {
+    void escapesMarkup() {
         cluster.resource(new ConfigMapBuilder()
                         .withNewMetadata()
                         .withName("markup")
@@ -562,34 +562,34 @@ class ConsoleInBrowserTest {
                 .create();
         for (String tab : List.of("summary", "tree", "yaml", "history")) {
             show("object/configmaps/shop/markup/" + tab);
-            browser.see(".tabs [aria-current]", "");
-            browser.see("main", MARKUP);
-            browser.gone("main img");
+            browser.awaitText(".tabs [aria-current]", "");
+            browser.awaitText("main", MARKUP);
+            browser.awaitAbsent("main img");
         }
         show("list/roles.rbac.authorization.k8s.io?ns=shop");
         browser.click(".table a", role);
-        browser.see("h1", role);
+        browser.awaitText("h1", role);
         browser.click(".tabs a", "Tree");
-        browser.see(".tree", role);
-        browser.gone("main img");
+        browser.awaitText(".tree", role);
+        browser.awaitAbsent("main img");
         browser.inspect("tree");
     }
 
     @Test
-    void anAddressWithoutANameActsOnNothing() {
+    void aUrlWithoutANameTriggersNoAction() {
         for (String name : List.of("", "..")) {
             show("object/configmaps/shop/" + name);
-            browser.see(".problem", "“" + name + "” is not a name");
+            browser.awaitText(".problem", "“" + name + "” is not a name");
             browser.press(CONTROL + "d");
-            browser.gone("dialog");
+            browser.awaitAbsent("dialog");
         }
     }
 
     @Test
-    void isReadableInTheDarkOnAPhoneAndAtDoubleSize() {
+    void isReadableInDarkModeOnAPhoneAndZoomed() {
         show("list/pods?ns=shop");
-        browser.see(".table tr", "talker");
-        browser.see(".heading a", "Create");
+        browser.awaitText(".table tr", "talker");
+        browser.awaitText(".heading a", "Create");
         browser.inspect("pods");
         browser.click("[aria-label='Switch between light and dark']", "");
         browser.inspect("pods-dark");
@@ -597,14 +597,14 @@ class ConsoleInBrowserTest {
         browser.inspect("zoomed");
         browser.resize(360, 740, 2);
         show("object/deployments.apps/shop/web");
-        browser.see(".simple tr", "Running");
+        browser.awaitText(".simple tr", "Running");
         browser.inspect("phone");
         browser.click("[aria-label='Switch between light and dark']", "");
         browser.click("[aria-label=Menu]", "");
         browser.click(".sidebar a", "Timeline");
-        browser.see(".timeline li", "");
+        browser.awaitText(".timeline li", "");
         browser.click("[aria-label='One revision back']", "");
-        browser.see(".moment", "revision");
+        browser.awaitText(".moment", "revision");
         browser.inspect("phone-past");
     }
 
@@ -623,33 +623,33 @@ class ConsoleInBrowserTest {
         browser.inspect("sign-in");
         enter(code(user(directory, "vera", "view")));
         try {
-            browser.see(".topbar", "vera");
-            browser.see(".heading .note", "shop");
-            browser.see(".simple tr", "greedy");
-            browser.see(".chart", "Memory");
+            browser.awaitText(".topbar", "vera");
+            browser.awaitText(".heading .note", "shop");
+            browser.awaitText(".simple tr", "greedy");
+            browser.awaitText(".chart", "Memory");
             assertThat(browser.text("main")).doesNotContain("cannot", "forbidden");
             browser.inspect("overview-of-one-namespace");
             show("list/secrets?ns=shop");
-            browser.see(".problem", "User \"vera\" cannot list resource \"secrets\"");
+            browser.awaitText(".problem", "User \"vera\" cannot list resource \"secrets\"");
             show("object/pods/shop/greedy");
-            browser.see(".verdict", "shop/greedy");
-            browser.see(".tabs a", "Logs");
+            browser.awaitText(".verdict", "shop/greedy");
+            browser.awaitText(".tabs a", "Logs");
             assertThat(browser.text(".tabs")).doesNotContain("Shell");
             browser.press(CONTROL + "d");
-            browser.see("dialog .problem", "You do not have permission");
+            browser.awaitText("dialog .problem", "You do not have permission");
             browser.press(ESCAPE);
-            browser.gone("dialog");
+            browser.awaitAbsent("dialog");
             assertThat(browser.text(".heading .tools")).isEmpty();
             browser.press("s");
-            browser.see("main", "You do not have permission to open a shell");
+            browser.awaitText("main", "You do not have permission to open a shell");
             show("list/deployments.apps?ns=shop");
-            browser.see(".table a", "web");
+            browser.awaitText(".table a", "web");
             assertThat(browser.text(".heading .tools")).doesNotContain("Create");
             show("object/deployments.apps/shop/web/yaml");
-            browser.see(".heading button", "Scale");
+            browser.awaitText(".heading button", "Scale");
             assertThat(browser.text(".heading .tools")).isEqualTo("Scale");
-            browser.see(".bar", "You do not have permission to edit");
-            browser.see("textarea[readonly]", "");
+            browser.awaitText(".bar", "You do not have permission to edit");
+            browser.awaitText("textarea[readonly]", "");
             browser.inspect("viewer");
         } finally {
             signOut();
@@ -691,29 +691,29 @@ class ConsoleInBrowserTest {
     }
 
     @Test
-    void servesAnyClusterFromAKubeconfigWithoutThePast() {
+    void servesAnyKubeconfigClusterWithoutHistory() {
         ClientConfig clientConfig = ClientConfig.read(kubeconfig);
         ConsoleExplanations explanations = new ConsoleExplanations(clientConfig, null);
         try (LocalConsole local = new LocalConsole(
                 new LocalConsole.Cluster(clientConfig.server(), clientConfig.tls(), clientConfig::token),
                 0,
-                (topic, query, _) -> explanations.answer(topic, query),
+                (topic, query, _) -> explanations.handle(topic, query),
                 _ -> {})) {
             browser.open(local.url().toString());
             enter(local.newCode());
             show("list/configmaps?ns=shop");
-            browser.see(".table tr", "kube-root-ca.crt");
+            browser.awaitText(".table tr", "kube-root-ca.crt");
             apply(configMap("late", "{a: b}"));
             browser.click(".table a", "late");
             browser.click(".tabs a", "YAML");
             replaceInEditor("a: b", "a: c");
             browser.press(CONTROL + "s");
             browser.click("dialog button", "Save");
-            browser.gone("dialog");
+            browser.awaitAbsent("dialog");
             assertThat(data("late")).isEqualTo(Map.of("a", "c"));
             show("object/pods/shop/talker");
-            browser.see(".verdict", "shop/talker");
-            browser.see(".badge", "Running");
+            browser.awaitText(".verdict", "shop/talker");
+            browser.awaitText(".badge", "Running");
             openShell();
             assertThat(browser.text("body")).doesNotContain("Timeline", "History", "Live");
             browser.open("about:blank");
@@ -727,7 +727,7 @@ class ConsoleInBrowserTest {
                 location.hash = target;
                 return new Promise(resolve => addEventListener('hashchange', () => setTimeout(resolve), { once: true }));
                 """, address);
-        browser.see("main h1", "");
+        browser.awaitText("main h1", "");
     }
 
     /** The terminal draws on a canvas. Its text is in the document only for screen readers. */
@@ -735,12 +735,12 @@ class ConsoleInBrowserTest {
         browser.click(".tabs a", "Shell");
         browser.click(".bar label:has(:enabled)", "Screen reader mode");
         browser.click(".bar button", "Connect");
-        browser.see(".xterm-accessibility-tree", "#");
+        browser.awaitText(".xterm-accessibility-tree", "#");
         browser.press("echo in $HOSTNAME" + ENTER);
-        browser.see(".xterm-accessibility-tree", "in talker");
+        browser.awaitText(".xterm-accessibility-tree", "in talker");
     }
 
-    private static void seeTerminalSize() {
+    private static void awaitTerminalSize() {
         browser.await("[...document.querySelectorAll('.xterm-accessibility-tree > *')]"
                 + ".some(row => row.textContent.startsWith(" + TERMINAL_ROWS + " + ' '))");
     }
@@ -748,19 +748,19 @@ class ConsoleInBrowserTest {
     private static void act(String action) {
         browser.click(".heading button", action);
         browser.click("dialog button", action);
-        browser.gone("dialog");
+        browser.awaitAbsent("dialog");
     }
 
     private static void enter(String code) {
         browser.click("[name=code]", "");
         browser.press(code + ENTER);
-        browser.see(".sidebar a", "Pods");
+        browser.awaitText(".sidebar a", "Pods");
     }
 
     private static void signOut() {
         browser.click("button.user", "");
         browser.click("dialog button", "Sign out");
-        browser.see("h1", "Sign in");
+        browser.awaitText("h1", "Sign in");
     }
 
     /** Selects a text as with the mouse, and types over it. */
@@ -792,12 +792,12 @@ class ConsoleInBrowserTest {
     }
 
     private static String davit(String... arguments) {
-        StringWriter said = new StringWriter();
-        PrintWriter out = new PrintWriter(said);
+        StringWriter output = new StringWriter();
+        PrintWriter out = new PrintWriter(output);
         assertThat(Davit.commandLine(arguments).setOut(out).setErr(out).execute(arguments))
-                .as(said::toString)
+                .as(output::toString)
                 .isZero();
-        return said.toString();
+        return output.toString();
     }
 
     /** Returns the object's revision. */

@@ -40,14 +40,14 @@ class ConsoleLoginInBrowserTest {
     private static final String CONTROL_PLANE = "../e2e/src/test/sh/control-plane";
 
     private static AuthorizationServer issuer;
-    private static Path authority;
+    private static Path caFile;
     private static UpProcess up;
     private static Browser browser;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         issuer = new AuthorizationServer(directory);
-        authority = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(issuer.authority())));
+        caFile = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(issuer.ca())));
         Path secret = Files.writeString(directory.resolve("secret"), AuthorizationServer.SECRET + "\n");
         Path data = directory.resolve("data");
         up = UpProcess.start(
@@ -55,7 +55,7 @@ class ConsoleLoginInBrowserTest {
                 "--in-memory",
                 "--oidc-issuer-url=" + issuer.url(),
                 "--oidc-client-id=davit",
-                "--oidc-ca-file=" + authority,
+                "--oidc-ca-file=" + caFile,
                 "--oidc-username-prefix=acme:",
                 "--oidc-groups-claim=groups",
                 "--oidc-groups-prefix=acme:",
@@ -83,7 +83,7 @@ class ConsoleLoginInBrowserTest {
     }
 
     @AfterEach
-    void thePageHadNoErrors() {
+    void assertNoPageErrors() {
         assertThat(browser.errors()).isEmpty();
     }
 
@@ -91,21 +91,21 @@ class ConsoleLoginInBrowserTest {
     void signsInReturnsToTheViewAndSignsOutAtTheIssuer() {
         String view = up.console() + "#/list/configmaps?ns=default";
         browser.open(view);
-        browser.see("button", BUTTON);
+        browser.awaitText("button", BUTTON);
         browser.inspect("sign-in-oidc");
 
         signIn();
 
-        browser.see(".table tr", "theme");
+        browser.awaitText(".table tr", "theme");
         assertThat(browser.run("return location.href").asString()).isEqualTo(view);
         browser.click("button.user", "acme:jane");
-        browser.see("dialog", "acme:dev");
+        browser.awaitText("dialog", "acme:dev");
         browser.screenshot("signed-in-oidc");
 
         navigate(() -> browser.click("dialog button", "Sign out"));
         Await.atMost(Duration.ofMinutes(1)).until(issuer::isLastRefreshTokenRevoked);
         navigate(() -> browser.click("button", BUTTON));
-        browser.see("h2", "Please sign in");
+        browser.awaitText("h2", "Please sign in");
     }
 
     @Test
@@ -117,7 +117,7 @@ class ConsoleLoginInBrowserTest {
                     home.toString(),
                     "--oidc-issuer-url=" + issuer.url(),
                     "--oidc-client-id=kubernetes",
-                    "--oidc-ca-file=" + authority,
+                    "--oidc-ca-file=" + caFile,
                     "--oidc-username-prefix=acme:",
                     "--oidc-groups-claim=groups",
                     "--oidc-groups-prefix=acme:");
@@ -128,23 +128,23 @@ class ConsoleLoginInBrowserTest {
                     "--oidc-issuer-url=" + issuer.url(),
                     "--oidc-client-id=kubernetes",
                     "--oidc-client-secret-file=" + Files.writeString(home.resolve("secret"), "another-secret"),
-                    "--oidc-ca-file=" + authority)) {
+                    "--oidc-ca-file=" + caFile)) {
                 issuer.register("kubernetes", "another-secret", console.url());
                 browser.open(console.url() + "#/list/configmaps?ns=default");
-                browser.see("button", BUTTON);
+                browser.awaitText("button", BUTTON);
                 browser.inspect("sign-in-oidc-kubernetes");
 
                 signIn();
 
-                browser.see(".table tr", "theme");
+                browser.awaitText(".table tr", "theme");
                 browser.open(console.url() + "#/list/secrets?ns=default");
-                browser.see(".problem", "acme:jane");
+                browser.awaitText(".problem", "acme:jane");
                 browser.click("button.user", "acme:jane");
-                browser.see("dialog", "acme:dev");
+                browser.awaitText("dialog", "acme:dev");
                 browser.screenshot("signed-in-oidc-kubernetes");
 
                 navigate(() -> browser.click("dialog button", "Sign out"));
-                browser.see("button", BUTTON);
+                browser.awaitText("button", BUTTON);
                 browser.open("about:blank");
             }
         }
@@ -154,11 +154,11 @@ class ConsoleLoginInBrowserTest {
     @Test
     void renewsALoginWithoutARefreshTokenAtTheIssuer() {
         try (RunningConsole console = new RunningConsole(
-                "--kubeconfig=" + authority.resolveSibling("data/kubeconfig"),
+                "--kubeconfig=" + caFile.resolveSibling("data/kubeconfig"),
                 "--oidc-issuer-url=" + issuer.url(),
                 "--oidc-client-id=public",
                 "--oidc-scopes=offline_access",
-                "--oidc-ca-file=" + authority)) {
+                "--oidc-ca-file=" + caFile)) {
             issuer.register("public", "", console.url());
             issuer.idTokenGrants().clear();
             issuer.customize(claims -> claims.audience(List.of("public", "davit"))
@@ -172,7 +172,7 @@ class ConsoleLoginInBrowserTest {
             Await.atMost(Duration.ofMinutes(2))
                     .until(() -> issuer.idTokenGrants().size() == 2);
             awaitElement(".table");
-            browser.see(".table tr", "theme");
+            browser.awaitText(".table tr", "theme");
             assertThat(issuer.idTokenGrants()).containsOnly("authorization_code");
             browser.open("about:blank");
         }
@@ -185,10 +185,10 @@ class ConsoleLoginInBrowserTest {
 
         signIn();
 
-        browser.see(".problem", "Sign-in failed: the ID token was rejected: the claim groups is neither");
+        browser.awaitText(".problem", "Sign-in failed: the ID token was rejected: the claim groups is neither");
         assertThat(browser.run("return location.href").asString()).isEqualTo(up.console());
         browser.click("summary", "Use a one-time code");
-        browser.see("input[name=code]", "");
+        browser.awaitText("input[name=code]", "");
         browser.inspect("sign-in-oidc-failed");
     }
 
@@ -199,7 +199,7 @@ class ConsoleLoginInBrowserTest {
 
         browser.open(up.console() + "callback?error=access_denied&error_description=Call+this+number&state=x");
 
-        browser.see(".problem", "the login was not started in this tab");
+        browser.awaitText(".problem", "the login was not started in this tab");
         assertThat(browser.text("body")).doesNotContain("Call this number");
     }
 

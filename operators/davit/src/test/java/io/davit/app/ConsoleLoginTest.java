@@ -80,13 +80,13 @@ class ConsoleLoginTest {
     /** Where requests are sent: the server, unless a test puts a local console in front of it. */
     private static URI console;
 
-    private static Path authority;
+    private static Path caFile;
     private static Path kubeconfig;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         issuer = new AuthorizationServer(directory);
-        users = ReloadingJwtAuthenticator.follow(ConsoleLoginTest::configuration, CLOCK);
+        users = ReloadingJwtAuthenticator.watch(ConsoleLoginTest::configuration, CLOCK);
         store = MemoryStore.create();
         server = startServer();
         issuer.register("console", AuthorizationServer.SECRET, server.url() + Console.PATH);
@@ -95,10 +95,10 @@ class ConsoleLoginTest {
                 .sslContext(ClientTls.trusting(List.of(KEYRING.authority()), null))
                 .build();
         atIssuer = HttpClient.newBuilder()
-                .sslContext(ClientTls.trusting(List.of(issuer.authority()), null))
+                .sslContext(ClientTls.trusting(List.of(issuer.ca()), null))
                 .cookieHandler(new CookieManager())
                 .build();
-        authority = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(issuer.authority())));
+        caFile = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(issuer.ca())));
         kubeconfig = Files.writeString(
                 directory.resolve("kubeconfig"), server.kubeconfig().text());
         signInAtTheIssuer();
@@ -185,7 +185,7 @@ class ConsoleLoginTest {
             assertThat(issuer.idTokenGrants()).containsExactly("authorization_code", "refresh_token");
             send("DELETE", "/console/session", session);
             console = server.url();
-            assertEnded(session);
+            assertInvalidated(session);
         }
     }
 
@@ -240,7 +240,7 @@ class ConsoleLoginTest {
 
         ahead = TOKEN_LIFETIME;
 
-        assertEnded(session);
+        assertInvalidated(session);
     }
 
     @Test
@@ -250,7 +250,7 @@ class ConsoleLoginTest {
 
         ahead = TOKEN_LIFETIME;
 
-        assertEnded(session);
+        assertInvalidated(session);
     }
 
     @Test
@@ -259,7 +259,7 @@ class ConsoleLoginTest {
 
         isIssuerConfigured = false;
 
-        assertEnded(session);
+        assertInvalidated(session);
         assertThat(message(send("POST", "/console/login"), 503))
                 .isEqualTo(issuer.url() + " is no longer in the server's authentication configuration");
     }
@@ -272,7 +272,7 @@ class ConsoleLoginTest {
 
         ahead = TOKEN_LIFETIME;
 
-        assertEnded(session);
+        assertInvalidated(session);
     }
 
     @Test
@@ -282,7 +282,7 @@ class ConsoleLoginTest {
 
         assertThat(send("DELETE", "/console/session", session).body()).doesNotContain("location");
 
-        assertEnded(session);
+        assertInvalidated(session);
         Await.atMost(Duration.ofMinutes(1)).until(issuer::isLastRefreshTokenRevoked);
     }
 
@@ -349,7 +349,7 @@ class ConsoleLoginTest {
     @Test
     void reportsAnIssuerWhoseCertificateIsNotTrusted() {
         String untrusting = configuration().replaceFirst("certificateAuthority: .*", "");
-        try (ReloadingJwtAuthenticator other = ReloadingJwtAuthenticator.follow(() -> untrusting, CLOCK)) {
+        try (ReloadingJwtAuthenticator other = ReloadingJwtAuthenticator.watch(() -> untrusting, CLOCK)) {
             provider = new OidcProvider(
                     new OidcSettings(issuer.url(), "console", "", List.of(), false), other::issuers, CLOCK);
 
@@ -380,7 +380,7 @@ class ConsoleLoginTest {
             assertThat(send("POST", WHO_AM_I, session).body()).contains("\"username\":\"acme:jane\"");
             assertThat(send("GET", "/console/ask/node?name=a", session).body()).contains("acme:jane", "forbidden");
             send("DELETE", "/console/session", session);
-            assertEnded(session);
+            assertInvalidated(session);
         }
     }
 
@@ -406,7 +406,7 @@ class ConsoleLoginTest {
                 "--kubeconfig=" + withPlugin,
                 "--oidc-issuer-url=" + issuer.url(),
                 "--oidc-client-id=local",
-                "--oidc-ca-file=" + authority)) {
+                "--oidc-ca-file=" + caFile)) {
             assertThat(local.output()).contains("Sign in with 127.0.0.1");
         }
     }
@@ -429,7 +429,7 @@ class ConsoleLoginTest {
             ahead = Duration.ZERO;
 
             assertThat(send("POST", WHO_AM_I, session).body()).contains("acme:jane");
-            assertEnded(revoked);
+            assertInvalidated(revoked);
         }
     }
 
@@ -442,7 +442,7 @@ class ConsoleLoginTest {
                 "--oidc-issuer-url=ISSUER --oidc-client-id=a | certification path",
                 "--oidc-issuer-url=ISSUER --oidc-client-id=a --oidc-ca-file=none | none does not exist",
             })
-    void davitConsoleReportsMistakesAtStartup(String options, String problem) {
+    void davitConsoleReportsErrorsAtStartup(String options, String problem) {
         String line = "--kubeconfig=" + kubeconfig + " " + options.replace("ISSUER", issuer.url());
         try (RunningConsole local = new RunningConsole(line.split(" "))) {
             assertThat(local.output()).contains(problem).doesNotContain(" is at ");
@@ -510,7 +510,7 @@ class ConsoleLoginTest {
                     groups: {claim: groups, prefix: "acme:"}
                   userValidationRules:
                   - {expression: "!('acme:guests' in user.groups)", message: no guests}
-                """.formatted(issuer.url(), Json.quote(Pem.certificates(List.of(issuer.authority()))));
+                """.formatted(issuer.url(), Json.quote(Pem.certificates(List.of(issuer.ca()))));
     }
 
     /** Starts the command as a public client, with the administrator's kubeconfig, and directs requests to it. */
@@ -519,7 +519,7 @@ class ConsoleLoginTest {
                 "--kubeconfig=" + kubeconfig,
                 "--oidc-issuer-url=" + issuer.url(),
                 "--oidc-client-id=" + client,
-                "--oidc-ca-file=" + authority);
+                "--oidc-ca-file=" + caFile);
         issuer.register(client, "", local.url());
         console = URI.create(local.url());
         return local;
@@ -597,7 +597,7 @@ class ConsoleLoginTest {
         };
     }
 
-    private static void assertEnded(String[] session) {
+    private static void assertInvalidated(String[] session) {
         assertThat(send("POST", WHO_AM_I, session).statusCode()).isEqualTo(401);
         assertThat(send("GET", "/console/session", session).body()).contains("\"signedIn\":false");
     }

@@ -100,8 +100,9 @@ class ControllerFaultsTest {
         assertThat(Stream.of(ControllerFaultsTest.class.getDeclaredMethods())
                         .flatMap(method -> Stream.ofNullable(method.getAnnotation(Running.class)))
                         .flatMap(running -> Stream.of(running.value())))
-                .hasSameElementsAs(
-                        ControllerNames.known().stream().map(Controller::name).toList());
+                .hasSameElementsAs(ControllerNames.available().stream()
+                        .map(Controller::name)
+                        .toList());
     }
 
     @Order(0)
@@ -117,7 +118,7 @@ class ControllerFaultsTest {
     @Order(EARLY)
     @ExploreFaults
     @Running("garbage-collector-controller")
-    void dependentsGoOrStay(KubernetesClient client) {
+    void dependentsAreDeletedOrOrphaned(KubernetesClient client) {
         for (DeletionPropagation policy : DeletionPropagation.values()) {
             String name = policy.name().toLowerCase(Locale.ROOT);
             HasMetadata owner = apply("v1", "ConfigMap", name, "");
@@ -138,7 +139,7 @@ class ControllerFaultsTest {
     @Order(EARLY)
     @ExploreFaults
     @Running("resourcequota-controller")
-    void aQuotaIsCounted() {
+    void quotaUsageIsCalculated() {
         HasMetadata counted = apply("v1", "ConfigMap", "counted", "");
         apply("v1", "ResourceQuota", "quota", "spec: {hard: {configmaps: 5}}");
         cluster.await(
@@ -183,7 +184,7 @@ class ControllerFaultsTest {
     @ExploreFaults
     @Running({"serviceaccount-controller", "root-ca-certificate-publisher-controller", "serviceaccount-token-controller"
     })
-    void aNamespaceGetsWhatEachHas() {
+    void aNamespaceGetsItsDefaultObjects() {
         cluster.await(ConfigMap.class, "kube-root-ca.crt");
         cluster.await(ServiceAccount.class, "default");
         cluster.apply(token("default"));
@@ -209,7 +210,7 @@ class ControllerFaultsTest {
 
     @ExploreFaults
     @Running("flowschema-status-controller")
-    void aFlowSchemaDangles() {
+    void aFlowSchemaIsMarkedDangling() {
         apply(
                 "flowcontrol.apiserver.k8s.io/v1",
                 "FlowSchema",
@@ -268,7 +269,7 @@ class ControllerFaultsTest {
 
     @ExploreFaults
     @Running(value = "replicaset-controller", always = true)
-    void aReplicaSetHasItsPodsOnce() {
+    void aReplicaSetCreatesNoDuplicatePods() {
         apply("apps/v1", "ReplicaSet", "web", "spec: {replicas: 2, " + OF_PODS + "}");
         cluster.await(ReplicaSet.class, "web", it -> it.getStatus().getReplicas() == 2);
     }
@@ -324,7 +325,7 @@ class ControllerFaultsTest {
 
     @ExploreFaults
     @Running("ttl-after-finished-controller")
-    void aFinishedJobGoes() {
+    void aFinishedJobIsDeleted() {
         apply("batch/v1", "Job", "once", "spec: {ttlSecondsAfterFinished: 600, " + JOB_SPEC + "}");
         cluster.pretendReady(Job.class, "once");
         until(
@@ -396,7 +397,7 @@ class ControllerFaultsTest {
 
     @ExploreFaults
     @Running({"node-lifecycle-controller", "ttl-controller"})
-    void aSilentNodeIsTainted(KubernetesClient client) {
+    void anUnresponsiveNodeIsTainted(KubernetesClient client) {
         node(client);
         cluster.await(
                 Node.class, "one", it -> it.getMetadata().getAnnotations().containsKey("node.alpha.kubernetes.io/ttl"));
@@ -416,7 +417,7 @@ class ControllerFaultsTest {
 
     @ExploreFaults
     @Running({"pod-garbage-collector-controller", "persistentvolume-attach-detach-controller"})
-    void whatWasOnALostNodeGoes() {
+    void objectsOfALostNodeAreDeleted() {
         HasMetadata attachment = apply(
                 "storage.k8s.io/v1",
                 "VolumeAttachment",
@@ -562,7 +563,7 @@ class ControllerFaultsTest {
     @Order(LAST)
     @ExploreFaults
     @Running("legacy-serviceaccount-token-cleaner-controller")
-    void anUnusedTokenIsRefused() {
+    void anUnusedTokenIsRejected() {
         cluster.in("kube-system").apply("""
                 apiVersion: v1
                 kind: ConfigMap

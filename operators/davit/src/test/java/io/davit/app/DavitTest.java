@@ -46,7 +46,7 @@ class DavitTest {
     }
 
     @Test
-    void keepsTheDeprecatedRightsCommandOutOfTheHelp() {
+    void keepsTheDeprecatedPermissionsCommandOutOfTheHelp() {
         run("--help");
         assertThat(out.toString()).contains("  permissions ").doesNotContain("  rights ");
 
@@ -104,7 +104,7 @@ class DavitTest {
                 "bench --peer https://127.0.0.1:1",
                 "bench --objects 5"
             })
-    void whatIsNotUnderstoodGetsOneLineAndExitCode2(String line) {
+    void aUsageErrorPrintsOneLineAndExitsWith2(String line) {
         assertThat(run(line.split(" "))).isEqualTo(2);
         assertThat(out.toString()).isEmpty();
         assertThat(err.toString().lines())
@@ -122,7 +122,7 @@ class DavitTest {
             help snapshot sav | davit snapshot: unknown command "sav"; did you mean save? (try davit snapshot --help)
             up --prot=1       | davit up: Unknown option: '--prot=1'; did you mean --port? (try davit up --help)
             """)
-    void suggestsWhatATypoResembles(String line, String error) {
+    void suggestsACorrectionForATypo(String line, String error) {
         assertThat(run(line.split(" "))).isEqualTo(2);
         assertThat(err.toString().strip()).isEqualTo(error);
     }
@@ -167,13 +167,13 @@ class DavitTest {
     }
 
     @Test
-    void noCommandGetsOneLineAndExitCode2() {
+    void aMissingCommandPrintsOneLineAndExitsWith2() {
         assertThat(run()).isEqualTo(2);
         assertThat(err.toString().lines()).hasSize(1);
     }
 
     @Test
-    void whatCannotBeDoneGetsOneLineAndExitCode1() {
+    void aFailurePrintsOneLineAndExitsWith1() {
         assertThat(run(
                         "up",
                         "--in-memory",
@@ -197,7 +197,7 @@ class DavitTest {
     }
 
     @Test
-    void unknownAdmissionPluginIsNamedWithThoseThatExist() {
+    void anUnknownAdmissionPluginListsTheValidOnes() {
         String kubeconfig = temp.resolve("kubeconfig").toString();
         assertThat(run(
                         "up",

@@ -46,19 +46,19 @@ class MixedLoadTest {
     private static final String HEAP = "-Xmx512m";
     private static final int OBJECTS = 3_000;
     private static final int STOPPED = 20;
-    private static final int MOST_RESIDENT_MB = 1_100;
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
+    private static final int MAX_RESIDENT_MB = 1_100;
+    private static final Duration MAX_LATENCY = Duration.ofSeconds(1);
 
     /** In a build the controllers of each new server start while it is under load, on a machine that has other things to do. */
-    private static final Duration LONGEST_WAIT_IN_BUILDS = Duration.ofSeconds(5);
+    private static final Duration MAX_LATENCY_IN_BUILDS = Duration.ofSeconds(5);
 
     private static final Duration ROUND = Duration.ofMinutes(10);
     private static final int LONGER_PAUSES = 16;
     private static final Duration SHORT_ROUND = Duration.ofSeconds(8);
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final AtomicLong longestWait = new AtomicLong();
-    private final AtomicLong longestStall = new AtomicLong();
+    private final AtomicLong maxLatency = new AtomicLong();
+    private final AtomicLong maxStall = new AtomicLong();
     private final long[] acknowledged = new long[2];
     private final long[] tried = new long[2];
     private final long minutes = Long.getLong("davit.load.minutes", 0);
@@ -67,10 +67,10 @@ class MixedLoadTest {
     private Path directory;
 
     private SSLContext tls = ClientTls.trusting(List.of(), null);
-    private volatile boolean over;
+    private volatile boolean finished;
 
     @Test
-    void nothingIsLostAndNobodyWaits() throws Exception {
+    void losesNoWritesAndKeepsLatencyBounded() throws Exception {
         Duration round = minutes == 0 ? SHORT_ROUND : ROUND;
         long rounds = minutes == 0 ? 2 : Math.max(2, minutes * 60 / ROUND.toSeconds());
         Files.writeString(directory.resolve("tokens"), "secret,admin,1,\"system:masters\"\n");
@@ -86,8 +86,8 @@ class MixedLoadTest {
                 long resident = resident(server);
                 System.out.printf(
                         "Round %d: %d MB resident; so far the longest wait is %d ms, the machine's longest stall %d ms%n",
-                        i + 1, resident, longestWait.get() / 1_000_000, longestStall.get() / 1_000_000);
-                assertThat(resident).isLessThan(MOST_RESIDENT_MB);
+                        i + 1, resident, maxLatency.get() / 1_000_000, maxStall.get() / 1_000_000);
+                assertThat(resident).isLessThan(MAX_RESIDENT_MB);
                 if (last) {
                     checkNothingIsLost(client);
                 } else {
@@ -97,8 +97,8 @@ class MixedLoadTest {
             assertThat(Files.readString(directory.resolve("errors"))).doesNotContain("OutOfMemoryError");
         }
         // where the machine itself stands still, everybody waits
-        Duration allowed = (minutes == 0 ? LONGEST_WAIT_IN_BUILDS : LONGEST_WAIT).plusNanos(5 * longestStall.get());
-        assertThat(Duration.ofNanos(longestWait.get())).isLessThan(allowed);
+        Duration allowed = (minutes == 0 ? MAX_LATENCY_IN_BUILDS : MAX_LATENCY).plusNanos(5 * maxStall.get());
+        assertThat(Duration.ofNanos(maxLatency.get())).isLessThan(allowed);
     }
 
     private ServerProcess start() throws Exception {
@@ -134,7 +134,7 @@ class MixedLoadTest {
     }
 
     private void load(Client client, Duration length) throws Exception {
-        over = false;
+        finished = false;
         List<Future<?>> all = new ArrayList<>();
         for (int i = 0; i < acknowledged.length; i++) {
             int writer = i;
@@ -152,7 +152,7 @@ class MixedLoadTest {
         }));
         all.add(threads.submit(this::measureStalls));
         Thread.sleep(length);
-        over = true;
+        finished = true;
         for (Future<?> each : all) {
             each.get();
         }
@@ -163,7 +163,7 @@ class MixedLoadTest {
     }
 
     private Void repeat(long pause, Step step) throws Exception {
-        while (!over) {
+        while (!finished) {
             step.run();
             pause(pause);
         }
@@ -175,26 +175,26 @@ class MixedLoadTest {
     }
 
     private Void measureStalls() throws InterruptedException {
-        while (!over) {
+        while (!finished) {
             long before = System.nanoTime();
             Thread.sleep(10);
-            longestStall.accumulateAndGet(System.nanoTime() - before - 10_000_000, Math::max);
+            maxStall.accumulateAndGet(System.nanoTime() - before - 10_000_000, Math::max);
         }
         return null;
     }
 
     private void fill(Client client) throws Exception {
-        List<Future<?>> made = new ArrayList<>();
+        List<Future<?>> created = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             int first = i;
-            made.add(threads.submit(() -> {
+            created.add(threads.submit(() -> {
                 for (int j = first; j < OBJECTS; j += 8) {
                     client.send("POST", MAPS, map("small-" + j, "x".repeat(1_000)), "application/json");
                 }
                 return null;
             }));
         }
-        for (Future<?> each : made) {
+        for (Future<?> each : created) {
             each.get();
         }
         client.send("POST", MAPS, map("large", ""), "application/json");
@@ -287,8 +287,8 @@ class MixedLoadTest {
             long before = System.nanoTime();
             send(method, path, body, accept);
             long waited = System.nanoTime() - before;
-            longestWait.accumulateAndGet(waited, Math::max);
-            if (waited > LONGEST_WAIT.toNanos() / 2) {
+            maxLatency.accumulateAndGet(waited, Math::max);
+            if (waited > MAX_LATENCY.toNanos() / 2) {
                 System.out.printf("%s %s %s took %d ms%n", Instant.now(), method, path, waited / 1_000_000);
             }
         }
@@ -300,7 +300,7 @@ class MixedLoadTest {
         /** Watches that nobody reads, of which the oldest loses its connection when there are many. */
         void stopReading() throws Exception {
             Deque<SSLSocket> open = new ArrayDeque<>();
-            while (!over) {
+            while (!finished) {
                 open.add(watch());
                 if (open.size() > STOPPED) {
                     open.remove().close();

@@ -44,7 +44,7 @@ import org.springframework.core.env.Environment;
                 .signer();
 
         /** At first those that have work to do in a new cluster, which no run should count as its own. */
-        private static volatile List<String> chosen = List.of(
+        private static volatile List<String> selected = List.of(
                 "serviceaccount-controller",
                 "root-ca-certificate-publisher-controller",
                 "clusterrole-aggregation-controller");
@@ -58,14 +58,14 @@ import org.springframework.core.env.Environment;
             if (!context.getUniqueId().contains("invocation:")) {
                 return ConditionEvaluationResult.enabled("its first run is still to come");
             }
-            chosen = List.of(running.value());
+            selected = List.of(running.value());
             return ConditionEvaluationResult.enabled("chosen");
         }
 
         @Override
         public void register(BeanRegistry beans, Environment environment) {
-            CsrSigningController.by(SIGNER, ControllerNames.known()).stream()
-                    .filter(each -> chosen.contains(each.name()))
+            CsrSigningController.withSigner(SIGNER, ControllerNames.available()).stream()
+                    .filter(each -> selected.contains(each.name()))
                     .forEach(each ->
                             beans.registerBean(each.name(), Controller.class, bean -> bean.supplier(any -> each)));
         }

@@ -17,7 +17,7 @@ final class UpProcess {
     private static final String KEY = JoinCredentials.KEY_VARIABLE + "=";
 
     private final Process process;
-    private final StringBuilder said = new StringBuilder();
+    private final StringBuilder output = new StringBuilder();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<String> console = new CompletableFuture<>();
     private final CompletableFuture<List<String>> invitation = new CompletableFuture<>();
@@ -64,8 +64,8 @@ final class UpProcess {
     private void listen() {
         try (BufferedReader lines = process.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                synchronized (said) {
-                    said.append(line).append('\n');
+                synchronized (output) {
+                    output.append(line).append('\n');
                 }
                 if (line.startsWith("export KUBECONFIG=")) {
                     ready.complete(null);
@@ -80,14 +80,14 @@ final class UpProcess {
         } catch (IOException closed) {
             // told below
         }
-        synchronized (said) {
-            ready.completeExceptionally(new IllegalStateException("davit up has ended:\n" + said));
+        synchronized (output) {
+            ready.completeExceptionally(new IllegalStateException("davit up has ended:\n" + output));
         }
     }
 
     String output() {
-        synchronized (said) {
-            return said.toString();
+        synchronized (output) {
+            return output.toString();
         }
     }
 

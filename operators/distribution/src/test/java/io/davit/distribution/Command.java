@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** A line for the shell, running. */
 final class Command implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final String line;
     private final Path output;
@@ -32,7 +32,7 @@ final class Command implements AutoCloseable {
     /** Runs it to its end, which must be a good one, and returns what it has printed. */
     static String run(Path directory, String line) throws IOException, InterruptedException {
         try (Command command = new Command(directory, line)) {
-            assertThat(command.process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+            assertThat(command.process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                     .as(line)
                     .isTrue();
             assertThat(command.process.exitValue())
@@ -44,7 +44,7 @@ final class Command implements AutoCloseable {
 
     /** Waits until it has printed this, and returns all that it has. */
     String await(String text) throws IOException, InterruptedException {
-        Await.atMost(PATIENCE)
+        Await.atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(50))
                 .alias(line)
                 .until(this::printed, printed -> printed.contains(text) || !process.isAlive());

@@ -49,7 +49,7 @@ class DistributionIT {
     }
 
     @Test
-    void theDebianPackageBringsItsJavaAndACacheThatFits() throws Exception {
+    void theDebianPackageBundlesJavaAndAMatchingAotCache() throws Exception {
         Command.run(temp, "dpkg-deb --extract '" + DIST + "'/davit_*.deb root");
         String davit = "env DAVIT_HOME=root/usr/lib/davit DAVIT_JAVA_OPTIONS=" + WITH_CACHE + " root/usr/bin/davit";
         Command.run(temp, davit + " new web-pages");

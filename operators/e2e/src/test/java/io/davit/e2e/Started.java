@@ -29,19 +29,19 @@ public record Started(String command, Process process, Path output) implements A
     }
 
     /** Waits until it writes a line that begins like this. */
-    public String awaitLine(String beginning) throws IOException, InterruptedException {
+    public String awaitLine(String prefix) throws IOException, InterruptedException {
         try {
             Await.atMost(Duration.ofMinutes(MINUTES))
                     .pollInterval(Duration.ofMillis(100))
-                    .until(() -> !process.isAlive() || line(beginning).isPresent());
-            return line(beginning).orElseThrow();
+                    .until(() -> !process.isAlive() || line(prefix).isPresent());
+            return line(prefix).orElseThrow();
         } catch (ConditionTimeoutException | NoSuchElementException _) {
-            throw failed("did not print '" + beginning + "'");
+            throw failed("did not print '" + prefix + "'");
         }
     }
 
-    private Optional<String> line(String beginning) throws IOException {
-        return lines().stream().filter(each -> each.startsWith(beginning)).findFirst();
+    private Optional<String> line(String prefix) throws IOException {
+        return lines().stream().filter(each -> each.startsWith(prefix)).findFirst();
     }
 
     private AssertionError failed(String how) throws IOException {

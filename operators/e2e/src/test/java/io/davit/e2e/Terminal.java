@@ -22,7 +22,7 @@ public final class Terminal {
     }
 
     /** Another one, in the same place. */
-    public Terminal another() {
+    public Terminal duplicate() {
         return new Terminal(directory, variables);
     }
 

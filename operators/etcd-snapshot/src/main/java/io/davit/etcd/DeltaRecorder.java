@@ -41,10 +41,10 @@ final class DeltaRecorder {
     /**
      * The minimum interval between status updates. Each update is itself a change if the etcd belongs to this cluster.
      */
-    private static final Duration NEWS = Duration.ofMinutes(10);
+    private static final Duration STATUS_INTERVAL = Duration.ofMinutes(10);
 
-    private static final Duration SOON = Duration.ofSeconds(2);
-    private static final Duration LOOK = Duration.ofSeconds(30);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
 
     private final EtcdClientFactory factory;
     private final LocationResolver locations;
@@ -81,7 +81,7 @@ final class DeltaRecorder {
     }
 
     /** Records until the settings change or a new snapshot is needed. Any other cause of termination is thrown. */
-    RecorderStatus follow(EtcdSnapshotSchedule schedule, Settings settings, Consumer<RecorderStatus> progress)
+    RecorderStatus recordChanges(EtcdSnapshotSchedule schedule, Settings settings, Consumer<RecorderStatus> progress)
             throws InterruptedException {
         String namespace = schedule.getMetadata().getNamespace();
         String series =
@@ -99,7 +99,7 @@ final class DeltaRecorder {
             try (MemberClient member = factory.member(
                     namespace, Objects.requireNonNull(schedule.getSpec().etcd()))) {
                 return member.status().clusterId() == snapshot.cluster()
-                        ? follow(schedule, settings, member, changeLog, snapshot.revision(), progress)
+                        ? recordChanges(schedule, settings, member, changeLog, snapshot.revision(), progress)
                         : needsSnapshot(
                                 snapshot.revision(),
                                 "etcd at %s has a different cluster ID than the last snapshot"
@@ -107,12 +107,12 @@ final class DeltaRecorder {
             }
         } catch (EtcdException | RepositoryException | BackupException e) {
             // Until recording resumes, new changes exist only in etcd.
-            FailureCause failureCause = SnapshotTask.trouble(e);
-            throw failureCause.retry(schedule).retryAfter(failureCause.passes() ? SOON : LOOK);
+            FailureCause failureCause = SnapshotTask.failureCause(e);
+            throw failureCause.retry(schedule).retryAfter(failureCause.passes() ? RETRY_DELAY : CHECK_INTERVAL);
         }
     }
 
-    private RecorderStatus follow(
+    private RecorderStatus recordChanges(
             EtcdSnapshotSchedule schedule,
             Settings settings,
             MemberClient member,
@@ -123,12 +123,12 @@ final class DeltaRecorder {
         if (changeLog.isClosed()) {
             return needsSnapshot(snapshot, "etcd's history has diverged since the last snapshot");
         }
-        long end = changeLog.end().orElse(0L);
+        long end = changeLog.lastRevision().orElse(0L);
         String lost = "";
         for (long start :
                 end > 0 && end < snapshot ? new long[] {end, snapshot} : new long[] {Math.max(end, snapshot)}) {
             try (ChangeRecorder recorder = new ChangeRecorder(member, changeLog, start, clock)) {
-                return follow(schedule, settings, recorder, changeLog, progress);
+                return recordChanges(schedule, settings, recorder, changeLog, progress);
             } catch (EtcdException e) {
                 if (e.reason() == Reason.WentBack) {
                     changeLog.close();
@@ -140,42 +140,43 @@ final class DeltaRecorder {
                 lost = String.valueOf(e.getMessage());
                 LOG.warn(
                         "Cannot record the etcd changes that follow revision {}: {}",
-                        changeLog.end().orElse(start),
+                        changeLog.lastRevision().orElse(start),
                         lost);
             }
         }
-        return needsSnapshot(Math.max(changeLog.end().orElse(0L), snapshot), lost);
+        return needsSnapshot(Math.max(changeLog.lastRevision().orElse(0L), snapshot), lost);
     }
 
-    private RecorderStatus needsSnapshot(@Nullable Long restorable, String why) {
-        return new RecorderStatus(restorable, clock.instant(), why);
+    private RecorderStatus needsSnapshot(@Nullable Long restorable, String reason) {
+        return new RecorderStatus(restorable, clock.instant(), reason);
     }
 
-    private RecorderStatus follow(
+    private RecorderStatus recordChanges(
             EtcdSnapshotSchedule schedule,
             Settings settings,
             ChangeRecorder recorder,
             ChangeLog changeLog,
             Consumer<RecorderStatus> progress)
             throws InterruptedException {
-        long told = System.nanoTime() - NEWS.toNanos();
-        Instant looked = clock.instant();
+        long lastReportTime = System.nanoTime() - STATUS_INTERVAL.toNanos();
+        Instant lastCheck = clock.instant();
         while (true) {
             recorder.poll();
-            meters.followed(schedule);
+            meters.markRecorded(schedule);
             RecorderStatus now =
-                    new RecorderStatus(recorder.written(), null, "every change is recorded within seconds");
-            if (System.nanoTime() - told >= NEWS.toNanos()) {
-                told = System.nanoTime();
+                    new RecorderStatus(recorder.writtenRevision(), null, "every change is recorded within seconds");
+            if (System.nanoTime() - lastReportTime >= STATUS_INTERVAL.toNanos()) {
+                lastReportTime = System.nanoTime();
                 progress.accept(now);
             }
             if (!settings.equals(current.get(Cache.metaNamespaceKeyFunc(schedule)))) {
                 return now;
             }
-            if (!clock.instant().isBefore(looked.plus(LOOK))) {
-                looked = clock.instant();
+            if (!clock.instant().isBefore(lastCheck.plus(CHECK_INTERVAL))) {
+                lastCheck = clock.instant();
                 if (changeLog.isClosed()) {
-                    return needsSnapshot(recorder.written(), "the recorded changes do not match the last snapshot");
+                    return needsSnapshot(
+                            recorder.writtenRevision(), "the recorded changes do not match the last snapshot");
                 }
             }
         }

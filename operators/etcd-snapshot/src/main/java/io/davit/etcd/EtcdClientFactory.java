@@ -33,12 +33,12 @@ final class EtcdClientFactory {
     MemberClient member(String namespace, EtcdConnection etcd) {
         List<MemberClient> members = members(namespace, etcd);
         List<EtcdException> problems = new ArrayList<>();
-        Optional<MemberClient> found =
+        Optional<MemberClient> client =
                 members.stream().filter(member -> catchesUp(member, problems)).findFirst();
         members.stream()
-                .filter(member -> found.isEmpty() || member != found.get())
+                .filter(member -> client.isEmpty() || member != client.get())
                 .forEach(MemberClient::close);
-        return found.orElseThrow(() -> new EtcdException(
+        return client.orElseThrow(() -> new EtcdException(
                 problems.stream().allMatch(problem -> problem.reason() == Reason.Denied)
                         ? Reason.Denied
                         : Reason.Unavailable,

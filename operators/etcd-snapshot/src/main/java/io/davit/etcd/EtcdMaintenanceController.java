@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 @Operator
 public final class EtcdMaintenanceController {
 
-    private static final Quantity USUAL = new Quantity("100Mi");
-    private static final Duration PAUSE = Duration.ofMinutes(5);
+    private static final Quantity DEFAULT_DEFRAGMENT_THRESHOLD = new Quantity("100Mi");
+    private static final Duration INTERVAL = Duration.ofMinutes(5);
 
     private final EtcdClientFactory factory;
     private final InstantSource clock;
@@ -45,30 +45,31 @@ public final class EtcdMaintenanceController {
         List<MemberClient> members = List.of();
         try {
             members = factory.members(maintenance.getMetadata().getNamespace(), spec.etcd());
-            long floor = Quantity.getAmountInBytes(spec.defragmentAbove() == null ? USUAL : spec.defragmentAbove())
+            long floor = Quantity.getAmountInBytes(
+                            spec.defragmentAbove() == null ? DEFAULT_DEFRAGMENT_THRESHOLD : spec.defragmentAbove())
                     .longValue();
             MaintenanceTask.Result result = new MaintenanceTask(
                             members,
                             floor,
                             spec.endNoSpace(),
                             full.contains(maintenance.getMetadata().getUid()),
-                            doing -> progress.report(new EtcdMaintenance.Status(doing, null, last)))
+                            action -> progress.report(new EtcdMaintenance.Status(action, null, last)))
                     .run();
-            refuseFull(maintenance, result);
+            rejectFull(maintenance, result);
             return new EtcdMaintenance.Status(
                     "healthy",
                     result.members().stream()
-                            .map(EtcdMaintenanceController::tell)
+                            .map(EtcdMaintenanceController::toMemberStatus)
                             .toList(),
                     result.defragmented() == 0 ? last : clock.instant().truncatedTo(ChronoUnit.SECONDS));
         } catch (EtcdException e) {
-            throw SnapshotTask.logged(e, maintenance);
+            throw SnapshotTask.logAndTranslate(e, maintenance);
         } finally {
             members.forEach(MemberClient::close);
         }
     }
 
-    private void refuseFull(EtcdMaintenance maintenance, MaintenanceTask.Result result) {
+    private void rejectFull(EtcdMaintenance maintenance, MaintenanceTask.Result result) {
         String uid = maintenance.getMetadata().getUid();
         if (!result.isFull()) {
             full.remove(uid);
@@ -80,11 +81,11 @@ public final class EtcdMaintenanceController {
                         "etcd has reached its quota, and nearly all of its database is in use: raise --quota-backend-bytes, or delete objects",
                         true)
                 .retry(maintenance)
-                .retryAfter(PAUSE);
+                .retryAfter(INTERVAL);
     }
 
     /** Reports sizes in MiB, because every status change may itself be a write to the same etcd. */
-    private static EtcdMaintenance.Member tell(MaintenanceTask.ObservedMember observedMember) {
+    private static EtcdMaintenance.Member toMemberStatus(MaintenanceTask.ObservedMember observedMember) {
         return new EtcdMaintenance.Member(
                 observedMember.member().endpoint(),
                 observedMember.status().version(),

@@ -28,11 +28,11 @@ final class EtcdMetrics {
     /**
      * Each schedule is reconciled hourly. One that has not been for this long was deleted, and its metrics are removed.
      */
-    private static final Duration GONE = Duration.ofHours(3);
+    private static final Duration STALE_AFTER = Duration.ofHours(3);
 
     private final MeterRegistry registry;
     private final InstantSource clock;
-    private final Map<String, Shown> schedules = new ConcurrentHashMap<>();
+    private final Map<String, ScheduleGauges> schedules = new ConcurrentHashMap<>();
 
     EtcdMetrics(MeterRegistry registry, InstantSource clock) {
         this.registry = registry;
@@ -43,57 +43,61 @@ final class EtcdMetrics {
     }
 
     /** The metric values of one schedule. */
-    private static final class Shown {
-        private volatile Instant seen = Instant.EPOCH;
-        private volatile @Nullable Instant verified;
+    private static final class ScheduleGauges {
+        private volatile Instant lastSeen = Instant.EPOCH;
+        private volatile @Nullable Instant lastVerified;
         private volatile @Nullable Instant due;
-        private volatile @Nullable Instant followed;
+        private volatile @Nullable Instant lastRecorded;
     }
 
     void show(EtcdSnapshotSchedule schedule, EtcdSnapshotSchedule.Status status) {
-        Shown shown = shown(schedule);
-        shown.seen = clock.instant();
-        shown.verified = status.lastVerifiedTime() == null
+        ScheduleGauges gauges = gaugesFor(schedule);
+        gauges.lastSeen = clock.instant();
+        gauges.lastVerified = status.lastVerifiedTime() == null
                 ? Instant.parse(schedule.getMetadata().getCreationTimestamp())
                 : status.lastVerifiedTime();
-        shown.due = status.lastScheduleTime();
+        gauges.due = status.lastScheduleTime();
         if (!schedule.getSpec().keepChanges() || schedule.getSpec().etcd() == null) {
-            shown.followed = null;
-        } else if (shown.followed == null) {
-            shown.followed = clock.instant();
+            gauges.lastRecorded = null;
+        } else if (gauges.lastRecorded == null) {
+            gauges.lastRecorded = clock.instant();
         }
     }
 
     /** Records that all changes up to now are stored. */
-    void followed(EtcdSnapshotSchedule schedule) {
-        shown(schedule).followed = clock.instant();
+    void markRecorded(EtcdSnapshotSchedule schedule) {
+        gaugesFor(schedule).lastRecorded = clock.instant();
     }
 
-    private Shown shown(EtcdSnapshotSchedule schedule) {
+    private ScheduleGauges gaugesFor(EtcdSnapshotSchedule schedule) {
         return schedules.computeIfAbsent(Cache.metaNamespaceKeyFunc(schedule), _ -> register(schedule.getMetadata()));
     }
 
-    private Shown register(ObjectMeta schedule) {
-        Shown shown = new Shown();
+    private ScheduleGauges register(ObjectMeta schedule) {
+        ScheduleGauges gauges = new ScheduleGauges();
         Tags tags = tags(schedule.getNamespace(), schedule.getName());
         // Register the counters at zero, because Prometheus sees no increase in a counter that starts at 1.
         RESULTS.forEach(result -> snapshots(tags, result));
-        age("verified.age", "Time since the newest verified snapshot started", tags, shown, each -> each.verified);
-        age("due.age", "Time since a snapshot was last due", tags, shown, each -> each.due);
+        age("verified.age", "Time since the newest verified snapshot started", tags, gauges, each -> each.lastVerified);
+        age("due.age", "Time since a snapshot was last due", tags, gauges, each -> each.due);
         age(
                 "changes.age",
                 "Time since all etcd changes were last known to be recorded; newer changes would be lost",
                 tags,
-                shown,
-                each -> each.followed);
-        return shown;
+                gauges,
+                each -> each.lastRecorded);
+        return gauges;
     }
 
     private void age(
-            String name, String description, Tags tags, Shown shown, Function<Shown, @Nullable Instant> since) {
-        Gauge.builder(NAME + name, shown, each -> {
+            String name,
+            String description,
+            Tags tags,
+            ScheduleGauges gauges,
+            Function<ScheduleGauges, @Nullable Instant> since) {
+        Gauge.builder(NAME + name, gauges, each -> {
                     Instant time = since.apply(each);
-                    return time == null || each.seen.plus(GONE).isBefore(clock.instant())
+                    return time == null || each.lastSeen.plus(STALE_AFTER).isBefore(clock.instant())
                             ? Double.NaN
                             : Duration.between(time, clock.instant()).toMillis() / 1000.0;
                 })
@@ -104,7 +108,7 @@ final class EtcdMetrics {
                 .register(registry);
     }
 
-    void ended(EtcdSnapshot snapshot, EtcdSnapshot.Status status) {
+    void recordFinished(EtcdSnapshot snapshot, EtcdSnapshot.Status status) {
         LocalObjectReference schedule = snapshot.getSpec().scheduleRef();
         Tags tags = tags(snapshot.getMetadata().getNamespace(), schedule == null ? "" : schedule.getName());
         snapshots(tags, result(status)).increment();

@@ -27,7 +27,7 @@ public record EtcdOperators(
     /**
      * Creates the controllers for one cluster.
      *
-     * @param home the storage for snapshots that specify no location
+     * @param defaultLocation the storage for snapshots that specify no location
      * @param store the source of snapshots that specify no etcd; null if there is none
      * @param scratch the directory for test restores, with space for two databases
      */
@@ -35,12 +35,12 @@ public record EtcdOperators(
             KubernetesClient client,
             ClusterClient api,
             Events events,
-            DefaultLocation home,
+            DefaultLocation defaultLocation,
             @Nullable EmbeddedStoreSource store,
             Path scratch,
             Clock clock,
             MeterRegistry registry) {
-        return of(client, api, events, home, DataMover.DEFAULT, store, scratch, clock, registry);
+        return of(client, api, events, defaultLocation, DataMover.DEFAULT, store, scratch, clock, registry);
     }
 
     /** Creates the controllers with custom settings for the pods that write to PVCs. */
@@ -48,7 +48,7 @@ public record EtcdOperators(
             KubernetesClient client,
             ClusterClient api,
             Events events,
-            DefaultLocation home,
+            DefaultLocation defaultLocation,
             DataMover mover,
             @Nullable EmbeddedStoreSource store,
             Path scratch,
@@ -57,22 +57,22 @@ public record EtcdOperators(
         LocationResolver locations = new LocationResolver(
                 api,
                 events,
-                home,
+                defaultLocation,
                 Objects.requireNonNullElse(client.getNamespace(), "default"),
                 FileBlobStore::new,
                 clock);
         EtcdClientFactory factory = new EtcdClientFactory(api);
         EtcdMetrics meters = new EtcdMetrics(registry, clock);
-        Semaphore turn = new Semaphore(1, true);
+        Semaphore permit = new Semaphore(1, true);
         return new EtcdOperators(
-                new EtcdSnapshotController(new SnapshotTask(factory, locations, store, scratch, turn, clock), meters),
+                new EtcdSnapshotController(new SnapshotTask(factory, locations, store, scratch, permit, clock), meters),
                 new EtcdSnapshotScheduleController(
                         new DeltaRecorder(factory, locations, meters, clock),
-                        new SnapshotRetention(api, locations, turn, clock),
+                        new SnapshotRetention(api, locations, permit, clock),
                         meters),
                 new EtcdMaintenanceController(factory, clock),
                 new EtcdRestoreController(
-                        new QuorumRecovery(client, mover, locations, scratch, turn, clock),
+                        new QuorumRecovery(client, mover, locations, scratch, permit, clock),
                         new MemberReplacement(client, mover, factory),
                         new RestoreHistory(locations),
                         clock),

@@ -40,7 +40,7 @@ public final class EtcdRestoreController {
 
     @Task
     EtcdRestore.Status restore(EtcdRestore restore, TaskContext<EtcdRestore.Status> task) {
-        EtcdRestore.Status result = restore.getSpec().etcd() == null ? rebuilt(restore, task) : replaced(restore);
+        EtcdRestore.Status result = restore.getSpec().etcd() == null ? rebuilt(restore, task) : replaceMember(restore);
         history.record(restore, result);
         return result;
     }
@@ -48,9 +48,9 @@ public final class EtcdRestoreController {
     private EtcdRestore.Status rebuilt(EtcdRestore restore, TaskContext<EtcdRestore.Status> task) {
         try {
             return new TaskRetries<>(task, clock).run(restore, () -> {
-                Optional<EtcdRestore.Status> earlier = history.find(restore, now());
-                return earlier.isPresent()
-                        ? earlier.get()
+                Optional<EtcdRestore.Status> previous = history.find(restore, now());
+                return previous.isPresent()
+                        ? previous.get()
                         : completed(quorumRecovery.rebuild(restore, task::checkpoint));
             });
         } catch (Stalled e) {
@@ -59,11 +59,11 @@ public final class EtcdRestoreController {
     }
 
     /** Replaces a member. Waits indefinitely for the new member to be started. */
-    private EtcdRestore.Status replaced(EtcdRestore restore) {
+    private EtcdRestore.Status replaceMember(EtcdRestore restore) {
         try {
-            Optional<EtcdRestore.Status> earlier = history.find(restore, now());
-            if (earlier.isPresent()) {
-                return earlier.get();
+            Optional<EtcdRestore.Status> previous = history.find(restore, now());
+            if (previous.isPresent()) {
+                return previous.get();
             }
             String name = restore.getSpec().members().getFirst().name();
             return completed(

@@ -42,13 +42,13 @@ public final class EtcdSnapshotController {
     @Task
     EtcdSnapshot.Status take(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task) {
         EtcdSnapshot.Status status = snapshotTask.take(snapshot, task);
-        meters.ended(snapshot, status);
+        meters.recordFinished(snapshot, status);
         return status;
     }
 
     @Ready
     boolean completed(EtcdSnapshot snapshot, EtcdSnapshot.Status take) {
-        Condition verified = SnapshotStatus.verified(take);
+        Condition verified = SnapshotStatus.verify(take);
         if (verified.getStatus().equals("False")) {
             throw new Stalled(verified.getReason(), verified.getMessage());
         }
@@ -67,7 +67,7 @@ public final class EtcdSnapshotController {
     Optional<EtcdSnapshot.Status> status(
             EtcdSnapshot snapshot, TaskState<EtcdSnapshot.Status> take, Optional<EtcdSnapshot.Status> recheck) {
         Optional<EtcdSnapshot.Status> aborted = SnapshotStatus.aborted(take);
-        aborted.ifPresent(status -> meters.ended(snapshot, status));
+        aborted.ifPresent(status -> meters.recordFinished(snapshot, status));
         return aborted.or(() -> recheck)
                 .or(take::status)
                 .map(status -> take.failedAttempts() == 0 ? status : status.withRestarts(take.failedAttempts()));
@@ -76,7 +76,7 @@ public final class EtcdSnapshotController {
     @Reported
     Condition verified(
             EtcdSnapshot snapshot, TaskState<EtcdSnapshot.Status> take, Optional<EtcdSnapshot.Status> recheck) {
-        return SnapshotStatus.verified(
+        return SnapshotStatus.verify(
                 SnapshotStatus.aborted(take).or(() -> recheck).or(take::status).orElse(null));
     }
 }

@@ -51,10 +51,10 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdSnapshotScheduleController {
 
     /** The delay after a failed snapshot. Transient failures have already been retried for an hour by then. */
-    private static final Duration PAUSE = Duration.ofHours(1);
+    private static final Duration RETRY_DELAY = Duration.ofHours(1);
 
     /** The resync period. Every relevant change triggers a reconcile, so no polling is needed. */
-    private static final Duration LOOK = Duration.ofHours(1);
+    private static final Duration RESYNC_PERIOD = Duration.ofHours(1);
 
     private final DeltaRecorder deltaRecorder;
     private final SnapshotRetention expiry;
@@ -108,7 +108,7 @@ public final class EtcdSnapshotScheduleController {
             Progress<RecorderStatus> progress)
             throws InterruptedException {
         return keepsChanges(schedule)
-                ? deltaRecorder.follow(schedule, settings, progress::report)
+                ? deltaRecorder.recordChanges(schedule, settings, progress::report)
                 : new RecorderStatus(null, null, "change recording is disabled");
     }
 
@@ -116,10 +116,10 @@ public final class EtcdSnapshotScheduleController {
     @Desired(keep = true, awaited = false)
     Optional<EtcdSnapshot> next(
             EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Optional<RecorderStatus> changes, Now now) {
-        List<EtcdSnapshot> own = own(schedule, snapshots);
-        Optional<Instant> due = due(schedule, own, now).start();
-        return due.or(() -> wanted(schedule, own, changes))
-                .or(() -> first(schedule, own))
+        List<EtcdSnapshot> owned = snapshotsOf(schedule, snapshots);
+        Optional<Instant> due = due(schedule, owned, now).start();
+        return due.or(() -> requiredSnapshotTime(schedule, owned, changes))
+                .or(() -> first(schedule, owned))
                 .map(time -> {
                     EtcdSnapshotSchedule.Spec spec = schedule.getSpec();
                     EtcdSnapshot snapshot = new EtcdSnapshot();
@@ -137,7 +137,7 @@ public final class EtcdSnapshotScheduleController {
      * Returns the time of the snapshot that lost changes require. One is needed immediately, unless recording can
      * continue from an existing one or the last one has just failed.
      */
-    private static Optional<Instant> wanted(
+    private static Optional<Instant> requiredSnapshotTime(
             EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Optional<RecorderStatus> changes) {
         return changes.map(RecorderStatus::snapshotNeededSince)
                 .filter(since -> !schedule.getSpec().suspend()
@@ -148,7 +148,7 @@ public final class EtcdSnapshotScheduleController {
     private static Optional<Instant> first(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots) {
         boolean missing =
                 schedule.getSpec().etcd() == null && !schedule.getSpec().suspend() && snapshots.isEmpty();
-        return missing ? Optional.of(created(schedule)) : Optional.empty();
+        return missing ? Optional.of(creationTime(schedule)) : Optional.empty();
     }
 
     /** Returns whether the schedule records changes, which is possible only for etcd. */
@@ -157,8 +157,9 @@ public final class EtcdSnapshotScheduleController {
     }
 
     private static boolean isBefore(EtcdSnapshot snapshot, Instant time) {
-        return SnapshotStatus.ended(snapshot)
-                .map(ended -> SnapshotStatus.isVerified(snapshot) ? ended.plusSeconds(1) : ended.plus(PAUSE))
+        return SnapshotStatus.finishTime(snapshot)
+                .map(finishTime ->
+                        SnapshotStatus.isVerified(snapshot) ? finishTime.plusSeconds(1) : finishTime.plus(RETRY_DELAY))
                 .filter(time::isAfter)
                 .isPresent();
     }
@@ -181,10 +182,10 @@ public final class EtcdSnapshotScheduleController {
     @External(keep = true, every = "1h")
     void safety(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, RecorderStatus changes) {
         if (changes.snapshotNeededSince() != null) {
-            throw new Waiting("SnapshotNeeded", changes.message()).retryAfter(LOOK);
+            throw new Waiting("SnapshotNeeded", changes.message()).retryAfter(RESYNC_PERIOD);
         }
-        own(schedule, snapshots).stream()
-                .filter(SnapshotStatus::hasEnded)
+        snapshotsOf(schedule, snapshots).stream()
+                .filter(SnapshotStatus::isFinished)
                 .max(Comparator.comparing(SnapshotStatus::started))
                 .filter(last -> !SnapshotStatus.isVerified(last))
                 .ifPresent(last -> {
@@ -193,29 +194,32 @@ public final class EtcdSnapshotScheduleController {
                                     "EtcdSnapshot %s failed: %s"
                                             .formatted(
                                                     name(last),
-                                                    SnapshotStatus.verified(last.getStatus())
+                                                    SnapshotStatus.verify(last.getStatus())
                                                             .getMessage()))
-                            .retryAfter(LOOK);
+                            .retryAfter(RESYNC_PERIOD);
                 });
     }
 
     @Reported
     EtcdSnapshotSchedule.Status status(
             EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Optional<RecorderStatus> changes, Now now) {
-        List<EtcdSnapshot> own = own(schedule, snapshots);
+        List<EtcdSnapshot> owned = snapshotsOf(schedule, snapshots);
         EtcdSnapshotSchedule.Status before = schedule.getStatus();
         // A snapshot that could not be created is still due: its time counts as handled only once it exists.
-        Optional<ScheduleDecision> due =
-                Optional.of(due(schedule, own, now)).filter(each -> each.start().isEmpty());
+        Optional<ScheduleDecision> due = Optional.of(due(schedule, owned, now))
+                .filter(each -> each.start().isEmpty());
         EtcdSnapshotSchedule.Status status = new EtcdSnapshotSchedule.Status(
-                lastVerified(before, own),
-                due.map(ScheduleDecision::last)
-                        .filter(last -> !last.equals(created(schedule)))
+                lastVerified(before, owned),
+                due.map(ScheduleDecision::lastScheduleTime)
+                        .filter(last -> !last.equals(creationTime(schedule)))
                         .orElse(before == null ? null : before.lastScheduleTime()),
                 schedule.getSpec().suspend()
                         ? null
                         : cron(schedule)
-                                .next(due.map(ScheduleDecision::last).orElse(now.instant()), now.instant())
+                                .next(
+                                        due.map(ScheduleDecision::lastScheduleTime)
+                                                .orElse(now.instant()),
+                                        now.instant())
                                 .orElse(null),
                 changes.map(RecorderStatus::revision).orElse(before == null ? null : before.restorableRevision()),
                 (before == null ? 0 : before.missedSnapshots())
@@ -246,7 +250,7 @@ public final class EtcdSnapshotScheduleController {
                 .orElse(null);
     }
 
-    private static Instant created(EtcdSnapshotSchedule schedule) {
+    private static Instant creationTime(EtcdSnapshotSchedule schedule) {
         return Instant.parse(schedule.getMetadata().getCreationTimestamp());
     }
 
@@ -256,12 +260,14 @@ public final class EtcdSnapshotScheduleController {
         return ScheduleDecision.of(
                 new ScheduleDecision.Rules(schedule.getSpec().suspend(), ConcurrencyPolicy.Forbid, null),
                 cron(schedule),
-                before == null || before.lastScheduleTime() == null ? created(schedule) : before.lastScheduleTime(),
+                before == null || before.lastScheduleTime() == null
+                        ? creationTime(schedule)
+                        : before.lastScheduleTime(),
                 snapshots.stream()
                         .map(snapshot -> snapshot.getSpec().scheduledTime())
                         .filter(Objects::nonNull)
                         .toList(),
-                snapshots.stream().anyMatch(snapshot -> !SnapshotStatus.hasEnded(snapshot)),
+                snapshots.stream().anyMatch(snapshot -> !SnapshotStatus.isFinished(snapshot)),
                 now);
     }
 
@@ -278,7 +284,7 @@ public final class EtcdSnapshotScheduleController {
         }
     }
 
-    private static List<EtcdSnapshot> own(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots) {
+    private static List<EtcdSnapshot> snapshotsOf(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots) {
         return snapshots.stream()
                 .filter(snapshot -> snapshot.getSpec().scheduleRef() != null
                         && snapshot.getSpec().scheduleRef().getName().equals(name(schedule)))

@@ -77,18 +77,18 @@ public final class LocationStatusController implements ResourceController {
     @Override
     public Optional<Duration> reconcile(ClusterClient api, @Nullable String namespace, String name) {
         String key = namespace + "/" + name;
-        Optional<BackupLocation> found = api.get(BackupLocation.class, namespace, name);
-        if (found.isEmpty() || isReportedByBackupOperator(api, found.get())) {
+        Optional<BackupLocation> backupLocation = api.get(BackupLocation.class, namespace, name);
+        if (backupLocation.isEmpty() || isReportedByBackupOperator(api, backupLocation.get())) {
             checks.remove(key);
-            found.ifPresent(location -> release(api, location, MANAGER));
+            backupLocation.ifPresent(location -> release(api, location, MANAGER));
             return Optional.empty();
         }
-        ObjectMeta meta = found.get().getMetadata();
+        ObjectMeta meta = backupLocation.get().getMetadata();
         NextCheck next = checks.get(key);
         if (next == null || !next.isFor(meta)) {
             next = NextCheck.of(meta, clock.instant().plus(GRACE_PERIOD));
         } else if (!clock.instant().isBefore(next.time())) {
-            boolean ready = check(api, release(api, found.get(), BACKUP_MANAGER));
+            boolean ready = check(api, release(api, backupLocation.get(), BACKUP_MANAGER));
             next = NextCheck.of(meta, clock.instant().plus(ready ? INTERVAL : RETRY_INTERVAL));
         }
         checks.put(key, next);

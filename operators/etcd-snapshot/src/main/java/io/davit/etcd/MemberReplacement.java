@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 final class MemberReplacement {
 
-    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private final KubernetesClient client;
     private final DataMover mover;
@@ -40,30 +40,30 @@ final class MemberReplacement {
      */
     String replace(EtcdRestore restore) throws IOException {
         EtcdConnection etcd = Objects.requireNonNull(restore.getSpec().etcd());
-        EtcdRestore.Member wanted = restore.getSpec().members().getFirst();
+        EtcdRestore.Member desired = restore.getSpec().members().getFirst();
         try (MemberClient others = factory.member(restore.getMetadata().getNamespace(), etcd)) {
             List<MemberInfo> members = others.members();
             Optional<MemberInfo> learner = members.stream()
-                    .filter(member -> member.learner() && sameUrls(member, wanted))
+                    .filter(member -> member.learner() && sameUrls(member, desired))
                     .findFirst();
             if (learner.isPresent()) {
-                return promoted(others, learner.get(), wanted);
+                return promote(others, learner.get(), desired);
             }
             Optional<MemberInfo> old = members.stream()
-                    .filter(member -> member.name().equals(wanted.name()))
+                    .filter(member -> member.name().equals(desired.name()))
                     .findFirst();
-            if (old.isPresent() && answers(restore, old.get())) {
-                return wanted.name() + " is already a responding voting member";
+            if (old.isPresent() && isReachable(restore, old.get())) {
+                return desired.name() + " is already a responding voting member";
             }
             // Keep the lost member until then, because it may come back.
             if (members.stream()
-                    .anyMatch(member -> member.learner() && !member.name().equals(wanted.name()))) {
+                    .anyMatch(member -> member.learner() && !member.name().equals(desired.name()))) {
                 throw otherLearner();
             }
-            if (wanted.claimName() == null) {
+            if (desired.claimName() == null) {
                 old.ifPresent(others::remove);
             } else {
-                try (MemberVolume volume = MemberVolume.open(client, mover, restore, wanted)) {
+                try (MemberVolume volume = MemberVolume.open(client, mover, restore, desired)) {
                     // Only a retry of the step below may clear it again.
                     if (old.isPresent() || !volume.isRestored(0)) {
                         volume.rejectRepetition();
@@ -73,24 +73,24 @@ final class MemberReplacement {
                     volume.markRestored(0);
                 }
             }
-            throw others.addLearner(wanted.peerURLs()) ? notStarted(wanted) : otherLearner();
+            throw others.addLearner(desired.peerURLs()) ? notStarted(desired) : otherLearner();
         } catch (EtcdException e) {
-            throw SnapshotTask.translated(e);
+            throw SnapshotTask.translate(e);
         }
     }
 
-    private static boolean sameUrls(MemberInfo member, EtcdRestore.Member wanted) {
-        return new HashSet<>(member.peerUrls()).equals(new HashSet<>(wanted.peerURLs()));
+    private static boolean sameUrls(MemberInfo member, EtcdRestore.Member desired) {
+        return new HashSet<>(member.peerUrls()).equals(new HashSet<>(desired.peerURLs()));
     }
 
-    private static String promoted(MemberClient others, MemberInfo learner, EtcdRestore.Member wanted) {
+    private static String promote(MemberClient others, MemberInfo learner, EtcdRestore.Member desired) {
         if (!learner.isStarted()) {
-            throw notStarted(wanted);
+            throw notStarted(desired);
         }
         if (!others.promote(learner)) {
-            throw new Waiting("CatchingUp", wanted.name() + " is catching up as a learner").retryAfter(SOON);
+            throw new Waiting("CatchingUp", desired.name() + " is catching up as a learner").retryAfter(POLL_INTERVAL);
         }
-        return wanted.name() + " has caught up and is a voting member";
+        return desired.name() + " has caught up and is a voting member";
     }
 
     private static Waiting otherLearner() {
@@ -98,35 +98,35 @@ final class MemberReplacement {
                         "OtherLearner",
                         "etcd allows one learner at a time, and already has another: start that member, or remove it with "
                                 + "etcdctl member remove")
-                .retryAfter(SOON);
+                .retryAfter(POLL_INTERVAL);
     }
 
-    private static Waiting notStarted(EtcdRestore.Member wanted) {
+    private static Waiting notStarted(EtcdRestore.Member desired) {
         return new Waiting(
                         "NotStarted",
                         "start %s with an empty data directory and --initial-cluster-state=existing"
-                                .formatted(wanted.name()))
-                .retryAfter(SOON);
+                                .formatted(desired.name()))
+                .retryAfter(POLL_INTERVAL);
     }
 
     /**
      * Returns whether the member is alive after all. It is identified by its ID, because another member may have taken
      * its address.
      */
-    private boolean answers(EtcdRestore restore, MemberInfo member) {
+    private boolean isReachable(EtcdRestore restore, MemberInfo member) {
         EtcdConnection etcd = Objects.requireNonNull(restore.getSpec().etcd());
         List<MemberClient> ways = factory.members(
                 restore.getMetadata().getNamespace(), new EtcdConnection(member.clientUrls(), etcd.secretRef()));
         try {
-            return ways.stream().anyMatch(way -> isAt(way, member));
+            return ways.stream().anyMatch(memberClient -> isAt(memberClient, member));
         } finally {
             ways.forEach(MemberClient::close);
         }
     }
 
-    private static boolean isAt(MemberClient way, MemberInfo member) {
+    private static boolean isAt(MemberClient memberClient, MemberInfo member) {
         try {
-            return way.status().memberId() == member.id();
+            return memberClient.status().memberId() == member.id();
         } catch (EtcdException e) {
             return false;
         }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 final class MemberVolume implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String MARK = ".davit-restore-";
     private static final String DONE = ".davit-restored-";
 
@@ -76,15 +76,17 @@ final class MemberVolume implements AutoCloseable {
         new AccessChecker(client).requireCommands(namespace);
         ExecPods pods = new ExecPods(client, restore.getMetadata().getUid() + "/" + claim, null, mover);
         pods.deleteLeftovers(namespace);
-        pods.using(namespace, claim).filter(user -> !ExecPods.isOwn(user)).ifPresent(user -> {
-            throw new Waiting(
-                    "InUse",
-                    "pod %s/%s uses PVC %s: stop etcd first, for example with kubectl scale --replicas=0"
-                            .formatted(namespace, user.getMetadata().getName(), claim));
-        });
+        pods.findPodUsing(namespace, claim)
+                .filter(user -> !ExecPods.isHelperPod(user))
+                .ifPresent(user -> {
+                    throw new Waiting(
+                            "InUse",
+                            "pod %s/%s uses PVC %s: stop etcd first, for example with kubectl scale --replicas=0"
+                                    .formatted(namespace, user.getMetadata().getName(), claim));
+                });
         String image = restore.getSpec().image();
-        Pod wanted = HelperPodSpecs.withVolume(namespace, mover.imageFor(image, image), claim, false, null);
-        HelperPod pod = pods.start(wanted, PATIENCE);
+        Pod desired = HelperPodSpecs.withVolume(namespace, mover.imageFor(image, image), claim, false, null);
+        HelperPod pod = pods.start(desired, TIMEOUT);
         String directory = HelperPodSpecs.FILES + (member.directory() == null ? "" : "/" + member.directory());
         MemberVolume volume = new MemberVolume(client, pod, directory, claim, restore);
         try {
@@ -160,7 +162,7 @@ final class MemberVolume implements AutoCloseable {
     private void copy(Path file, String name) throws IOException {
         try (InputStream data = Files.newInputStream(file);
                 RunningCommand running = start("cat > " + name, true)) {
-            running.feed(data);
+            running.sendInput(data);
         }
     }
 
@@ -171,8 +173,8 @@ final class MemberVolume implements AutoCloseable {
     }
 
     private RunningCommand start(String script, boolean input) throws IOException {
-        String there = "set -e\nmkdir -p " + directory + "\ncd " + directory + "\n" + script;
-        return RunningCommand.start(client, pod.container(), List.of("sh", "-c", there), input);
+        String existing = "set -e\nmkdir -p " + directory + "\ncd " + directory + "\n" + script;
+        return RunningCommand.start(client, pod.container(), List.of("sh", "-c", existing), input);
     }
 
     @Override

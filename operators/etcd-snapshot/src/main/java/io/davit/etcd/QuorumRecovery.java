@@ -35,24 +35,24 @@ final class QuorumRecovery {
     private final DataMover mover;
     private final LocationResolver locations;
     private final Path scratch;
-    private final Semaphore turn;
+    private final Semaphore permit;
     private final InstantSource clock;
 
     /**
-     * @param turn serializes the tasks that read entire snapshots or change logs
+     * @param permit serializes the tasks that read entire snapshots or change logs
      */
     QuorumRecovery(
             KubernetesClient client,
             DataMover mover,
             LocationResolver locations,
             Path scratch,
-            Semaphore turn,
+            Semaphore permit,
             InstantSource clock) {
         this.client = client;
         this.mover = mover;
         this.locations = locations;
         this.scratch = scratch;
-        this.turn = turn;
+        this.permit = permit;
         this.clock = clock;
     }
 
@@ -67,7 +67,7 @@ final class QuorumRecovery {
         InitialCluster cluster = cluster(restore);
         try (Repository repository = locations.open(restore.getMetadata().getNamespace(), spec.locationRef())) {
             RecoveryPoint point = point(repository, restore);
-            EtcdSnapshotRepository copies = new EtcdSnapshotRepository(repository, scratch, clock);
+            EtcdSnapshotRepository snapshotRepository = new EtcdSnapshotRepository(repository, scratch, clock);
             List<String> done = new ArrayList<>(members(before));
             for (EtcdRestore.Member member : spec.members()) {
                 if (!done.contains(member.name())) {
@@ -76,13 +76,13 @@ final class QuorumRecovery {
                     if (before == null || !step.equals(before.progress())) {
                         checkpoint.save(status(step, point, done));
                     }
-                    restore(restore, member, point, cluster, copies);
+                    restore(restore, member, point, cluster, snapshotRepository);
                     done.add(member.name());
                 }
             }
             return status("restored: start etcd, then the API servers", point, done);
         } catch (EtcdException e) {
-            throw SnapshotTask.translated(e);
+            throw SnapshotTask.translate(e);
         }
     }
 
@@ -91,7 +91,7 @@ final class QuorumRecovery {
             EtcdRestore.Member member,
             RecoveryPoint point,
             InitialCluster cluster,
-            EtcdSnapshotRepository copies)
+            EtcdSnapshotRepository snapshotRepository)
             throws IOException, InterruptedException {
         // Fail before reading anything large.
         try (MemberVolume volume = MemberVolume.open(client, mover, restore, member)) {
@@ -100,17 +100,17 @@ final class QuorumRecovery {
             }
             volume.rejectRepetition();
             // Prevent the changes from being merged concurrently.
-            turn.acquire();
+            permit.acquire();
             try {
-                copies.restore(
+                snapshotRepository.restore(
                         point.run(),
                         Optional.of(point.revision()),
                         cluster,
                         member.name(),
-                        DataDirectoryWriter.USUAL_RAISE,
+                        DataDirectoryWriter.DEFAULT_RAISE,
                         volume::write);
             } finally {
-                turn.release();
+                permit.release();
             }
             volume.markRestored(point.revision());
         }
@@ -132,7 +132,7 @@ final class QuorumRecovery {
                             .collect(Collectors.joining(",")),
                     restore.getMetadata().getUid());
         } catch (EtcdException e) {
-            throw SnapshotTask.translated(e);
+            throw SnapshotTask.translate(e);
         }
     }
 
@@ -147,18 +147,18 @@ final class QuorumRecovery {
         String series = spec.schedule() == null
                 ? SnapshotSeries.unscheduled(namespace, Objects.requireNonNull(spec.snapshot()))
                 : SnapshotSeries.ofSchedule(namespace, spec.schedule());
-        String named = spec.snapshot() == null
+        String snapshotName = spec.snapshot() == null
                 ? null
                 : repository.resolve(new RunId(series, spec.snapshot())).name();
         RecoveryTarget target = new RecoveryTarget(
-                before != null && before.snapshot() != null ? before.snapshot() : named,
+                before != null && before.snapshot() != null ? before.snapshot() : snapshotName,
                 before != null && before.revision() != null ? before.revision() : spec.toRevision(),
                 spec.toTime());
-        turn.acquire();
+        permit.acquire();
         try {
             return new RecoveryPoints(repository, series).find(target, clock.instant());
         } finally {
-            turn.release();
+            permit.release();
         }
     }
 

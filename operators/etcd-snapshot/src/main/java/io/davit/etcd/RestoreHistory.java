@@ -83,18 +83,18 @@ final class RestoreHistory {
      * purpose does not assume that the members were restored.
      */
     private static EtcdRestore.Status repeated(EtcdRestore.Status first, Instant now) {
-        Failure earlier = first.failure();
-        Failure failure = earlier == null
+        Failure previous = first.failure();
+        Failure failure = previous == null
                 ? new Failure(
                         now,
                         Reason.AlreadyRestored.name(),
                         "an EtcdRestore with this name and spec completed at %s; %s"
                                 .formatted(first.completionTime(), ADVICE))
                 : new Failure(
-                        earlier.time(),
-                        earlier.reason(),
+                        previous.time(),
+                        previous.reason(),
                         "an EtcdRestore with this name and spec failed at %s (%s); %s"
-                                .formatted(earlier.time(), earlier.message(), ADVICE));
+                                .formatted(previous.time(), previous.message(), ADVICE));
         return new EtcdRestore.Status("not run again: " + failure.message(), null, null, null, null, failure);
     }
 

@@ -30,20 +30,20 @@ final class SnapshotRetention {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRetention.class);
 
-    private static final int FAILURES = 10;
+    private static final int FAILED_HISTORY_LIMIT = 10;
 
     private final ClusterClient api;
     private final LocationResolver locations;
-    private final Semaphore turn;
+    private final Semaphore permit;
     private final InstantSource clock;
 
     /**
-     * @param turn serializes the tasks that read entire snapshots or change logs
+     * @param permit serializes the tasks that read entire snapshots or change logs
      */
-    SnapshotRetention(ClusterClient api, LocationResolver locations, Semaphore turn, InstantSource clock) {
+    SnapshotRetention(ClusterClient api, LocationResolver locations, Semaphore permit, InstantSource clock) {
         this.api = api;
         this.locations = locations;
-        this.turn = turn;
+        this.permit = permit;
         this.clock = clock;
     }
 
@@ -70,19 +70,19 @@ final class SnapshotRetention {
                     stored,
                     repository.cluster(stored).orElseThrow(),
                     schedule.getSpec().takeover(),
-                    copy -> objects.contains(SnapshotMetadata.of(copy).objectUid()));
-            List<Run> copies = ownership.own();
+                    run -> objects.contains(SnapshotMetadata.of(run).objectUid()));
+            List<Run> copies = ownership.owned();
             List<Run> expired =
                     new RetentionPolicy(schedule.getSpec().retention(), null, ZoneOffset.UTC).expired(copies, now);
             forgetChanges(repository, withoutSharedChanges(ownership), expired);
-            for (Run copy : expired) {
+            for (Run run : expired) {
                 api.list(EtcdSnapshot.class, namespace)
-                        .filter(snapshot -> SnapshotMetadata.of(copy)
+                        .filter(snapshot -> SnapshotMetadata.of(run)
                                 .objectUid()
                                 .equals(snapshot.getMetadata().getUid()))
                         .forEach(api::delete);
-                EtcdSnapshotRepository.delete(repository, copy);
-                LOG.info("Deleted expired snapshot {}", copy.id());
+                EtcdSnapshotRepository.delete(repository, run);
+                LOG.info("Deleted expired snapshot {}", run.id());
             }
             if (!expired.isEmpty()) {
                 repository.collectGarbage();
@@ -95,20 +95,20 @@ final class SnapshotRetention {
     /** Returns this cluster's snapshots, except those whose changes a snapshot of another cluster also needs. */
     private static List<Run> withoutSharedChanges(RunOwnership ownership) {
         Set<String> shared = ownership.foreign().stream()
-                .map(copy -> SnapshotMetadata.of(copy).history())
+                .map(run -> SnapshotMetadata.of(run).history())
                 .collect(Collectors.toSet());
-        return ownership.own().stream()
-                .filter(copy -> !shared.contains(SnapshotMetadata.of(copy).history()))
+        return ownership.owned().stream()
+                .filter(run -> !shared.contains(SnapshotMetadata.of(run).history()))
                 .toList();
     }
 
     /** Merges the segments of the change logs, unless a verification is reading them; then the next call does so. */
     private void mergeChanges(Repository repository, List<Run> copies) {
-        if (!copies.isEmpty() && turn.tryAcquire()) {
+        if (!copies.isEmpty() && permit.tryAcquire()) {
             try {
                 EtcdSnapshotRepository.chain(repository, copies.getFirst()).merge();
             } finally {
-                turn.release();
+                permit.release();
             }
         }
     }
@@ -119,18 +119,18 @@ final class SnapshotRetention {
      */
     private static void forgetChanges(Repository repository, List<Run> copies, List<Run> expired) {
         copies.stream()
-                .collect(Collectors.groupingBy(copy -> SnapshotMetadata.of(copy).history()))
+                .collect(Collectors.groupingBy(run -> SnapshotMetadata.of(run).history()))
                 .values()
                 .stream()
                 .filter(expired::containsAll)
-                .forEach(ended -> EtcdSnapshotRepository.chain(repository, ended.getFirst())
+                .forEach(finished -> EtcdSnapshotRepository.chain(repository, finished.getFirst())
                         .delete());
         copies.stream()
                 .filter(Run::isVerified)
                 .skip(1)
                 .findFirst()
-                .ifPresent(copy -> EtcdSnapshotRepository.chain(repository, copy)
-                        .deleteBefore(SnapshotMetadata.of(copy).revision()));
+                .ifPresent(run -> EtcdSnapshotRepository.chain(repository, run)
+                        .deleteBefore(SnapshotMetadata.of(run).revision()));
     }
 
     /**
@@ -147,7 +147,7 @@ final class SnapshotRetention {
                         && snapshot.getStatus() != null
                         && snapshot.getStatus().failure() != null)
                 .sorted(Comparator.comparing(SnapshotStatus::started).reversed())
-                .skip(FAILURES)
+                .skip(FAILED_HISTORY_LIMIT)
                 .forEach(api::delete);
     }
 }

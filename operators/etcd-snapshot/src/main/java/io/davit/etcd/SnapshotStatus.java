@@ -24,26 +24,29 @@ final class SnapshotStatus {
         return new Status(progress, null, null, null, null, null, null, null, null);
     }
 
-    static Status of(Run copy) {
-        SnapshotMetadata facts = SnapshotMetadata.of(copy);
-        Optional<Verification> test = copy.verification();
+    static Status of(Run run) {
+        SnapshotMetadata metadata = SnapshotMetadata.of(run);
+        Optional<Verification> test = run.verification();
         return new Status(
                 test.map(result -> result.passed() ? "verified" : "verification failed: " + result.message())
                         .orElse("verifying the snapshot"),
-                copy.started().truncatedTo(ChronoUnit.SECONDS),
+                run.started().truncatedTo(ChronoUnit.SECONDS),
                 test.map(result -> result.time().truncatedTo(ChronoUnit.SECONDS))
                         .orElse(null),
-                facts.revision(),
-                copy.bytes(),
-                copy.storedBytes(),
-                facts.endpoint(),
+                metadata.revision(),
+                run.bytes(),
+                run.storedBytes(),
+                metadata.endpoint(),
                 test.map(SnapshotStatus::of).orElse(null),
                 null);
     }
 
-    private static BackupRun.Verification of(Verification test) {
+    private static BackupRun.Verification of(Verification verification) {
         return new BackupRun.Verification(
-                test.time().truncatedTo(ChronoUnit.SECONDS), test.passed(), test.compared(), test.message());
+                verification.time().truncatedTo(ChronoUnit.SECONDS),
+                verification.passed(),
+                verification.compared(),
+                verification.message());
     }
 
     /** Returns the status of a completed snapshot whose stored data has been deleted. */
@@ -67,16 +70,16 @@ final class SnapshotStatus {
     /** Returns the status of a task that failed without returning one, for example because it was cancelled. */
     static Optional<Status> aborted(TaskState<Status> task) {
         return task.failure()
-                .filter(_ -> verified(task.status().orElse(null)).getStatus().equals("Unknown"))
+                .filter(_ -> verify(task.status().orElse(null)).getStatus().equals("Unknown"))
                 .map(cause -> failed(new Failure(cause.time(), cause.reason(), cause.message())));
     }
 
-    static boolean hasEnded(EtcdSnapshot snapshot) {
-        return ended(snapshot).isPresent();
+    static boolean isFinished(EtcdSnapshot snapshot) {
+        return finishTime(snapshot).isPresent();
     }
 
     /** Returns when the snapshot completed or failed. */
-    static Optional<Instant> ended(EtcdSnapshot snapshot) {
+    static Optional<Instant> finishTime(EtcdSnapshot snapshot) {
         Status status = snapshot.getStatus();
         if (status == null) {
             return Optional.empty();
@@ -100,16 +103,19 @@ final class SnapshotStatus {
         return started == null ? Instant.parse(snapshot.getMetadata().getCreationTimestamp()) : started;
     }
 
-    static Condition verified(@Nullable Status status) {
+    static Condition verify(@Nullable Status status) {
         Failure failure = status == null ? null : status.failure();
         if (failure != null) {
             return condition("False", failure.reason(), failure.message());
         }
-        BackupRun.Verification test = status == null ? null : status.verification();
-        if (test == null) {
+        BackupRun.Verification verification = status == null ? null : status.verification();
+        if (verification == null) {
             return condition("Unknown", "Progressing", "The snapshot has not been verified yet");
         }
-        return condition(test.passed() ? "True" : "False", test.passed() ? "Restored" : "Different", test.message());
+        return condition(
+                verification.passed() ? "True" : "False",
+                verification.passed() ? "Restored" : "Different",
+                verification.message());
     }
 
     private static Condition condition(String status, String reason, String message) {

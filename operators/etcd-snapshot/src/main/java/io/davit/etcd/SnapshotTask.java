@@ -50,7 +50,7 @@ final class SnapshotTask {
     private static final String QUEUED = "waiting for other snapshots";
 
     /** How long a verification is valid. Files can become corrupt long after they were written. */
-    private static final Duration GOOD_FOR = Duration.ofDays(7);
+    private static final Duration VERIFICATION_TTL = Duration.ofDays(7);
 
     private final EtcdClientFactory factory;
     private final LocationResolver locations;
@@ -59,24 +59,24 @@ final class SnapshotTask {
     private final InstantSource clock;
 
     /** Serializes test restores, each of which needs disk space for two databases. */
-    private final Semaphore turn;
+    private final Semaphore permit;
 
     /**
      * @param store the source of snapshots that specify no etcd; null if there is none
-     * @param turn serializes the tasks that read entire snapshots or change logs
+     * @param permit serializes the tasks that read entire snapshots or change logs
      */
     SnapshotTask(
             EtcdClientFactory factory,
             LocationResolver locations,
             @Nullable EmbeddedStoreSource store,
             Path scratch,
-            Semaphore turn,
+            Semaphore permit,
             InstantSource clock) {
         this.factory = factory;
         this.locations = locations;
         this.store = store;
         this.scratch = scratch;
-        this.turn = turn;
+        this.permit = permit;
         this.clock = clock;
     }
 
@@ -98,7 +98,7 @@ final class SnapshotTask {
      */
     EtcdSnapshot.Status take(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task) {
         try {
-            return new TaskRetries<>(task, clock).run(snapshot, () -> inTurn(snapshot, task));
+            return new TaskRetries<>(task, clock).run(snapshot, () -> takeExclusively(snapshot, task));
         } catch (Stalled e) {
             return SnapshotStatus.failed(new Failure(clock.instant(), e.reason(), FailureCause.describe(e)));
         }
@@ -109,7 +109,7 @@ final class SnapshotTask {
      * check is repeated later.
      */
     EtcdSnapshot.Status recheck(EtcdSnapshot snapshot) throws InterruptedException {
-        turn.acquire();
+        permit.acquire();
         try {
             return takeNow(snapshot, _ -> {})
                     .withRestarts(
@@ -125,22 +125,23 @@ final class SnapshotTask {
                     ? SnapshotStatus.lost(snapshot.getStatus(), clock.instant(), String.valueOf(e.getMessage()))
                     : snapshot.getStatus();
         } finally {
-            turn.release();
+            permit.release();
         }
     }
 
-    private EtcdSnapshot.Status inTurn(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task) throws Exception {
-        if (!turn.tryAcquire()) {
+    private EtcdSnapshot.Status takeExclusively(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task)
+            throws Exception {
+        if (!permit.tryAcquire()) {
             task.report(SnapshotStatus.of(QUEUED));
             task.queued(() -> {
-                turn.acquire();
-                return turn;
+                permit.acquire();
+                return permit;
             });
         }
         try {
             return takeNow(snapshot, task::report);
         } finally {
-            turn.release();
+            permit.release();
         }
     }
 
@@ -148,25 +149,25 @@ final class SnapshotTask {
             throws IOException {
         try (Repository repository = locations.open(
                 snapshot.getMetadata().getNamespace(), snapshot.getSpec().locationRef())) {
-            EtcdSnapshotRepository copies = new EtcdSnapshotRepository(repository, scratch, clock);
-            Run copy = copy(snapshot, repository, copies, progress);
-            if (!isProven(copy)) {
-                progress.accept(SnapshotStatus.of(copy));
-                if (SnapshotMetadata.of(copy).isOfStore()) {
-                    repository.add(copy.id(), stores(repository).verify(copy));
+            EtcdSnapshotRepository snapshotRepository = new EtcdSnapshotRepository(repository, scratch, clock);
+            Run run = copy(snapshot, repository, snapshotRepository, progress);
+            if (!isProven(run)) {
+                progress.accept(SnapshotStatus.of(run));
+                if (SnapshotMetadata.of(run).isOfStore()) {
+                    repository.add(run.id(), stores(repository).verify(run));
                 } else {
-                    repository.add(copy.id(), copies.verify(copy));
-                    proveChanges(repository, copies, copy);
+                    repository.add(run.id(), snapshotRepository.verify(run));
+                    verifyChanges(repository, snapshotRepository, run);
                 }
-                copy = repository.run(copy.id()).orElse(copy);
-                copy.verification()
+                run = repository.run(run.id()).orElse(run);
+                run.verification()
                         .filter(result -> !result.passed())
                         .ifPresent(
                                 result -> new FailureCause("Different", result.message(), false).logFailure(snapshot));
             }
-            return SnapshotStatus.of(copy);
+            return SnapshotStatus.of(run);
         } catch (EtcdException e) {
-            throw translated(e);
+            throw translate(e);
         }
     }
 
@@ -182,44 +183,53 @@ final class SnapshotTask {
      * Verifies that the changes since the previous snapshot reproduce this one. If they do not, they must never be
      * restored.
      */
-    private static void proveChanges(Repository repository, EtcdSnapshotRepository copies, Run copy)
+    private static void verifyChanges(Repository repository, EtcdSnapshotRepository snapshotRepository, Run storedRun)
             throws IOException {
-        long revision = SnapshotMetadata.of(copy).revision();
-        String history = SnapshotMetadata.of(copy).history();
-        Optional<Run> earlier = repository.localRuns(copy.id().series()).stream()
+        long revision = SnapshotMetadata.of(storedRun).revision();
+        String history = SnapshotMetadata.of(storedRun).history();
+        Optional<Run> previous = repository.localRuns(storedRun.id().series()).stream()
                 .filter(run -> run.isVerified()
                         && SnapshotMetadata.of(run).history().equals(history)
                         && SnapshotMetadata.of(run).revision() < revision)
                 .findFirst();
-        if (earlier.isPresent()
-                && EtcdSnapshotRepository.chain(repository, copy)
-                                .after(SnapshotMetadata.of(earlier.get()).revision(), revision)
-                                .last()
+        if (previous.isPresent()
+                && EtcdSnapshotRepository.chain(repository, storedRun)
+                                .after(SnapshotMetadata.of(previous.get()).revision(), revision)
+                                .lastRevision()
                         == revision) {
-            Verification test = copies.verifyChanges(earlier.get(), copy);
-            if (!test.passed()) {
-                settle(repository, copies, earlier.get(), EtcdSnapshotRepository.chain(repository, copy), test);
+            Verification verification = snapshotRepository.verifyChanges(previous.get(), storedRun);
+            if (!verification.passed()) {
+                settle(
+                        repository,
+                        snapshotRepository,
+                        previous.get(),
+                        EtcdSnapshotRepository.chain(repository, storedRun),
+                        verification);
             }
         }
     }
 
     /** Determines whether the changes are wrong or their base snapshot has become corrupt. */
     private static void settle(
-            Repository repository, EtcdSnapshotRepository copies, Run earlier, ChangeLog changeLog, Verification test)
+            Repository repository,
+            EtcdSnapshotRepository snapshotRepository,
+            Run previous,
+            ChangeLog changeLog,
+            Verification verification)
             throws IOException {
-        Verification alone = copies.verify(earlier);
-        if (alone.passed()) {
+        Verification standalone = snapshotRepository.verify(previous);
+        if (standalone.passed()) {
             LOG.error(
                     "The changes recorded since {} failed verification, and recording restarts with a new snapshot: {}",
-                    earlier.id(),
-                    test.message());
+                    previous.id(),
+                    verification.message());
             changeLog.close();
         } else {
-            repository.add(earlier.id(), alone);
+            repository.add(previous.id(), standalone);
         }
     }
 
-    static FailureCause trouble(RuntimeException thrown) {
+    static FailureCause failureCause(RuntimeException thrown) {
         return thrown instanceof EtcdException e
                 ? new FailureCause(
                         e.reason().name(),
@@ -229,33 +239,34 @@ final class SnapshotTask {
     }
 
     /** Translates the exception into one that tells the operator runtime whether to retry. */
-    static RuntimeException translated(EtcdException e) {
-        FailureCause failureCause = trouble(e);
+    static RuntimeException translate(EtcdException e) {
+        FailureCause failureCause = failureCause(e);
         return failureCause.passes()
                 ? new Waiting(failureCause.reason(), failureCause.message())
                 : new Stalled(failureCause.reason(), failureCause.message());
     }
 
-    /** Like {@link #translated}, and also logs the failure, for work that {@link TaskRetries} does not log. */
-    static RuntimeException logged(EtcdException e, HasMetadata resource) {
-        FailureCause failureCause = trouble(e);
+    /** Like {@link #translate}, and also logs the failure, for work that {@link TaskRetries} does not log. */
+    static RuntimeException logAndTranslate(EtcdException e, HasMetadata resource) {
+        FailureCause failureCause = failureCause(e);
         if (failureCause.passes()) {
             return failureCause.retry(resource);
         }
         failureCause.logFailure(resource);
-        return translated(e);
+        return translate(e);
     }
 
-    private boolean isProven(Run copy) {
-        Optional<Verification> test = copy.verification();
+    private boolean isProven(Run run) {
+        Optional<Verification> test = run.verification();
         return test.isPresent()
-                && (!test.get().passed() || test.get().time().plus(GOOD_FOR).isAfter(clock.instant()));
+                && (!test.get().passed()
+                        || test.get().time().plus(VERIFICATION_TTL).isAfter(clock.instant()));
     }
 
     private Run copy(
             EtcdSnapshot snapshot,
             Repository repository,
-            EtcdSnapshotRepository copies,
+            EtcdSnapshotRepository snapshotRepository,
             Consumer<EtcdSnapshot.Status> progress)
             throws IOException {
         RunId id = id(snapshot);
@@ -264,7 +275,7 @@ final class SnapshotTask {
                 run -> SnapshotMetadata.of(run)
                         .objectUid()
                         .equals(snapshot.getMetadata().getUid()));
-        if (found.isEmpty() && SnapshotStatus.hasEnded(snapshot)) {
+        if (found.isEmpty() && SnapshotStatus.isFinished(snapshot)) {
             // The object may have been recreated with its status, and a new UID.
             if (repository.run(repository.resolve(id)).isPresent()) {
                 throw new RepositoryException(
@@ -275,16 +286,16 @@ final class SnapshotTask {
         EtcdConnection etcd = snapshot.getSpec().etcd();
         if (found.isEmpty() && etcd == null) {
             return stores(repository)
-                    .take(id, snapshot.getMetadata().getUid(), doing -> progress.accept(SnapshotStatus.of(doing)));
+                    .take(id, snapshot.getMetadata().getUid(), action -> progress.accept(SnapshotStatus.of(action)));
         }
         if (found.isEmpty()) {
             try (MemberClient member =
                     factory.member(snapshot.getMetadata().getNamespace(), Objects.requireNonNull(etcd))) {
-                return copies.take(
+                return snapshotRepository.take(
                         member,
                         id,
                         snapshot.getMetadata().getUid(),
-                        doing -> progress.accept(SnapshotStatus.of(doing)));
+                        action -> progress.accept(SnapshotStatus.of(action)));
             }
         }
         return found.get();

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AccessPolicyTest {
 
     private static final String DEFINITION = "/META-INF/fabric8/%s.davit.io-v1.yml";
-    private static final Path RIGHTS = Path.of("../../charts/etcd-snapshot/files/rbac");
+    private static final Path PERMISSIONS = Path.of("../../charts/etcd-snapshot/files/rbac");
     private static final String CONNECTION = "{endpoints: ['http://127.0.0.1:1']}";
 
     /** In the namespace {@code default}, Alice may do everything. Bob may have the operator connect, but see no Secrets. */
@@ -92,11 +92,11 @@ class AccessPolicyTest {
         Await.atMost(Duration.ofSeconds(20))
                 .pollInterval(Duration.ofMillis(50))
                 .alias("the policies are enforced")
-                .until(() -> !refusal("alice", "EtcdSnapshot", CONNECTION).isEmpty());
+                .until(() -> !rejection("alice", "EtcdSnapshot", CONNECTION).isEmpty());
     }
 
     private static String rules(String file) throws IOException {
-        return Files.readString(RIGHTS.resolve(file));
+        return Files.readString(PERMISSIONS.resolve(file));
     }
 
     private static void create(KubernetesClient client, String yaml) {
@@ -105,7 +105,7 @@ class AccessPolicyTest {
     }
 
     /** Why the user may not make such an object; empty if it was made. */
-    private static String refusal(String user, String kind, String connection) {
+    private static String rejection(String user, String kind, String connection) {
         String schedule = kind.equals("EtcdSnapshotSchedule") ? "schedule: '0 * * * *', " : "";
         try {
             create(DAVIT.running().client(user), """
@@ -123,30 +123,31 @@ class AccessPolicyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"EtcdSnapshot", "EtcdSnapshotSchedule", "EtcdMaintenance"})
-    void allRightsInANamespaceAreNotEnough(String kind) {
-        assertThat(refusal("alice", kind, CONNECTION)).contains("ClusterRoleBinding that grants the verb connect");
-        assertThat(refusal("admin", kind, CONNECTION)).isEmpty();
+    void allPermissionsInANamespaceAreNotEnough(String kind) {
+        assertThat(rejection("alice", kind, CONNECTION)).contains("ClusterRoleBinding that grants the verb connect");
+        assertThat(rejection("admin", kind, CONNECTION)).isEmpty();
     }
 
     @Test
-    void certificatesAreForThoseWhoMayReadThem() {
-        assertThat(refusal("bob", "EtcdSnapshot", CONNECTION)).isEmpty();
-        assertThat(refusal("bob", "EtcdSnapshot", "{endpoints: ['https://127.0.0.1:1'], secretRef: {name: etcd}}"))
+    void requiresReadAccessToTheCertificateSecret() {
+        assertThat(rejection("bob", "EtcdSnapshot", CONNECTION)).isEmpty();
+        assertThat(rejection("bob", "EtcdSnapshot", "{endpoints: ['https://127.0.0.1:1'], secretRef: {name: etcd}}"))
                 .contains("spec.etcd.secretRef");
     }
 
     @Test
-    void claimsAreForThoseWhoMayWriteThemByPods() {
+    void requiresPermissionToWritePvcsThroughPods() {
         String members = "{endpoints: ['http://127.0.0.1:1']}, members: [{name: a, peerURLs: ['http://a:2380']}]";
-        assertThat(refusal("bob", "EtcdRestore", members)).contains("create pods and pods/exec");
-        assertThat(refusal("alice", "EtcdRestore", members))
+        assertThat(rejection("bob", "EtcdRestore", members)).contains("create pods and pods/exec");
+        assertThat(rejection("alice", "EtcdRestore", members))
                 .contains("ClusterRoleBinding that grants the verb connect");
-        assertThat(refusal("admin", "EtcdRestore", members)).isEmpty();
+        assertThat(rejection("admin", "EtcdRestore", members)).isEmpty();
     }
 
     @Test
     void theOperatorMakesTheSnapshotsOfASchedule() {
-        assertThat(refusal("operator", "EtcdSnapshot", "{endpoints: ['https://127.0.0.1:1'], secretRef: {name: etcd}}"))
+        assertThat(rejection(
+                        "operator", "EtcdSnapshot", "{endpoints: ['https://127.0.0.1:1'], secretRef: {name: etcd}}"))
                 .isEmpty();
     }
 }

@@ -142,7 +142,7 @@ class RestoredClaimTest {
 
     @Test
     @NeedsEtcd
-    void nobodyMergesTheChangesThatARestoreReads(TestCluster cluster, KubernetesClient client) throws Exception {
+    void doesNotMergeSegmentsDuringARestore(TestCluster cluster, KubernetesClient client) throws Exception {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
         ClusterClient api = ClusterClient.of(client, Duration.ofSeconds(30));
         DefaultLocation defaultLocation = new DefaultLocation(folder.resolve("backups"), folder.resolve("key"));
@@ -153,20 +153,21 @@ class RestoredClaimTest {
                 MemberClient member = MemberClient.at(etcd.url(), null);
                 Repository repository = locations.open(cluster.namespace(), null)) {
             RunId id = new RunId(SnapshotSeries.unscheduled(cluster.namespace(), "last"), "last");
-            new EtcdSnapshotRepository(repository, scratch, clock).take(member, id, "last", doing -> {});
+            new EtcdSnapshotRepository(repository, scratch, clock).take(member, id, "last", action -> {});
         }
 
-        Semaphore turn = new Semaphore(0);
-        QuorumRecovery quorumRecovery = new QuorumRecovery(client, DataMover.DEFAULT, locations, scratch, turn, clock);
+        Semaphore permit = new Semaphore(0);
+        QuorumRecovery quorumRecovery =
+                new QuorumRecovery(client, DataMover.DEFAULT, locations, scratch, permit, clock);
         try (ExecutorService operator = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<EtcdRestore.Status> restored =
                     operator.submit(() -> quorumRecovery.rebuild(restore(cluster), doing -> {}));
             Await.atMost(Duration.ofMinutes(1))
                     .failFast("the restore did not wait for its turn", restored::isDone)
-                    .until(turn::hasQueuedThreads);
-            turn.release();
+                    .until(permit::hasQueuedThreads);
+            permit.release();
             assertThat(restored.get().members()).containsExactly("etcd-0");
-            assertThat(turn.availablePermits()).isOne();
+            assertThat(permit.availablePermits()).isOne();
         }
     }
 }

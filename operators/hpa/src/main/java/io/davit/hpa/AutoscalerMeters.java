@@ -51,7 +51,7 @@ final class AutoscalerMeters implements AutoCloseable {
     /**
      * @param status the status that was written
      */
-    void reconciled(Key key, HorizontalPodAutoscalerStatus status, Duration time) {
+    void recordReconcile(Key key, HorizontalPodAutoscalerStatus status, Duration time) {
         desired.computeIfAbsent(key, this::show)
                 .replicas()
                 .set(Objects.requireNonNullElse(status.getDesiredReplicas(), 0));
@@ -81,10 +81,10 @@ final class AutoscalerMeters implements AutoCloseable {
                 replicas);
     }
 
-    void removed(Key key) {
-        Desired gone = desired.remove(key);
-        if (gone != null) {
-            registry.remove(gone.gauge());
+    void remove(Key key) {
+        Desired removed = desired.remove(key);
+        if (removed != null) {
+            registry.remove(removed.gauge());
         }
     }
 
@@ -107,6 +107,6 @@ final class AutoscalerMeters implements AutoCloseable {
     @Override
     public void close() {
         registry.remove(count);
-        desired.keySet().forEach(this::removed);
+        desired.keySet().forEach(this::remove);
     }
 }

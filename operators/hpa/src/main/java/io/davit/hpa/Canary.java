@@ -74,7 +74,7 @@ final class Canary {
     }
 
     /** Returns whether the canary is from a release in which its target Deployment did not exist. */
-    static boolean lacksTarget(HorizontalPodAutoscaler canary) {
+    static boolean hasNoTarget(HorizontalPodAutoscaler canary) {
         return new CrossVersionObjectReference(
                         "apps/v1", "Deployment", canary.getMetadata().getName() + SUFFIX)
                 .equals(canary.getSpec().getScaleTargetRef());

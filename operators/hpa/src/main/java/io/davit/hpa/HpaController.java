@@ -77,50 +77,51 @@ public final class HpaController implements Controller {
         PodIndex pods = new PodIndex(cluster);
         RestMapper restMapper = new RestMapper(cluster.api());
         MetricsApis metrics = new MetricsApis(cluster.api(), restMapper, cluster::now);
-        AutoscalerContext around =
+        AutoscalerContext context =
                 new AutoscalerContext(cluster, restMapper, metrics, source, pods, new SelectorTracker());
-        Map<Key, HpaReconciler> known = new ConcurrentHashMap<>();
+        Map<Key, HpaReconciler> reconcilers = new ConcurrentHashMap<>();
         AutoscalerMeters meters = new AutoscalerMeters(cluster.meters(), cluster.meterTags());
         cluster.onStop(meters);
-        OwnershipCheck others = canary == null ? null : new OwnershipCheck(cluster, canary);
+        OwnershipCheck ownershipCheck = canary == null ? null : new OwnershipCheck(cluster, canary);
         Pause pause = new Pause(cluster);
         IgnoredAnnotations ignored = new IgnoredAnnotations(cluster);
-        ControllerInCharge self = others == null ? ControllerInCharge.CONTROL_PLANE : ControllerInCharge.OPERATOR;
+        ControllerInCharge self =
+                ownershipCheck == null ? ControllerInCharge.CONTROL_PLANE : ControllerInCharge.OPERATOR;
         return key -> {
             // Also called for the canary's key, which is requeued every period and keeps the check running without
             // other HPAs.
-            boolean mine = others == null || others.isAlone();
-            if (others != null && others.is(key)) {
+            boolean isActive = ownershipCheck == null || ownershipCheck.isSoleController();
+            if (ownershipCheck != null && ownershipCheck.is(key)) {
                 return Result.requeueAfter(PERIOD);
             }
-            Optional<HorizontalPodAutoscaler> found = autoscalers.get(key);
-            if (found.isEmpty()) {
+            Optional<HorizontalPodAutoscaler> hpa = autoscalers.get(key);
+            if (hpa.isEmpty()) {
                 ignored.forget(key);
-            } else if (mine || (others != null && others.hasFoundOther())) {
-                ignored.report(found.get(), mine ? self : ControllerInCharge.OTHER);
+            } else if (isActive || (ownershipCheck != null && ownershipCheck.hasFoundOther())) {
+                ignored.report(hpa.get(), isActive ? self : ControllerInCharge.OTHER);
             }
-            if (found.isEmpty() || !mine) {
-                known.remove(key);
-                around.claims().remove(key);
-                meters.removed(key);
-                return found.isEmpty() ? Result.done() : Result.requeueAfter(PERIOD);
+            if (hpa.isEmpty() || !isActive) {
+                reconcilers.remove(key);
+                context.claims().remove(key);
+                meters.remove(key);
+                return hpa.isEmpty() ? Result.done() : Result.requeueAfter(PERIOD);
             }
-            if (Pause.isWanted(found.get())) {
-                pause.tell(found.get());
+            if (Pause.isPaused(hpa.get())) {
+                pause.updateStatus(hpa.get());
                 return Result.requeueAfter(PERIOD);
             }
-            HpaReconciler autoscaler = known.compute(
+            HpaReconciler autoscaler = reconcilers.compute(
                     key,
-                    (any, before) -> before != null && before.isOf(found.get())
+                    (any, before) -> before != null && before.isOf(hpa.get())
                             ? before
-                            : new HpaReconciler(around, settings, found.get()));
+                            : new HpaReconciler(context, settings, hpa.get()));
             Instant now = cluster.now();
-            if (autoscaler.isDue(found.get(), now)) {
-                long began = System.nanoTime();
+            if (autoscaler.isDue(hpa.get(), now)) {
+                long startTime = System.nanoTime();
                 try {
-                    autoscaler.look(found.get(), now.plus(PERIOD));
+                    autoscaler.reconcileOnce(hpa.get(), now.plus(PERIOD));
                 } finally {
-                    meters.reconciled(key, autoscaler.status(), Duration.ofNanos(System.nanoTime() - began));
+                    meters.recordReconcile(key, autoscaler.status(), Duration.ofNanos(System.nanoTime() - startTime));
                 }
             }
             return Result.requeueAfter(Duration.between(now, autoscaler.next()));

@@ -33,11 +33,11 @@ final class HpaReconciler {
     private static final String JSON = "application/json";
     private static final String EVENTS_FROM = "horizontal-pod-autoscaler";
 
-    private final AutoscalerContext around;
+    private final AutoscalerContext context;
     private final HpaSettings settings;
     private final String uid;
     private final Key key;
-    private Recording past;
+    private Recording recording;
     private Instant next = Instant.MIN;
     private @Nullable Long generation;
     private boolean scaleFailed;
@@ -45,15 +45,15 @@ final class HpaReconciler {
     /** The HPA being reconciled, as last read or written. */
     private HorizontalPodAutoscaler stored;
 
-    private volatile HorizontalPodAutoscalerStatus written = new HorizontalPodAutoscalerStatus();
+    private volatile HorizontalPodAutoscalerStatus lastStatus = new HorizontalPodAutoscalerStatus();
 
-    HpaReconciler(AutoscalerContext around, HpaSettings settings, HorizontalPodAutoscaler autoscaler) {
-        this.around = around;
+    HpaReconciler(AutoscalerContext context, HpaSettings settings, HorizontalPodAutoscaler autoscaler) {
+        this.context = context;
         this.settings = settings;
         this.uid = autoscaler.getMetadata().getUid();
         this.key = Key.of(autoscaler);
         this.stored = autoscaler;
-        this.past = Recording.of(autoscaler, around.cluster().now());
+        this.recording = Recording.of(autoscaler, context.cluster().now());
     }
 
     /** Returns whether this is the same object. A recreated HPA of the same name starts without history. */
@@ -63,7 +63,7 @@ final class HpaReconciler {
 
     /** Returns the status that was last written. */
     HorizontalPodAutoscalerStatus status() {
-        return written;
+        return lastStatus;
     }
 
     Instant next() {
@@ -76,48 +76,48 @@ final class HpaReconciler {
     }
 
     /** Computes the desired replicas, scales the target, and updates the status. */
-    void look(HorizontalPodAutoscaler autoscaler, Instant again) {
-        next = again;
+    void reconcileOnce(HorizontalPodAutoscaler autoscaler, Instant nextSync) {
+        next = nextSync;
         stored = autoscaler;
         generation = autoscaler.getMetadata().getGeneration();
         HpaConditions hpaConditions =
-                new HpaConditions(autoscaler, around.cluster().now());
+                new HpaConditions(autoscaler, context.cluster().now());
         HorizontalPodAutoscalerStatusBuilder status = autoscaler.getStatus() == null
                 ? new HorizontalPodAutoscalerStatusBuilder()
                 : new HorizontalPodAutoscalerStatusBuilder(autoscaler.getStatus());
         try {
-            look(autoscaler, hpaConditions, status);
+            reconcileOnce(autoscaler, hpaConditions, status);
         } finally {
             write(stored, status.withConditions(hpaConditions.conditions()));
         }
     }
 
-    private void look(
+    private void reconcileOnce(
             HorizontalPodAutoscaler autoscaler,
             HpaConditions hpaConditions,
             HorizontalPodAutoscalerStatusBuilder status) {
         ScaleTarget target;
         try {
-            target = ScaleTarget.read(around.cluster().api(), around.plurals(), autoscaler);
+            target = ScaleTarget.read(context.cluster().api(), context.plurals(), autoscaler);
         } catch (KubernetesClientException e) {
             warn(autoscaler, "FailedGetScale", reason(e));
-            hpaConditions.tell(Condition.able(
+            hpaConditions.set(Condition.ableToScale(
                     false,
                     "FailedGetScale",
                     "the HPA controller was unable to get the target's current scale: " + reason(e)));
             return;
         }
-        hpaConditions.tell(Condition.able(
+        hpaConditions.set(Condition.ableToScale(
                 true, "SucceededGetScale", "the HPA controller was able to get the target's current scale"));
         DesiredReplicas decision = decide(autoscaler, target);
-        decision.conditions().forEach(hpaConditions::tell);
+        decision.conditions().forEach(hpaConditions::set);
         decision.warnings().forEach(warning -> warn(autoscaler, warning.reason(), warning.message()));
         status.withCurrentReplicas(decision.current()).withCurrentMetrics(decision.metrics());
         if (!(decision.outcome() instanceof DesiredReplicas.Outcome.Unknown)) {
             status.withDesiredReplicas(decision.replicas());
         }
         if (decision.isChange()) {
-            String now = around.cluster().now().truncatedTo(ChronoUnit.SECONDS).toString();
+            String now = context.cluster().now().truncatedTo(ChronoUnit.SECONDS).toString();
             if (!scaleFailed) {
                 announce(autoscaler, decision, now);
             }
@@ -140,12 +140,12 @@ final class HpaReconciler {
                 .endStatus();
         if (decision.replicas() == 0) {
             HpaConditions hpaConditions =
-                    new HpaConditions(autoscaler, around.cluster().now());
-            hpaConditions.tell(Condition.toZero(true));
+                    new HpaConditions(autoscaler, context.cluster().now());
+            hpaConditions.set(Condition.toZero(true));
             announced.editStatus().withConditions(hpaConditions.conditions()).endStatus();
         }
         try {
-            stored = around.cluster()
+            stored = context.cluster()
                     .api()
                     .send(
                             "PUT",
@@ -159,33 +159,35 @@ final class HpaReconciler {
     }
 
     private DesiredReplicas decide(HorizontalPodAutoscaler autoscaler, ScaleTarget target) {
-        Instant now = around.cluster().now();
-        Workload workload = target.workload(new OwnPods());
+        Instant now = context.cluster().now();
+        Workload workload = target.workload(new TargetPods());
         DesiredReplicas decision = DesiredReplicas.of(
                 autoscaler.getSpec(),
                 workload,
-                around.source().of(autoscaler, workload.pods(), around.metrics()),
-                past.history(),
+                context.source().of(autoscaler, workload.pods(), context.metrics()),
+                recording.history(),
                 settings,
                 Recording.mode(autoscaler),
                 HpaConditions.isScaledToZero(autoscaler),
                 now);
-        past = Recording.isWanted(autoscaler) ? past.with(decision, now) : Recording.NONE.with(decision.history());
+        recording = Recording.isEnabled(autoscaler)
+                ? recording.with(decision, now)
+                : Recording.NONE.with(decision.history());
         return decision;
     }
 
     /** Finds the target's pods and the other HPAs that select them. */
-    private final class OwnPods implements ScaleTarget.Pods {
+    private final class TargetPods implements ScaleTarget.Pods {
 
         @Override
         public List<Pod> selected(LabelSelector selector) {
-            around.claims().put(key, selector);
-            return around.pods().selected(String.valueOf(key.namespace()), selector);
+            context.claims().put(key, selector);
+            return context.pods().selected(String.valueOf(key.namespace()), selector);
         }
 
         @Override
         public List<String> autoscalers(List<Pod> pods) {
-            return around.claims().of(pods);
+            return context.claims().of(pods);
         }
     }
 
@@ -199,42 +201,43 @@ final class HpaReconciler {
             resize(autoscaler, target, decision.replicas());
         } catch (KubernetesClientException e) {
             warn(autoscaler, "FailedRescale", size + "; error: " + reason(e));
-            hpaConditions.tell(Condition.able(
+            hpaConditions.set(Condition.ableToScale(
                     false,
                     "FailedUpdateScale",
                     "the HPA controller was unable to update the target scale: " + reason(e)));
             throw e;
         }
-        hpaConditions.tell(Condition.able(
+        hpaConditions.set(Condition.ableToScale(
                 true,
                 "SucceededRescale",
                 "the HPA controller was able to update the target scale to " + decision.replicas()));
         if (decision.replicas() == 0 || hpaConditions.has("ScaledToZero")) {
-            hpaConditions.tell(Condition.toZero(decision.replicas() == 0));
+            hpaConditions.set(Condition.toZero(decision.replicas() == 0));
         }
-        around.cluster().events().from(EVENTS_FROM).normal(autoscaler, "SuccessfulRescale", size);
-        past = past.with(past.history()
-                .changed(
+        context.cluster().events().from(EVENTS_FROM).normal(autoscaler, "SuccessfulRescale", size);
+        recording = recording.with(recording
+                .history()
+                .withScaleEvent(
                         decision.replicas() - decision.current(),
-                        around.cluster().now(),
+                        context.cluster().now(),
                         autoscaler.getSpec().getBehavior()));
     }
 
     private void resize(HorizontalPodAutoscaler autoscaler, ScaleTarget target, int replicas) {
-        ClusterClient api = around.cluster().api();
+        ClusterClient api = context.cluster().api();
         try {
             target.scale(api, replicas);
         } catch (KubernetesClientException e) {
             // A write whose response was lost is retried, and then conflicts with itself.
             if (e.getCode() != 409
-                    || ScaleTarget.read(api, around.plurals(), autoscaler).replicas() != replicas) {
+                    || ScaleTarget.read(api, context.plurals(), autoscaler).replicas() != replicas) {
                 throw e;
             }
         }
     }
 
     private void warn(HorizontalPodAutoscaler autoscaler, String reason, String message) {
-        around.cluster().events().from(EVENTS_FROM).warning(autoscaler, reason, message);
+        context.cluster().events().from(EVENTS_FROM).warning(autoscaler, reason, message);
     }
 
     private static String reason(KubernetesClientException e) {
@@ -243,27 +246,27 @@ final class HpaReconciler {
 
     /** Writes the status together with the recorded history. The status changes whenever the history does. */
     private void write(HorizontalPodAutoscaler autoscaler, HorizontalPodAutoscalerStatusBuilder status) {
-        written = status.build();
-        if (written.equals(autoscaler.getStatus())) {
+        lastStatus = status.build();
+        if (lastStatus.equals(autoscaler.getStatus())) {
             return;
         }
-        HorizontalPodAutoscaler told = new HorizontalPodAutoscalerBuilder(autoscaler)
-                .withStatus(written)
+        HorizontalPodAutoscaler hpa = new HorizontalPodAutoscalerBuilder(autoscaler)
+                .withStatus(lastStatus)
                 .build();
-        writeStatus(around.cluster().api(), withHistory(told));
+        writeStatus(context.cluster().api(), withHistory(hpa));
     }
 
-    private HorizontalPodAutoscaler withHistory(HorizontalPodAutoscaler told) {
-        if (Recording.isWanted(told)) {
-            told.getMetadata().getAnnotations().put(Recording.HISTORY, past.text());
+    private HorizontalPodAutoscaler withHistory(HorizontalPodAutoscaler hpa) {
+        if (Recording.isEnabled(hpa)) {
+            hpa.getMetadata().getAnnotations().put(Recording.HISTORY, recording.text());
         }
-        return told;
+        return hpa;
     }
 
     /** Writes the status. A conflict or deletion is ignored, because the HPA is then reconciled again. */
-    static void writeStatus(ClusterClient api, HorizontalPodAutoscaler told) {
+    static void writeStatus(ClusterClient api, HorizontalPodAutoscaler hpa) {
         try {
-            api.send("PUT", statusPath(told), JSON, told);
+            api.send("PUT", statusPath(hpa), JSON, hpa);
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404 && e.getCode() != 409) {
                 throw e;
@@ -274,6 +277,6 @@ final class HpaReconciler {
     private static String statusPath(HorizontalPodAutoscaler autoscaler) {
         ObjectMeta meta = autoscaler.getMetadata();
         return ApiResource.of(autoscaler.getClass()).path(meta.getNamespace(), meta.getName()) + "/status"
-                + ScaleTarget.AS_CONTROLLER_MANAGER;
+                + ScaleTarget.FIELD_MANAGER_QUERY;
     }
 }

@@ -22,7 +22,7 @@ public final class IgnoredAnnotations {
     private static final String DOMAIN = "hpa.davit.io/";
 
     /** Shorter than the hour for which the API server retains an Event. */
-    private static final Duration REPEAT = Duration.ofMinutes(30);
+    private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(30);
 
     private final Cluster cluster;
     private final Map<Key, Report> reports = new ConcurrentHashMap<>();
@@ -54,25 +54,26 @@ public final class IgnoredAnnotations {
                     "this HPA is managed by the cluster's own controller; use an Autoscaler resource instead");
         }
         if (key.equals(Recording.SAFE) || key.equals(Recording.RECORD)) {
-            return unless(value.equals("true") || value.equals("false"), "its value must be \"true\" or \"false\"");
+            return causeUnless(
+                    value.equals("true") || value.equals("false"), "its value must be \"true\" or \"false\"");
         }
         if (!key.equals(DirectMetrics.SCRAPE) && !key.startsWith(DirectMetrics.QUERY)) {
-            return unless(key.equals(Pause.ANNOTATION), "it is unknown");
+            return causeUnless(key.equals(Pause.ANNOTATION), "it is unknown");
         }
         if (controller == ControllerInCharge.CONTROL_PLANE) {
             return Optional.of("only the standalone HPA operator supports it");
         }
         List<String> metrics = hpa.getSpec().getMetrics().stream().map(Load::id).toList();
         if (key.equals(DirectMetrics.SCRAPE)) {
-            return unless(metrics.stream().anyMatch(id -> id.startsWith("Pods/")), "the spec has no Pods metric");
+            return causeUnless(metrics.stream().anyMatch(id -> id.startsWith("Pods/")), "the spec has no Pods metric");
         }
         String name = key.substring(DirectMetrics.QUERY.length());
-        return unless(
+        return causeUnless(
                 Stream.of("Pods/", "Object/", "External/").anyMatch(type -> metrics.contains(type + name)),
                 "the spec has no Pods, Object or External metric named " + name);
     }
 
-    private static Optional<String> unless(boolean isEffective, String cause) {
+    private static Optional<String> causeUnless(boolean isEffective, String cause) {
         return isEffective ? Optional.empty() : Optional.of(cause);
     }
 
@@ -84,7 +85,7 @@ public final class IgnoredAnnotations {
         } else if (last == null
                 || !last.uid().equals(report.uid())
                 || !last.messages().equals(report.messages())
-                || last.at().plus(REPEAT).isBefore(report.at())) {
+                || last.at().plus(REPEAT_INTERVAL).isBefore(report.at())) {
             reports.put(Key.of(hpa), report);
             report.messages()
                     .forEach(message -> cluster.events()

@@ -23,19 +23,19 @@ final class OwnershipCheck {
     private static final Logger LOG = LoggerFactory.getLogger(OwnershipCheck.class);
 
     /** Three sync periods of another controller. */
-    private static final Duration PATIENCE = Duration.ofSeconds(45);
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
     /** How long to wait before resetting the status again to check whether the other controller is still running. */
-    private static final Duration RETRY = Duration.ofMinutes(2);
+    private static final Duration RETRY_DELAY = Duration.ofMinutes(2);
 
-    private static final Duration FRESH = Duration.ofSeconds(10);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(10);
 
     private final Cluster cluster;
     private final Key key;
-    private Instant looked = Instant.MIN;
-    private volatile boolean alone;
+    private Instant lastCheck = Instant.MIN;
+    private volatile boolean soleController;
     private volatile boolean foundOther;
-    private String logged = "";
+    private String lastLogged = "";
 
     /** The result of the check. */
     enum Finding {
@@ -52,7 +52,7 @@ final class OwnershipCheck {
     OwnershipCheck(Cluster cluster, Key key) {
         this.cluster = cluster;
         this.key = key;
-        Gauge active = Gauge.builder("davit.hpa.active", () -> alone ? 1 : 0)
+        Gauge active = Gauge.builder("davit.hpa.active", () -> soleController ? 1 : 0)
                 .description("Whether this operator is scaling workloads; 0 while another autoscaling controller is")
                 .tags(cluster.meterTags().and("name", key.name()))
                 .register(cluster.meters());
@@ -65,12 +65,12 @@ final class OwnershipCheck {
     }
 
     /** Returns whether this is known to be the only HPA controller. */
-    synchronized boolean isAlone() {
+    synchronized boolean isSoleController() {
         Instant now = cluster.now();
-        if (looked.plus(FRESH).isBefore(now)) {
-            looked = now;
+        if (lastCheck.plus(CACHE_TTL).isBefore(now)) {
+            lastCheck = now;
             try {
-                look(now);
+                check(now);
             } catch (KubernetesClientException e) {
                 log(
                         Level.WARN,
@@ -78,7 +78,7 @@ final class OwnershipCheck {
                                 .formatted(key, e.getMessage()));
             }
         }
-        return alone;
+        return soleController;
     }
 
     /** Returns whether the last check saw another controller. */
@@ -86,11 +86,11 @@ final class OwnershipCheck {
         return foundOther;
     }
 
-    private void look(Instant now) {
+    private void check(Instant now) {
         Optional<HorizontalPodAutoscaler> canary =
                 cluster.api().get(HorizontalPodAutoscaler.class, key.namespace(), key.name());
         if (canary.isEmpty()) {
-            alone = false;
+            soleController = false;
             if (!Canary.install(cluster.api(), key)) {
                 log(
                         Level.WARN,
@@ -101,12 +101,12 @@ final class OwnershipCheck {
             return;
         }
         Finding finding = finding(canary.get(), now);
-        alone = finding == Finding.ALONE;
+        soleController = finding == Finding.ALONE;
         foundOther = finding == Finding.OTHER || finding == Finding.OUTDATED;
         switch (finding) {
             case ALONE -> log(Level.INFO, "No other autoscaling controller is running: this operator scales workloads");
             case EARLY -> {
-                if (logged.isEmpty()) {
+                if (lastLogged.isEmpty()) {
                     log(Level.INFO, "Checking whether another autoscaling controller is running");
                 }
             }
@@ -121,7 +121,7 @@ final class OwnershipCheck {
         } else if (!Canary.hasConditions(canary.get())) {
             Canary.reset(cluster.api(), canary.get(), Canary.lastReset(canary.get()));
         }
-        if (Canary.lacksTarget(canary.get())) {
+        if (Canary.hasNoTarget(canary.get())) {
             Canary.install(cluster.api(), key);
         }
     }
@@ -129,14 +129,14 @@ final class OwnershipCheck {
     static Finding finding(HorizontalPodAutoscaler canary, Instant now) {
         Instant since = Canary.lastReset(canary);
         if (Canary.isOverwritten(canary)) {
-            return since.plus(RETRY).isAfter(now) ? Finding.OTHER : Finding.OUTDATED;
+            return since.plus(RETRY_DELAY).isAfter(now) ? Finding.OTHER : Finding.OUTDATED;
         }
-        return since.plus(PATIENCE).isAfter(now) ? Finding.EARLY : Finding.ALONE;
+        return since.plus(TIMEOUT).isAfter(now) ? Finding.EARLY : Finding.ALONE;
     }
 
     private void log(Level level, String message) {
-        if (!message.equals(logged)) {
-            logged = message;
+        if (!message.equals(lastLogged)) {
+            lastLogged = message;
             LOG.atLevel(level).log("{}", message);
         }
     }

@@ -24,13 +24,13 @@ public final class Pause {
     }
 
     /** Returns whether the autoscaler is paused. Any annotation value other than {@code false} pauses it. */
-    public static boolean isWanted(HasMetadata autoscaler) {
+    public static boolean isPaused(HasMetadata autoscaler) {
         Map<String, String> annotations = autoscaler.getMetadata().getAnnotations();
         return annotations != null
                 && !"false".equals(annotations.getOrDefault(ANNOTATION, "false").strip());
     }
 
-    void tell(HorizontalPodAutoscaler autoscaler) {
+    void updateStatus(HorizontalPodAutoscaler autoscaler) {
         List<HorizontalPodAutoscalerCondition> conditions = new ArrayList<>(
                 autoscaler.getStatus() == null
                         ? List.of()
@@ -46,11 +46,11 @@ public final class Pause {
                 REASON,
                 "False",
                 ACTIVE));
-        HorizontalPodAutoscaler told = new HorizontalPodAutoscalerBuilder(autoscaler)
+        HorizontalPodAutoscaler hpa = new HorizontalPodAutoscalerBuilder(autoscaler)
                 .editOrNewStatus()
                 .withConditions(conditions)
                 .endStatus()
                 .build();
-        HpaReconciler.writeStatus(cluster.api(), told);
+        HpaReconciler.writeStatus(cluster.api(), hpa);
     }
 }

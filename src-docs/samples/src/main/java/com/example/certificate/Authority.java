@@ -41,17 +41,17 @@ import org.springframework.stereotype.Component;
 class Authority {
 
     /** Generates a key and signs a certificate for it. */
-    Secret issue(Certificate.Spec wanted, Secret issuer, Instant from) {
+    Secret issue(Certificate.Spec desired, Secret issuer, Instant from) {
         try {
             var keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
-            var names = wanted.dnsNames().stream().map(name -> new GeneralName(GeneralName.dNSName, name));
+            var names = desired.dnsNames().stream().map(name -> new GeneralName(GeneralName.dNSName, name));
             var signer = key(issuer);
             var algorithm = signer.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
             var certificate = new JcaX509v3CertificateBuilder(
                             read(issuer).getSubjectX500Principal(),
                             new BigInteger(127, new SecureRandom()),
                             Date.from(from),
-                            Date.from(from.plus(Duration.ofDays(wanted.days()))),
+                            Date.from(from.plus(Duration.ofDays(desired.days()))),
                             new X500Principal(""),
                             keys.getPublic())
                     .addExtension(Extension.subjectAlternativeName, true, new GeneralNames(names.toArray(GeneralName[]::new)))
@@ -67,12 +67,12 @@ class Authority {
     }
 
     /** Returns whether the certificate has this issuer, these names and this validity period. */
-    static boolean isFor(Certificate.Spec wanted, Secret issuer, Secret pair) {
+    static boolean isFor(Certificate.Spec desired, Secret issuer, Secret pair) {
         try {
-            var present = read(pair);
-            present.verify(read(issuer).getPublicKey());
-            var names = present.getSubjectAlternativeNames().stream().map(name -> name.get(1)).toList();
-            return names.equals(wanted.dnsNames()) && life(present).toDays() == wanted.days();
+            var existing = read(pair);
+            existing.verify(read(issuer).getPublicKey());
+            var names = existing.getSubjectAlternativeNames().stream().map(name -> name.get(1)).toList();
+            return names.equals(desired.dnsNames()) && validity(existing).toDays() == desired.days();
         } catch (GeneralSecurityException e) {
             return false;
         }
@@ -80,14 +80,14 @@ class Authority {
 
     /** Returns the time at which a third of the validity period remains. */
     static Instant renewal(Secret pair) {
-        return end(pair).minus(life(read(pair)).dividedBy(3));
+        return expiry(pair).minus(validity(read(pair)).dividedBy(3));
     }
 
-    static Instant end(Secret pair) {
+    static Instant expiry(Secret pair) {
         return read(pair).getNotAfter().toInstant();
     }
 
-    private static Duration life(X509Certificate certificate) {
+    private static Duration validity(X509Certificate certificate) {
         return Duration.between(certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant());
     }
 

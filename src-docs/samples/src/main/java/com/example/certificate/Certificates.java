@@ -33,6 +33,6 @@ class Certificates {
     }
 
     @Reported Certificate.Status status(Certificate certificate, Secret pair) {
-        return new Certificate.Status(name(pair), Authority.end(pair));
+        return new Certificate.Status(name(pair), Authority.expiry(pair));
     }
 }

@@ -51,7 +51,7 @@ class CertificatesTest {
     }
 
     @ExploreFaults
-    void isIssuedWhateverGoesWrong(TestCluster cluster) throws Exception {
+    void isIssuedDespiteFaults(TestCluster cluster) throws Exception {
         cluster.apply(Issuer.named("ca"));
         cluster.awaitReady(cluster.apply(SHOP));
     }
@@ -65,7 +65,7 @@ class CertificatesTest {
     }
 
     @Test
-    void issuesAnotherForOtherNames(TestCluster cluster) throws Exception {
+    void reissuesWhenNamesChange(TestCluster cluster) throws Exception {
         cluster.apply(Issuer.named("ca"));
         cluster.awaitReady(cluster.apply(SHOP));
         Secret pair = cluster.get(Secret.class, "shop");
@@ -76,7 +76,7 @@ class CertificatesTest {
     }
 
     @Test
-    void saysWhatIsWrongWithAnIssuer(TestCluster cluster) {
+    void reportsAnInvalidIssuer(TestCluster cluster) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Secret
@@ -87,7 +87,7 @@ class CertificatesTest {
     }
 
     @Test
-    void refusesACertificateForNothing(TestCluster cluster) {
+    void rejectsACertificateWithoutNames(TestCluster cluster) {
         assertThatThrownBy(() -> cluster.apply(SHOP.replace("[shop.example.com]", "[]"))).hasMessageContaining("spec.dnsNames");
         assertThatThrownBy(() -> cluster.apply(SHOP.replace("90", "0"))).hasMessageContaining("spec.days");
     }

@@ -31,7 +31,7 @@ class CronJobsTest {
     }
 
     @Test
-    void setsTheAlarmForTheFirstRun() {
+    void requeuesForTheFirstRun() {
         var now = Now.at("2026-01-01T00:04:00Z");
         assertThat(jobs.runs(every5Minutes(CronJob.Concurrency.Allow), List.of(), now)).isEmpty();
         assertThat(now.next()).contains(Instant.parse("2026-01-01T00:05:00Z"));
@@ -54,7 +54,7 @@ class CronJobsTest {
     }
 
     @Test
-    void forgetsOldRuns() {
+    void deletesOldRuns() {
         var cron = every5Minutes(CronJob.Concurrency.Allow);
         var one = jobs.runs(cron, List.of(), Now.at("2026-01-01T00:05:00Z")).stream().map(CronJobsTest::ended).toList();
         var two = jobs.runs(cron, one, Now.at("2026-01-01T00:10:00Z")).stream().map(CronJobsTest::ended).toList();
@@ -63,7 +63,7 @@ class CronJobsTest {
     }
 
     @Test
-    void refusesNonsense() {
+    void rejectsAnInvalidSpec() {
         var cron = every5Minutes(CronJob.Concurrency.Allow);
         cron.setSpec(new CronJob.Spec("at noon", null, null, false, 0, 0, 0));
         assertThatThrownBy(() -> jobs.schedule(cron)).isInstanceOf(Stalled.class).hasMessageContaining("spec.schedule");

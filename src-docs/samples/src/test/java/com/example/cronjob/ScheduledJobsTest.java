@@ -31,7 +31,7 @@ class ScheduledJobsTest {
 
     @ExploreFaults
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
-    void startOnceWhateverGoesWrong(TestCluster cluster) {
+    void startOnceDespiteFaults(TestCluster cluster) {
         cluster.apply(REPORT);
         cluster.advance(Duration.ofMinutes(5));
         cluster.await(CronJob.class, "report", it -> it.getStatus().active().size() == 1);
@@ -69,7 +69,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    void restWhileSuspended(TestCluster cluster) {
+    void startNothingWhileSuspended(TestCluster cluster) {
         cluster.apply(REPORT.replace("name: report}\n", "name: idle}\n").replace("spec:\n  schedule", "spec:\n  suspend: true\n  schedule"));
         cluster.advance(Duration.ofHours(1));
         cluster.awaitQuiet();
@@ -77,7 +77,7 @@ class ScheduledJobsTest {
     }
 
     @Test
-    void refuseASchedule(TestCluster cluster) {
+    void rejectAnInvalidSchedule(TestCluster cluster) {
         assertThatThrownBy(() -> cluster.apply(REPORT.replace("*/5 * * * *", "at noon")))
                 .hasMessageContaining("spec.schedule: 'at noon' is no cron expression such as '*/5 * * * *'");
     }

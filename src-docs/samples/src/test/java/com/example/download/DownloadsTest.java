@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class DownloadsTest {
 
     @Test
-    void tellsHowFarItIsAndTheChecksum(TestCluster cluster) throws Exception {
+    void reportsProgressAndTheChecksum(TestCluster cluster) throws Exception {
         var rest = new CountDownLatch(1);
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
@@ -50,7 +50,7 @@ class DownloadsTest {
 
     @ExploreFaults
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
-    void readsTheFileWhateverGoesWrong(TestCluster cluster) {
+    void readsTheFileDespiteFaults(TestCluster cluster) {
         cluster.awaitReady(cluster.apply("""
                 apiVersion: example.com/v1
                 kind: Download

@@ -41,7 +41,7 @@ class MemcachedsTest {
 
     @ExploreFaults
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
-    void runsWhateverGoesWrong(TestCluster cluster) {
+    void runsDespiteFaults(TestCluster cluster) {
         Memcached cache = cluster.apply(CACHE);
         cluster.pretendReady(Deployment.class, "cache");
         cluster.awaitReady(cache);
@@ -49,7 +49,7 @@ class MemcachedsTest {
 
     @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
-    void growsThroughRestoresAndRestarts(TestCluster cluster) {
+    void scalesUpThroughRestoresAndRestarts(TestCluster cluster) {
         cluster.apply(CACHE);
         cluster.await(Deployment.class, "cache");
         Memcached cache = cluster.apply(CACHE.replace("2", "3"));
@@ -59,7 +59,7 @@ class MemcachedsTest {
     }
 
     @Test
-    void grows(TestCluster cluster) {
+    void scalesUp(TestCluster cluster) {
         cluster.apply(CACHE);
         cluster.await(Deployment.class, "cache", it -> it.getSpec().getReplicas() == 2);
 

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 class PretendedMySql extends MySql {
 
     final Map<String, String> passwords = new ConcurrentHashMap<>();
-    volatile String refusal;
+    volatile String rejection;
 
     PretendedMySql() {
         super(null, "jdbc:mysql://test/");
@@ -16,7 +16,7 @@ class PretendedMySql extends MySql {
 
     @Override
     URI ensure(String schema, String encoding, String password) {
-        if (refusal != null) throw new IllegalStateException(refusal);
+        if (rejection != null) throw new IllegalStateException(rejection);
         passwords.put(schema, password);
         return URI.create("mysql://test/" + schema);
     }

@@ -37,7 +37,7 @@ class SchemasTest {
     }
 
     @Test
-    void makesASchemaWithALogin(TestCluster cluster) {
+    void createsASchemaWithALogin(TestCluster cluster) {
         Schema schema = cluster.apply(SCHEMA);
         String id = cluster.namespace() + ".shop";
 
@@ -81,18 +81,18 @@ class SchemasTest {
     }
 
     @Test
-    void triesAgainWhenTheDatabaseRefuses(TestCluster cluster) {
-        DATABASE.refusal = "Access denied for user 'root'";
+    void retriesWhenTheDatabaseFails(TestCluster cluster) {
+        DATABASE.rejection = "Access denied for user 'root'";
         Schema schema = cluster.apply(SCHEMA.replace("shop", "stock"));
         assertThat(cluster.awaitReason(schema, "Failed").getMessage()).contains("database: ", "Access denied");
 
-        DATABASE.refusal = null;
+        DATABASE.rejection = null;
         cluster.advance(Duration.ofMinutes(1));
         cluster.awaitReady(schema);
     }
 
     @Test
-    void repairsWhatSomebodyDropped(TestCluster cluster) {
+    void recreatesADroppedSchema(TestCluster cluster) {
         cluster.awaitReady(cluster.apply(SCHEMA));
         DATABASE.passwords.clear();
 

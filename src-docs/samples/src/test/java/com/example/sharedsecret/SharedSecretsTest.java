@@ -28,7 +28,7 @@ class SharedSecretsTest {
             """;
 
     @Test
-    void copiesTheSecretWhereItIsWanted(TestCluster cluster) {
+    void copiesTheSecretToTheSelectedNamespaces(TestCluster cluster) {
         Secret registry = cluster.apply(REGISTRY);
         cluster.apply(GUEST);
         Secret copy = cluster.in("guest").await(Secret.class, "registry");
@@ -44,7 +44,7 @@ class SharedSecretsTest {
 
     @ExploreFaults
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
-    void copiesTheSecretWhateverGoesWrong(TestCluster cluster) {
+    void copiesTheSecretDespiteFaults(TestCluster cluster) {
         cluster.apply(GUEST);
         Secret registry = cluster.apply(REGISTRY);
         Secret copy = cluster.in("guest").await(Secret.class, "registry");
@@ -54,7 +54,7 @@ class SharedSecretsTest {
 
     @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
-    void takesTheCopyBackThroughRestoresAndRestarts(TestCluster cluster) {
+    void deletesTheCopyThroughRestoresAndRestarts(TestCluster cluster) {
         cluster.apply(GUEST);
         cluster.apply(REGISTRY);
         cluster.in("guest").await(Secret.class, "registry");
@@ -65,7 +65,7 @@ class SharedSecretsTest {
     }
 
     @Test
-    void takesTheCopiesBack(TestCluster cluster) {
+    void deletesTheCopies(TestCluster cluster) {
         cluster.apply(GUEST);
         Secret registry = cluster.apply(REGISTRY);
         Secret copy = cluster.in("guest").await(Secret.class, "registry");
@@ -81,7 +81,7 @@ class SharedSecretsTest {
     }
 
     @Test
-    void leavesASecretOfTheGuestAlone(TestCluster cluster) {
+    void doesNotOverwriteAForeignSecret(TestCluster cluster) {
         cluster.apply(GUEST.replace("registry", "login"));
         Secret own = cluster.in("guest").apply(REGISTRY.replace("registry", "login").replace("yes", "no"));
 

@@ -40,7 +40,7 @@ class TenantsTest {
 
     @ExploreFaults
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
-    void hasItsNamespacesWhateverGoesWrong(TestCluster cluster) {
+    void hasItsNamespacesDespiteFaults(TestCluster cluster) {
         // Tenants have no namespace: acme may be there from another test.
         cluster.awaitReady(cluster.apply(TENANT.replace("acme", "umbrella").replace("[dev, prod]", "[dev]")));
     }
@@ -67,7 +67,7 @@ class TenantsTest {
     }
 
     @Test
-    void takesNobodysNamespace(TestCluster cluster) {
+    void doesNotAdoptAForeignNamespace(TestCluster cluster) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Namespace

@@ -24,7 +24,7 @@ class CronJobVersionsTest {
             """;
 
     @Test
-    void theApiServerAsks(TestCluster cluster) {
+    void theApiServerCallsTheConversionWebhook(TestCluster cluster) {
         cluster.apply(REPORT);
         assertThat(cluster.get(CronJob.class, "report").getSpec().schedule()).isEqualTo("30 4 * * *");
         assertThat(cluster.get(CronJobV2.class, "report").getSpec().schedule()).isEqualTo(new Schedule("30", "4", "*", "*", "*"));

@@ -38,7 +38,7 @@ class WebPagesTest {
 
     @ExploreFaults
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
-    void servesThePageWhateverGoesWrong(TestCluster cluster) {
+    void servesThePageDespiteFaults(TestCluster cluster) {
         WebPage page = cluster.apply(PAGE);
         cluster.pretendReady(Deployment.class, "hello");
         cluster.awaitReady(page);
@@ -67,7 +67,7 @@ class WebPagesTest {
     }
 
     @Test
-    void repairsWhatSomebodyDeleted(TestCluster cluster) {
+    void recreatesDeletedDependents(TestCluster cluster) {
         cluster.apply(PAGE);
         Service service = cluster.await(Service.class, "hello");
 
@@ -87,7 +87,7 @@ class WebPagesTest {
     }
 
     @Test
-    void refusesAPageWithoutHtml(TestCluster cluster) {
+    void rejectsAPageWithoutHtml(TestCluster cluster) {
         assertThatThrownBy(() -> cluster.apply(PAGE.replace("<h1>Ahoy</h1>", "''"))).hasMessageContaining("spec.html");
     }
 }

@@ -28,7 +28,7 @@ import org.springframework.test.context.TestPropertySource;
 @TestPropertySource(properties = {"davit.operator.shutdown-timeout=0s", "davit.operator.retry.initial-interval=5m", "logging.level.io.davit.operator=error"})
 class AccountsTest {
 
-    private static final int BATCH = 200;
+    private static final int BATCH_SIZE = 200;
     private static final int STEPS = 5;
     private static final AccountService SERVICE = new AccountService();
 
@@ -70,8 +70,8 @@ class AccountsTest {
     void neitherDuplicatesNorLeaksInRandomSequences(TestCluster cluster, KubernetesClient client) {
         long first = Long.getLong("davit.sequences.first", 0);
         long end = first + Long.getLong("davit.sequences", 25);
-        for (long seed = first; seed < end; seed += BATCH) {
-            var batch = LongStream.range(seed, Math.min(seed + BATCH, end)).mapToObj(each -> new AccountSequence(each, client, SERVICE)).toList();
+        for (long seed = first; seed < end; seed += BATCH_SIZE) {
+            var batch = LongStream.range(seed, Math.min(seed + BATCH_SIZE, end)).mapToObj(each -> new AccountSequence(each, client, SERVICE)).toList();
             run(batch, new SplittableRandom(seed), cluster);
         }
     }

@@ -14,7 +14,7 @@ class LogsTest {
     @Autowired Logs logs;
 
     @Test
-    void mayAskForALog(TestCluster cluster) {
+    void canReadPodLogs(TestCluster cluster) {
         assertThat(logs.of(cluster.namespace(), "missing")).isNull();
     }
 

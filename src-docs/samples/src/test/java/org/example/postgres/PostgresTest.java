@@ -157,7 +157,7 @@ class PostgresTest {
 
     @ExploreFaults
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
-    void upgradesWhateverGoesWrong(TestCluster cluster) {
+    void upgradesDespiteFaults(TestCluster cluster) {
         upgrade(cluster);
     }
 

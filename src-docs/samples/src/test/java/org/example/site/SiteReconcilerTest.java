@@ -51,7 +51,7 @@ class SiteReconcilerTest {
 
     @ExploreFaults
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
-    void publishesTheSiteWhateverGoesWrong(TestCluster cluster) {
+    void publishesTheSiteDespiteFaults(TestCluster cluster) {
         cluster.apply(SITE);
         cluster.pretendReady(Deployment.class, "shop");
         cluster.await(Site.class, "shop", site -> site.getStatus() != null && site.getStatus().available());

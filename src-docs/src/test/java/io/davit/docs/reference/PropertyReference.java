@@ -57,11 +57,11 @@ final class PropertyReference {
                             Markdown.code(type),
                             Markdown.code(Source.annotation(field.getModifiers(), "DefaultValue")
                                     .orElse("")),
-                            meaning(source.javadoc(record), field.getName().toString())));
+                            description(source.javadoc(record), field.getName().toString())));
                 });
     }
 
-    private static String meaning(String javadoc, String component) {
+    private static String description(String javadoc, String component) {
         String[] around = javadoc.split("@param " + component + "\\s", 2);
         return around.length == 2 ? Markdown.ofJavadoc(around[1]) : "";
     }

@@ -23,7 +23,7 @@ class ReferenceTest {
     }
 
     @Test
-    void commands() throws Exception {
+    void commandReferenceIsCurrent() throws Exception {
         keep(
                 "commands",
                 "Commands",
@@ -34,7 +34,7 @@ class ReferenceTest {
     }
 
     @Test
-    void properties() throws IOException {
+    void propertyReferenceIsCurrent() throws IOException {
         keep(
                 "properties",
                 "Spring properties",
@@ -43,7 +43,7 @@ class ReferenceTest {
     }
 
     @Test
-    void annotations() throws IOException {
+    void annotationReferenceIsCurrent() throws IOException {
         keep(
                 "annotations",
                 "Annotations",
@@ -53,7 +53,7 @@ class ReferenceTest {
     }
 
     @Test
-    void metrics() throws IOException {
+    void metricReferenceIsCurrent() throws IOException {
         keep(
                 "metrics",
                 "Metrics",
@@ -65,7 +65,7 @@ class ReferenceTest {
     }
 
     @Test
-    void crds() throws IOException {
+    void crdReferenceIsCurrent() throws IOException {
         keep(
                 "crds",
                 "CRD fields",

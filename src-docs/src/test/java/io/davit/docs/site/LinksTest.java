@@ -25,7 +25,7 @@ class LinksTest {
     private static final Map<Path, Page> PAGES = new ConcurrentHashMap<>();
 
     @Test
-    void leadToFilesAndHeadingsThatExist() throws IOException {
+    void linksResolveToFilesAndHeadings() throws IOException {
         List<Path> files = markdownFiles();
 
         assertThat(files)
@@ -35,7 +35,7 @@ class LinksTest {
     }
 
     @Test
-    void areFoundWhenBroken(@TempDir Path temp) throws IOException {
+    void detectsBrokenLinks(@TempDir Path temp) throws IOException {
         Path page = Files.writeString(temp.resolve("a.md"), """
                 # The `a` page, again
                 [good](#the-a-page-again) [good](a.md) [good](https://example.com) [file](b.md) [heading](a.md#b) [plain](http://example.com)

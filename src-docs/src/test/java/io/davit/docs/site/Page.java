@@ -39,8 +39,8 @@ record Page(List<String> links, Set<String> anchors) {
                 case Image image -> links.add(image.getDestination());
                 case Heading heading -> {
                     String anchor = anchor(heading);
-                    int earlier = occurrences.merge(anchor, 1, Integer::sum) - 1;
-                    anchors.add(earlier == 0 ? anchor : anchor + "-" + earlier);
+                    int previous = occurrences.merge(anchor, 1, Integer::sum) - 1;
+                    anchors.add(previous == 0 ? anchor : anchor + "-" + previous);
                 }
                 default -> {}
             }

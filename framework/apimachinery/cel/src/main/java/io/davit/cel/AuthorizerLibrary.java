@@ -118,11 +118,11 @@ public final class AuthorizerLibrary {
                                                 new Authorizer.Resource(
                                                         ((Group) a[0]).group(), text(a), "", "", "", "", "", "")))
                         .build(),
-                refined("subresource", "resourcecheck_subresource", Authorizer.Resource::withSubresource),
-                refined("namespace", "resourcecheck_namespace", Authorizer.Resource::withNamespace),
-                refined("name", "resourcecheck_name", Authorizer.Resource::withName),
-                refined("fieldSelector", "authorizer_fieldselector", Authorizer.Resource::withFieldSelector),
-                refined("labelSelector", "authorizer_labelselector", Authorizer.Resource::withLabelSelector),
+                builderFunction("subresource", "resourcecheck_subresource", Authorizer.Resource::withSubresource),
+                builderFunction("namespace", "resourcecheck_namespace", Authorizer.Resource::withNamespace),
+                builderFunction("name", "resourcecheck_name", Authorizer.Resource::withName),
+                builderFunction("fieldSelector", "authorizer_fieldselector", Authorizer.Resource::withFieldSelector),
+                builderFunction("labelSelector", "authorizer_labelselector", Authorizer.Resource::withLabelSelector),
                 Function.named("check")
                         .member("pathcheck_check", DECISION, List.of(PATH_CHECK, SimpleType.STRING), a -> {
                             Path path = (Path) a[0];
@@ -134,14 +134,14 @@ public final class AuthorizerLibrary {
                                     .authorize(check.attributes().withVerb(text(a))));
                         })
                         .build(),
-                told("errored", "decision_errored", SimpleType.BOOL, decision -> decision.error() != null),
-                told(
+                decisionFunction("errored", "decision_errored", SimpleType.BOOL, decision -> decision.error() != null),
+                decisionFunction(
                         "error",
                         "decision_error",
                         SimpleType.STRING,
                         decision -> decision.error() == null ? "" : decision.error()),
-                told("allowed", "decision_allowed", SimpleType.BOOL, Authorizer.Decision::allowed),
-                told("reason", "decision_reason", SimpleType.STRING, Authorizer.Decision::reason));
+                decisionFunction("allowed", "decision_allowed", SimpleType.BOOL, Authorizer.Decision::allowed),
+                decisionFunction("reason", "decision_reason", SimpleType.STRING, Authorizer.Decision::reason));
     }
 
     private static String text(Object[] arguments) {
@@ -162,7 +162,7 @@ public final class AuthorizerLibrary {
         Authorizer.Resource with(Authorizer.Resource attributes, String value);
     }
 
-    private static Function refined(String name, String id, Refinement refinement) {
+    private static Function builderFunction(String name, String id, Refinement refinement) {
         return Function.named(name)
                 .member(id, RESOURCE_CHECK, List.of(RESOURCE_CHECK, SimpleType.STRING), a -> {
                     Resource check = (Resource) a[0];
@@ -171,13 +171,13 @@ public final class AuthorizerLibrary {
                 .build();
     }
 
-    private interface Telling {
+    private interface DecisionAccessor {
         Object of(Authorizer.Decision decision);
     }
 
-    private static Function told(String name, String id, CelType type, Telling telling) {
+    private static Function decisionFunction(String name, String id, CelType type, DecisionAccessor accessor) {
         return Function.named(name)
-                .member(id, type, List.of(DECISION), a -> telling.of(((Decision) a[0]).decision()))
+                .member(id, type, List.of(DECISION), a -> accessor.of(((Decision) a[0]).decision()))
                 .build();
     }
 }

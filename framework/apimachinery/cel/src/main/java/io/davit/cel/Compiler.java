@@ -25,7 +25,7 @@ public final class Compiler {
 
     /** Compiles an expression whose result must have one of the given types, or any type if none are given. */
     public static Compilation compile(String expression, Declarations declarations, List<Type> results) {
-        return switch (checked(expression, declarations)) {
+        return switch (typeCheck(expression, declarations)) {
             case Checked.Faulty(String message) -> new Compilation.Rejected(Compilation.Stage.CHECK, message);
             case Checked.Well(CelAbstractSyntaxTree ast) -> compile(ast, declarations, results);
         };
@@ -35,18 +35,18 @@ public final class Compiler {
      * Only type-checks an expression, which is cheaper than compiling because it skips planning and cost estimation.
      */
     public static Inference infer(String expression, Declarations declarations) {
-        return switch (checked(expression, declarations)) {
+        return switch (typeCheck(expression, declarations)) {
             case Checked.Faulty(String message) -> new Inference.Faulty(message);
             case Checked.Well(CelAbstractSyntaxTree ast) -> new Inference.Typed(Type.of(ast.getResultType()));
         };
     }
 
-    private static Checked checked(String expression, Declarations declarations) {
+    private static Checked typeCheck(String expression, Declarations declarations) {
         return Checker.check(
                 expression,
                 declarations.variables(),
                 declarations.library(),
-                declarations.makesPatches(),
+                declarations.supportsPatches(),
                 declarations.binds());
     }
 

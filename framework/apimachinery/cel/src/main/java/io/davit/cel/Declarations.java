@@ -54,7 +54,7 @@ public final class Declarations {
         return library;
     }
 
-    boolean makesPatches() {
+    boolean supportsPatches() {
         return mutation;
     }
 

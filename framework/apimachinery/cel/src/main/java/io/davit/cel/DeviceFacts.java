@@ -25,7 +25,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
     /** The name of the variable. */
     public static final String DEVICE = "device";
 
-    private static final int MOST_ATTRIBUTES = 32;
+    private static final int MAX_ATTRIBUTES = 32;
     private static final Type DOMAIN = Type.string(63);
     private static final Type NAME = Type.string(32);
     private static final Type ATTRIBUTE = Type.any(64);
@@ -54,7 +54,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
     public record Version(String text) {}
 
     private static Type byDomainAndName(Type value) {
-        return Type.map(DOMAIN, Type.map(NAME, value, MOST_ATTRIBUTES), MOST_ATTRIBUTES);
+        return Type.map(DOMAIN, Type.map(NAME, value, MAX_ATTRIBUTES), MAX_ATTRIBUTES);
     }
 
     /** Returns the value of the {@link #DEVICE} variable. Attributes and capacity are read lazily. */
@@ -65,7 +65,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
     private static final class Device extends MapValue {
 
         private final DeviceFacts facts;
-        private final Map<String, Object> known = new HashMap<>();
+        private final Map<String, Object> cache = new HashMap<>();
 
         Device(DeviceFacts facts) {
             this.facts = facts;
@@ -82,18 +82,18 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
                 case "driver" -> facts.driver();
                 case "allowMultipleAllocations" -> facts.shared();
                 case "attributes" -> read("attributes", () -> domains(facts.attributes(), Device::content));
-                case "capacity" -> read("capacity", () -> domains(facts.capacity(), Made.QUANTITY::of));
+                case "capacity" -> read("capacity", () -> domains(facts.capacity(), ParsedValue.QUANTITY::of));
                 default -> null;
             };
         }
 
         private Object read(String name, Supplier<Domains> value) {
-            return known.computeIfAbsent(name, any -> value.get());
+            return cache.computeIfAbsent(name, any -> value.get());
         }
 
-        private Domains domains(Map<String, ?> named, Function<Object, Object> read) {
+        private Domains domains(Map<String, ?> values, Function<Object, Object> read) {
             Map<Object, Object> domains = new HashMap<>();
-            named.forEach((name, value) -> {
+            values.forEach((name, value) -> {
                 int slash = name.indexOf('/');
                 String domain = slash < 0 ? facts.driver() : name.substring(0, slash);
                 ((PlainMap) domains.computeIfAbsent(domain, any -> new PlainMap()))
@@ -103,7 +103,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
         }
 
         private static Object content(Object value) {
-            return value instanceof Version(String text) ? Made.VERSION.of(text) : value;
+            return value instanceof Version(String text) ? ParsedValue.VERSION.of(text) : value;
         }
 
         @Override
@@ -118,7 +118,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
      */
     private static final class Domains extends MapValue {
 
-        private static final PlainMap NOTHING = new PlainMap();
+        private static final PlainMap EMPTY = new PlainMap();
 
         private final Map<Object, Object> domains;
 
@@ -138,7 +138,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
 
         @Override
         public Object find(Object key) {
-            return domains.getOrDefault(key, NOTHING);
+            return domains.getOrDefault(key, EMPTY);
         }
 
         @Override
@@ -148,7 +148,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
     }
 
     /** Values that a library function parses from a string. */
-    private enum Made {
+    private enum ParsedValue {
         QUANTITY("quantity"),
         VERSION("semver");
 
@@ -156,7 +156,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
 
         private final Program program;
 
-        Made(String function) {
+        ParsedValue(String function) {
             this.program = Compiler.compile(
                                     function + "(" + TEXT + ")",
                                     Declarations.none().with(TEXT, Type.STRING))

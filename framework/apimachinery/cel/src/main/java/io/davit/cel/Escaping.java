@@ -96,17 +96,17 @@ public final class Escaping {
                 continue;
             }
             String word = identifier.substring(from, end);
-            String meaning = switch (word) {
+            String replacement = switch (word) {
                 case "underscores" -> "__";
                 case "dot" -> ".";
                 case "dash" -> "-";
                 case "slash" -> "/";
                 default -> KEYWORDS.contains(word) && end + 2 - start == identifier.length() ? word : null;
             };
-            if (meaning == null) {
+            if (replacement == null) {
                 return null;
             }
-            name.append(identifier, done, start).append(meaning);
+            name.append(identifier, done, start).append(replacement);
             done = end + 2;
             start = identifier.indexOf("__", done);
         }

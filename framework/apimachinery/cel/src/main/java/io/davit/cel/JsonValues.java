@@ -49,15 +49,17 @@ public final class JsonValues {
                 node.isString() || node.isIntegralNumber()
                         ? plain(node)
                         : new Failure("invalid data, expected XIntOrString value to be either a string or integer");
-            case STRING -> node.isString() ? node.stringValue() : unfit("string", node);
+            case STRING -> node.isString() ? node.stringValue() : typeMismatch("string", node);
             case INT ->
-                node.isIntegralNumber() && node.canConvertToLong() ? (Object) node.longValue() : unfit("int", node);
+                node.isIntegralNumber() && node.canConvertToLong()
+                        ? (Object) node.longValue()
+                        : typeMismatch("int", node);
             case UINT ->
                 node.isIntegralNumber() && node.canConvertToLong()
                         ? new Unsigned(node.longValue())
-                        : unfit("int", node);
-            case DOUBLE -> node.isNumber() ? (Object) node.doubleValue() : unfit("float", node);
-            case BOOL -> node.isBoolean() ? (Object) node.booleanValue() : unfit("bool", node);
+                        : typeMismatch("int", node);
+            case DOUBLE -> node.isNumber() ? (Object) node.doubleValue() : typeMismatch("float", node);
+            case BOOL -> node.isBoolean() ? (Object) node.booleanValue() : typeMismatch("bool", node);
             case OBJECT, MAP ->
                 node instanceof ObjectNode object
                         ? new TypedMap(object, type)
@@ -66,16 +68,16 @@ public final class JsonValues {
                 node instanceof ArrayNode array
                         ? new TypedList(array, type)
                         : new Failure("invalid data, expected an array for the provided schema with type=array");
-            case TIMESTAMP -> node.isString() ? Times.dateTime(node.stringValue()) : unfit("string", node);
-            case DATE -> node.isString() ? Times.date(node.stringValue()) : unfit("string", node);
-            case DURATION -> node.isString() ? Times.schemaDuration(node.stringValue()) : unfit("string", node);
-            case BYTES -> node.isString() ? Times.bytes(node.stringValue()) : unfit("string", node);
+            case TIMESTAMP -> node.isString() ? Times.dateTime(node.stringValue()) : typeMismatch("string", node);
+            case DATE -> node.isString() ? Times.date(node.stringValue()) : typeMismatch("string", node);
+            case DURATION -> node.isString() ? Times.schemaDuration(node.stringValue()) : typeMismatch("string", node);
+            case BYTES -> node.isString() ? Times.bytes(node.stringValue()) : typeMismatch("string", node);
             case NULL -> Null.NULL;
             case HIDDEN -> new PreservedUnknownFields(node);
         };
     }
 
-    private static Failure unfit(String expected, JsonNode node) {
+    private static Failure typeMismatch(String expected, JsonNode node) {
         return new Failure("invalid data, expected " + expected + ", got " + goType(node));
     }
 

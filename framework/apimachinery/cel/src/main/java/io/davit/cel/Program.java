@@ -63,8 +63,8 @@ public final class Program {
         };
     }
 
-    private static @Nullable Object read(@Nullable Object given, @Nullable Type type) {
-        return switch (given) {
+    private static @Nullable Object read(@Nullable Object input, @Nullable Type type) {
+        return switch (input) {
             case null -> null;
             case JsonNode node -> type == null ? JsonValues.plain(node) : JsonValues.of(node, type);
             case Value value -> value.content();
@@ -76,14 +76,14 @@ public final class Program {
             case Authorizer authorizer -> AuthorizerLibrary.value(authorizer);
             case ResourceCheck check -> AuthorizerLibrary.value(check);
             case Integer number -> (long) number;
-            case String ignored -> given;
-            case Boolean ignored -> given;
-            case Long ignored -> given;
-            case Double ignored -> given;
-            case Null ignored -> given;
-            case Opaque ignored -> given;
-            case MapValue ignored -> given;
-            default -> throw new IllegalArgumentException("not a CEL value: " + given.getClass());
+            case String ignored -> input;
+            case Boolean ignored -> input;
+            case Long ignored -> input;
+            case Double ignored -> input;
+            case Null ignored -> input;
+            case Opaque ignored -> input;
+            case MapValue ignored -> input;
+            default -> throw new IllegalArgumentException("not a CEL value: " + input.getClass());
         };
     }
 

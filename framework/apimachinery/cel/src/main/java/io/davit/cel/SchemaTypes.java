@@ -25,13 +25,13 @@ import tools.jackson.databind.JsonNode;
  */
 final class SchemaTypes {
 
-    private static final long LONGEST_STRING = Type.LARGEST_REQUEST - 2;
-    private static final long LONGEST_TIME = 32;
-    private static final long LONGEST_DATE = 12;
+    private static final long MAX_STRING_LENGTH = Type.MAX_REQUEST_BYTES - 2;
+    private static final long MAX_TIME_LENGTH = 32;
+    private static final long MAX_DATE_LENGTH = 12;
     private static final String QUANTITY = "io.k8s.apimachinery.pkg.api.resource.Quantity";
 
     /** A shared instance, because most fields of most CRDs have this type. */
-    private static final Type PLAIN_STRING = Type.string(LONGEST_STRING);
+    private static final Type PLAIN_STRING = Type.string(MAX_STRING_LENGTH);
 
     /** The definitions being resolved. A recursive reference becomes an object without fields. */
     private final Set<String> open = new HashSet<>();
@@ -53,7 +53,7 @@ final class SchemaTypes {
     private @Nullable Type read(Schema schema, boolean root, String name) {
         String reference = schema.reference();
         if (reference.isEmpty()) {
-            return resolved(schema, root, name);
+            return resolve(schema, root, name);
         }
         // OpenAPI declares a quantity as a string or a number, and union types are not accessible
         if (reference.equals(QUANTITY)) {
@@ -62,15 +62,15 @@ final class SchemaTypes {
         if (!open.add(reference)) {
             return Type.object(name, Map.of());
         }
-        Type type = resolved(schema, root, name);
+        Type type = resolve(schema, root, name);
         open.remove(reference);
         return type;
     }
 
-    private @Nullable Type resolved(Schema schema, boolean root, String name) {
+    private @Nullable Type resolve(Schema schema, boolean root, String name) {
         if (schema.intOrString()) {
             return Type.builder(Type.Kind.INT_OR_STRING, SimpleType.DYN)
-                    .sizes(1, stringLength(schema, LONGEST_STRING))
+                    .sizes(1, stringLength(schema, MAX_STRING_LENGTH))
                     .nullable(schema.nullable())
                     .build();
         }
@@ -104,7 +104,7 @@ final class SchemaTypes {
         Long maxItems = schema.constraints().maxItems();
         return Type.builder(Type.Kind.LIST, ListType.create(element.celType()))
                 .element(element)
-                .sizes(2, maxItems == null ? LONGEST_STRING / (element.minimumSize() + 1) : notNegative(maxItems))
+                .sizes(2, maxItems == null ? MAX_STRING_LENGTH / (element.minimumSize() + 1) : notNegative(maxItems))
                 .nullable(schema.nullable())
                 .listKeys(
                         switch (schema.listType()) {
@@ -129,7 +129,7 @@ final class SchemaTypes {
                     .sizes(
                             2,
                             maxProperties == null
-                                    ? LONGEST_STRING / (element.minimumSize() + 6)
+                                    ? MAX_STRING_LENGTH / (element.minimumSize() + 6)
                                     : notNegative(maxProperties))
                     .nullable(schema.nullable())
                     .build();
@@ -174,13 +174,13 @@ final class SchemaTypes {
             all.put("metadata", metadata);
             return all;
         }
-        Schema own = all.get("metadata");
+        Schema declared = all.get("metadata");
         boolean complete = has(all, "kind", "string")
                 && has(all, "apiVersion", "string")
-                && own != null
-                && own.type().equals("object")
-                && has(own.properties(), "name", "string")
-                && has(own.properties(), "generateName", "string");
+                && declared != null
+                && declared.type().equals("object")
+                && has(declared.properties(), "name", "string")
+                && has(declared.properties(), "generateName", "string");
         if (!complete) {
             all.put("kind", string);
             all.put("apiVersion", string);
@@ -203,27 +203,27 @@ final class SchemaTypes {
         return switch (schema.format()) {
             case "byte" -> {
                 Long maxLength = schema.constraints().maxLength();
-                yield sized(
+                yield sizedType(
                         schema,
                         Type.Kind.BYTES,
                         SimpleType.BYTES,
                         2,
-                        maxLength == null ? LONGEST_STRING : notNegative(maxLength));
+                        maxLength == null ? MAX_STRING_LENGTH : notNegative(maxLength));
             }
-            case "duration" -> sized(schema, Type.Kind.DURATION, SimpleType.DURATION, 3, LONGEST_TIME);
-            case "date" -> sized(schema, Type.Kind.DATE, SimpleType.TIMESTAMP, LONGEST_DATE, LONGEST_DATE);
-            case "date-time" -> sized(schema, Type.Kind.TIMESTAMP, SimpleType.TIMESTAMP, 21, LONGEST_TIME);
+            case "duration" -> sizedType(schema, Type.Kind.DURATION, SimpleType.DURATION, 3, MAX_TIME_LENGTH);
+            case "date" -> sizedType(schema, Type.Kind.DATE, SimpleType.TIMESTAMP, MAX_DATE_LENGTH, MAX_DATE_LENGTH);
+            case "date-time" -> sizedType(schema, Type.Kind.TIMESTAMP, SimpleType.TIMESTAMP, 21, MAX_TIME_LENGTH);
             default -> {
                 long length = stringLength(
-                        schema, schema.enumeration().isEmpty() ? LONGEST_STRING : longest(schema.enumeration()));
-                yield length == LONGEST_STRING && !schema.nullable()
+                        schema, schema.enumeration().isEmpty() ? MAX_STRING_LENGTH : maxLength(schema.enumeration()));
+                yield length == MAX_STRING_LENGTH && !schema.nullable()
                         ? PLAIN_STRING
-                        : sized(schema, Type.Kind.STRING, SimpleType.STRING, 2, length);
+                        : sizedType(schema, Type.Kind.STRING, SimpleType.STRING, 2, length);
             }
         };
     }
 
-    private static Type sized(Schema schema, Type.Kind kind, CelType celType, long minimum, long maximum) {
+    private static Type sizedType(Schema schema, Type.Kind kind, CelType celType, long minimum, long maximum) {
         return Type.builder(kind, celType)
                 .sizes(minimum, maximum)
                 .nullable(schema.nullable())
@@ -231,12 +231,12 @@ final class SchemaTypes {
     }
 
     /** Schemas count characters, but costs count bytes, up to four per character. */
-    private static long stringLength(Schema schema, long otherwise) {
+    private static long stringLength(Schema schema, long fallback) {
         Long maxLength = schema.constraints().maxLength();
-        return maxLength == null ? otherwise : notNegative(maxLength) * 4;
+        return maxLength == null ? fallback : notNegative(maxLength) * 4;
     }
 
-    private static long longest(List<JsonNode> values) {
+    private static long maxLength(List<JsonNode> values) {
         return values.stream()
                 .filter(JsonNode::isString)
                 .mapToLong(value -> value.stringValue().getBytes(StandardCharsets.UTF_8).length)

@@ -46,7 +46,7 @@ public final class Type implements DeclaredType {
     }
 
     /** The maximum request size that Kubernetes assumes. */
-    static final long LARGEST_REQUEST = 3L * 1024 * 1024;
+    static final long MAX_REQUEST_BYTES = 3L * 1024 * 1024;
 
     static final long UNBOUNDED = Long.MAX_VALUE;
 
@@ -184,11 +184,11 @@ public final class Type implements DeclaredType {
         return switch (celType) {
             case ListType list -> list(of(list.elemType()));
             case MapType map -> map(of(map.keyType()), of(map.valueType()));
-            default -> known(celType);
+            default -> fromCelType(celType);
         };
     }
 
-    private static Type known(CelType celType) {
+    private static Type fromCelType(CelType celType) {
         for (Type type : List.of(DYN, NULL, BOOL, INT, UINT, DOUBLE, STRING, BYTES, TIMESTAMP, DURATION)) {
             if (type.celType.equals(celType)) {
                 return type;
@@ -240,7 +240,7 @@ public final class Type implements DeclaredType {
 
     /** Returns the maximum number of values of this type that fit into one request. */
     public long maxCardinality() {
-        return LARGEST_REQUEST / (minimumSize + 1);
+        return MAX_REQUEST_BYTES / (minimumSize + 1);
     }
 
     @Override
@@ -342,9 +342,9 @@ public final class Type implements DeclaredType {
             return this;
         }
 
-        Builder fields(Map<String, Type> escaped, Map<String, Type> named) {
+        Builder fields(Map<String, Type> escaped, Map<String, Type> fieldTypes) {
             fields = escaped;
-            members = named;
+            members = fieldTypes;
             return this;
         }
 

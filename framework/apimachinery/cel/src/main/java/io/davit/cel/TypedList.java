@@ -69,18 +69,18 @@ final class TypedList extends JsonList {
         @Override
         public ListValue plus(ListValue other) {
             List<Object> all = new ArrayList<>(elements);
-            Map<Object, Integer> places = new HashMap<>();
+            Map<Object, Integer> indexes = new HashMap<>();
             for (int i = 0; i < all.size(); i++) {
-                places.put(keyOf(all.get(i)), i);
+                indexes.put(keyOf(all.get(i)), i);
             }
             for (Object element : other) {
                 Object key = keyOf(element);
-                Integer place = places.get(key);
-                if (place == null) {
-                    places.put(key, all.size());
+                Integer index = indexes.get(key);
+                if (index == null) {
+                    indexes.put(key, all.size());
                     all.add(element);
-                } else if (keys instanceof Type.ListKeys.Map && place < elements.size()) {
-                    all.set(place, element);
+                } else if (keys instanceof Type.ListKeys.Map && index < elements.size()) {
+                    all.set(index, element);
                 } else if (keys instanceof Type.ListKeys.Map) {
                     all.add(element);
                 }
@@ -95,18 +95,18 @@ final class TypedList extends JsonList {
                 return false;
             }
             if (keys instanceof Type.ListKeys.Set) {
-                Set<Object> mine = new HashSet<>(elements);
+                Set<Object> ownElements = new HashSet<>(elements);
                 for (Object element : other) {
-                    if (!mine.contains(element)) {
+                    if (!ownElements.contains(element)) {
                         return false;
                     }
                 }
                 return true;
             }
-            Map<Object, Object> mine = new HashMap<>();
-            elements.forEach(element -> mine.put(keyOf(element), element));
+            Map<Object, Object> ownElements = new HashMap<>();
+            elements.forEach(element -> ownElements.put(keyOf(element), element));
             for (Object element : other) {
-                Object found = mine.get(keyOf(element));
+                Object found = ownElements.get(keyOf(element));
                 if (found == null) {
                     return false;
                 }

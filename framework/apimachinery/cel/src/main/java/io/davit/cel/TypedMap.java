@@ -30,7 +30,7 @@ final class TypedMap extends JsonMap {
         return type.kind() != Type.Kind.DYN;
     }
 
-    private boolean named() {
+    private boolean hasNamedFields() {
         return type.kind() == Type.Kind.OBJECT && !type.members().isEmpty();
     }
 
@@ -43,7 +43,7 @@ final class TypedMap extends JsonMap {
             JsonNode value = node().get(name);
             return value == null ? null : JsonValues.plain(value);
         }
-        if (!named()) {
+        if (!hasNamedFields()) {
             JsonNode value = node().get(name);
             return value == null || type.element() == null ? null : JsonValues.of(value, type.element());
         }
@@ -60,7 +60,7 @@ final class TypedMap extends JsonMap {
     public Iterable<Object> keys() {
         List<Object> keys = new ArrayList<>(node().size());
         for (String name : node().propertyNames()) {
-            if (!named()) {
+            if (!hasNamedFields()) {
                 keys.add(name);
             } else if (type.member(name) != null) {
                 String escaped = Escaping.escape(name);
@@ -82,7 +82,7 @@ final class TypedMap extends JsonMap {
         }
         for (Map.Entry<String, JsonNode> entry : node().properties()) {
             String name = entry.getKey();
-            if (named() ? type.member(name) == null : type.element() == null) {
+            if (hasNamedFields() ? type.member(name) == null : type.element() == null) {
                 if (!(other instanceof TypedMap map)) {
                     return Failure.NO_SUCH_OVERLOAD;
                 }
@@ -92,13 +92,13 @@ final class TypedMap extends JsonMap {
                 }
                 continue;
             }
-            Object mine = find(name);
+            Object ownValue = find(name);
             Object theirs = other.find(name);
-            if ((mine == null) != (theirs == null)) {
+            if ((ownValue == null) != (theirs == null)) {
                 return false;
             }
-            if (mine != null && theirs != null) {
-                Object equal = Equality.equal(mine, theirs);
+            if (ownValue != null && theirs != null) {
+                Object equal = Equality.equal(ownValue, theirs);
                 if (equal != Boolean.TRUE) {
                     return equal;
                 }

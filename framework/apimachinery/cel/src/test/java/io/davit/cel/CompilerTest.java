@@ -61,14 +61,14 @@ class CompilerTest {
     }
 
     @Test
-    void tellsErrorsInGosWords() {
+    void reportsErrorsWithCelGoMessages() {
         assertThat(eval("self.n > 1", "{}")).isEqualTo(new Outcome.Failed("no such key: n"));
         assertThat(eval("self.l[3] == 'x'", "{\"l\":[]}")).isEqualTo(new Outcome.Failed("index out of bounds: 3"));
         assertThat(eval("1 / self.n == 1", "{\"n\":0}")).isEqualTo(new Outcome.Failed("division by zero"));
     }
 
     @Test
-    void tellsFaultsWithTheirPlace() {
+    void reportsErrorsWithTheirPosition() {
         assertThat(Compiler.compile("self.n && self.b", SELF))
                 .isEqualTo(new Compilation.Rejected(
                         Compilation.Stage.CHECK,

@@ -40,7 +40,7 @@ class DeviceFactsTest {
                 "'gpu.example.com' in device.attributes | true",
                 "device.allowMultipleAllocations | false"
             })
-    void expressionsReadWhatADriverTells(String expression, boolean matches) {
+    void expressionsReadDeviceAttributes(String expression, boolean matches) {
         assertThat(Compiler.compile(expression, DeviceFacts.DECLARATIONS, DeviceFacts.RESULTS))
                 .isInstanceOfSatisfying(
                         Compilation.Compiled.class,

@@ -22,10 +22,10 @@ import tools.jackson.databind.node.ObjectNode;
 class FactsTest {
 
     @TestFactory
-    Stream<DynamicNode> expressions() throws IOException {
+    Stream<DynamicNode> evaluatesExpressionsAsRecorded() throws IOException {
         JsonNode suites;
-        try (InputStream facts = Objects.requireNonNull(FactsTest.class.getResourceAsStream("facts.json"))) {
-            suites = Json.mapper().readTree(facts);
+        try (InputStream stream = Objects.requireNonNull(FactsTest.class.getResourceAsStream("facts.json"))) {
+            suites = Json.mapper().readTree(stream);
         }
         return suites.valueStream().flatMap(suite -> {
             Type self = suite.path("dyn").booleanValue()

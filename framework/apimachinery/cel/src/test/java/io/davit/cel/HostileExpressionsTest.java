@@ -40,33 +40,33 @@ class HostileExpressionsTest {
     }
 
     @Test
-    void refusesLongTexts() {
+    void rejectsLongExpressions() {
         assertThat(outcome("x".repeat(100_001)))
                 .isEqualTo("compilation failed: ERROR: <input>:-1:0: expression code point size exceeds limit: "
                         + "size: 100001, limit 100000");
     }
 
     @Test
-    void refusesDeepNesting() {
-        String refused = "compilation failed: ERROR: <input>:-1:0: expression recursion limit exceeded: 250";
+    void rejectsDeepNesting() {
+        String rejected = "compilation failed: ERROR: <input>:-1:0: expression recursion limit exceeded: 250";
         assertThat(outcome("(".repeat(200) + "self.n" + ")".repeat(200))).isEqualTo("5");
-        assertThat(outcome("(".repeat(260) + "self.n" + ")".repeat(260))).isEqualTo(refused);
-        assertThat(outcome("[".repeat(260) + "1" + "]".repeat(260))).isEqualTo(refused);
-        assertThat(outcome("{".repeat(300))).isEqualTo(refused);
+        assertThat(outcome("(".repeat(260) + "self.n" + ")".repeat(260))).isEqualTo(rejected);
+        assertThat(outcome("[".repeat(260) + "1" + "]".repeat(260))).isEqualTo(rejected);
+        assertThat(outcome("{".repeat(300))).isEqualTo(rejected);
     }
 
     @Test
-    void refusesLongChains() {
-        String refused = "compilation failed: ERROR: <input>:-1:0: max recursion depth exceeded";
+    void rejectsLongChains() {
+        String rejected = "compilation failed: ERROR: <input>:-1:0: max recursion depth exceeded";
         assertThat(outcome("self.n" + " + self.n".repeat(240))).isEqualTo("1205");
-        assertThat(outcome("self.n" + " + self.n".repeat(260))).isEqualTo(refused);
-        assertThat(outcome("self.l" + "[0]".repeat(300))).isEqualTo(refused);
-        assertThat(outcome("self.s" + ".a".repeat(300))).isEqualTo(refused);
-        assertThat(outcome("self.s" + ".size()".repeat(300))).isEqualTo(refused);
+        assertThat(outcome("self.n" + " + self.n".repeat(260))).isEqualTo(rejected);
+        assertThat(outcome("self.l" + "[0]".repeat(300))).isEqualTo(rejected);
+        assertThat(outcome("self.s" + ".a".repeat(300))).isEqualTo(rejected);
+        assertThat(outcome("self.s" + ".size()".repeat(300))).isEqualTo(rejected);
     }
 
     @Test
-    void takesLongDecisions() {
+    void acceptsLongConditionals() {
         assertThat(outcome("self.n == 1 || ".repeat(3000) + "self.n == 5")).isEqualTo("true");
         assertThat(outcome("!".repeat(1001) + "(self.n == 1)")).isEqualTo("true");
         assertThat(outcome("self.n > 0 " + "&& (self.n > 0 ".repeat(240) + ")".repeat(240)))
@@ -74,12 +74,12 @@ class HostileExpressionsTest {
     }
 
     @Test
-    void refusesPatternsThatGrow() {
-        String refused = "compilation failed: ERROR: <input>:1:16: invalid matches argument";
-        assertThat(outcome("self.s.matches('(a{1000}){1000}')")).isEqualTo(refused);
-        assertThat(outcome("self.s.matches('((a{100}){100}){100}')")).isEqualTo(refused);
+    void rejectsExplosivePatterns() {
+        String rejected = "compilation failed: ERROR: <input>:1:16: invalid matches argument";
+        assertThat(outcome("self.s.matches('(a{1000}){1000}')")).isEqualTo(rejected);
+        assertThat(outcome("self.s.matches('((a{100}){100}){100}')")).isEqualTo(rejected);
         assertThat(outcome("self.s.matches('" + "(".repeat(1100) + "a" + ")".repeat(1100) + "')"))
-                .isEqualTo(refused);
+                .isEqualTo(rejected);
         assertThat(outcome("self.s.matches('" + "a".repeat(30_000) + "')")).isEqualTo("false");
         assertThat(outcome("self.s.matches('(a*)*(a*)*(b*)*c$')")).isEqualTo("true");
     }

@@ -30,7 +30,7 @@ class PatchTypesTest {
     }
 
     @Test
-    void makesApplyConfigurations() {
+    void createsApplyConfigurations() {
         assertThat(value(
                         "Object{metadata: Object.metadata{labels: {'a': 'b'}}, spec: Object.spec{list: object.a + [2]}}",
                         List.of(Type.OBJECT_PATCH)))
@@ -38,7 +38,7 @@ class PatchTypesTest {
     }
 
     @Test
-    void makesOperationsOfJsonPatches() {
+    void createsOperationsOfJsonPatches() {
         assertThat(value(
                         "[JSONPatch{op: 'add', path: '/x/' + jsonpatch.escapeKey('a/b~c'), value: Object.x{y: 1}}]",
                         OPERATIONS))
@@ -46,14 +46,14 @@ class PatchTypesTest {
     }
 
     @Test
-    void makesNumbersAsAParserReadsThem() {
+    void createsTheSameNumberNodesAsTheParser() {
         Compilation compiled = Compiler.compile("[1, 4294967296]", Declarations.none());
         Outcome outcome = ((Compilation.Compiled) compiled).program().evaluate(Map.of(), Budget.perObject());
         assertThat(((Outcome.Result) outcome).value().toJson()).isEqualTo(Json.parse("[1,4294967296]"));
     }
 
     @Test
-    void refusesOtherTypesOfResults() {
+    void rejectsOtherTypesOfResults() {
         assertThat(fault("Object.spec{}", List.of(Type.OBJECT_PATCH))).isEqualTo("but got Object.spec");
         assertThat(fault("[]", OPERATIONS)).isEqualTo("but got list(dyn)");
         assertThat(fault("JSONPatch{op: 'add', path: '/a', value: 1}", OPERATIONS))
@@ -62,7 +62,7 @@ class PatchTypesTest {
     }
 
     @Test
-    void refusesWrongFields() {
+    void rejectsWrongFields() {
         assertThat(fault("[JSONPatch{op: 1}]", OPERATIONS))
                 .isEqualTo("ERROR: <input>:1:14: expected type of field 'op' is 'string' but provided type is 'int'");
         assertThat(fault("[JSONPatch{operation: 'add'}]", OPERATIONS))

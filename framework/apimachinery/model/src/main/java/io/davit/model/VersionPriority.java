@@ -17,7 +17,7 @@ public final class VersionPriority {
     public static final Comparator<String> BEST_FIRST = (one, other) -> compare(read(one), read(other));
 
     /** Each number has at most nine digits, so that it fits an int. Longer versions sort as ordinary names. */
-    private static final Pattern FORM = Pattern.compile("v([1-9][0-9]{0,8})(?:(alpha|beta)([1-9][0-9]{0,8}))?");
+    private static final Pattern PATTERN = Pattern.compile("v([1-9][0-9]{0,8})(?:(alpha|beta)([1-9][0-9]{0,8}))?");
 
     private VersionPriority() {}
 
@@ -31,7 +31,7 @@ public final class VersionPriority {
     }
 
     private static Read read(String version) {
-        Matcher matcher = FORM.matcher(version);
+        Matcher matcher = PATTERN.matcher(version);
         if (!matcher.matches()) {
             return new Read(version, 0, 0, 0);
         }

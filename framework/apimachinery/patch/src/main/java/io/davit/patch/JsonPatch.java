@@ -90,7 +90,7 @@ public final class JsonPatch {
         try {
             return apply(object);
         } catch (Misfit e) {
-            throw PatchErrors.unfit();
+            throw PatchErrors.notApplicable();
         }
     }
 
@@ -99,7 +99,7 @@ public final class JsonPatch {
         try {
             return new Result.Patched(apply(object));
         } catch (Misfit e) {
-            return e.test ? new Result.TestFailed() : new Result.Unfit(e.why());
+            return e.test ? new Result.TestFailed() : new Result.Unfit(e.reason());
         }
     }
 
@@ -107,7 +107,7 @@ public final class JsonPatch {
         Run run = new Run(object.deepCopy());
         operations.forEach(run::apply);
         if (run.root instanceof ObjectNode result) {
-            return JsonTrees.withinDepth(result);
+            return JsonTrees.checkDepth(result);
         }
         throw PatchErrors.noObject(run.root);
     }
@@ -131,22 +131,22 @@ public final class JsonPatch {
 
         private final boolean test;
 
-        Misfit(String why, boolean test) {
-            super(why, null, false, false);
+        Misfit(String reason, boolean test) {
+            super(reason, null, false, false);
             this.test = test;
         }
 
-        String why() {
-            String why = getMessage();
-            return why == null ? "" : why;
+        String reason() {
+            String reason = getMessage();
+            return reason == null ? "" : reason;
         }
 
-        static Misfit of(String why) {
-            return new Misfit(why, false);
+        static Misfit of(String reason) {
+            return new Misfit(reason, false);
         }
 
-        static Misfit missing(String why) {
-            return of(why + ": missing value");
+        static Misfit missing(String reason) {
+            return of(reason + ": missing value");
         }
     }
 
@@ -154,8 +154,8 @@ public final class JsonPatch {
     public String shown(ObjectNode object) {
         Run run = new Run(object.deepCopy());
         operations.forEach(run::apply);
-        run.opened.add(run.root);
-        return PatchPrinter.json(run.root, run.opened);
+        run.traversed.add(run.root);
+        return PatchPrinter.json(run.root, run.traversed);
     }
 
     private record Operation(String op, boolean hasFrom, String from, boolean hasPath, String path, JsonNode value) {
@@ -195,10 +195,10 @@ public final class JsonPatch {
     private static final class Run {
 
         /** The objects that paths have traversed. */
-        private final Set<JsonNode> opened = Collections.newSetFromMap(new IdentityHashMap<>());
+        private final Set<JsonNode> traversed = Collections.newSetFromMap(new IdentityHashMap<>());
 
         private JsonNode root;
-        private int copied;
+        private int copiedBytes;
 
         Run(ObjectNode root) {
             this.root = root;
@@ -232,7 +232,7 @@ public final class JsonPatch {
         }
 
         private static void add(JsonNode parent, String path, JsonNode value, String error) {
-            String key = Pointer.last(path);
+            String key = Pointer.lastSegment(path);
             switch (parent) {
                 case ObjectNode object -> object.set(key, value);
                 case ArrayNode array ->
@@ -258,7 +258,7 @@ public final class JsonPatch {
         }
 
         private static void remove(JsonNode parent, String path, String error) {
-            String key = Pointer.last(path);
+            String key = Pointer.lastSegment(path);
             switch (parent) {
                 case ObjectNode object when object.has(key) -> object.remove(key);
                 case ArrayNode array -> array.remove(index(key, array.size(), error));
@@ -274,7 +274,7 @@ public final class JsonPatch {
                 root = value;
                 return;
             }
-            String key = Pointer.last(path);
+            String key = Pointer.lastSegment(path);
             switch (parent(path, "replace operation does not apply: doc is missing path: " + path)) {
                 case ObjectNode object -> object.set(key, value);
                 case ArrayNode array ->
@@ -290,7 +290,7 @@ public final class JsonPatch {
 
         private void move(String from, String path) {
             JsonNode source = parent(from, "move operation does not apply: doc is missing from path: " + from);
-            String error = "error in move for path: '" + Pointer.last(from) + "': ";
+            String error = "error in move for path: '" + Pointer.lastSegment(from) + "': ";
             JsonNode moved = member(source, from, error);
             remove(source, from, error);
             add(
@@ -305,10 +305,10 @@ public final class JsonPatch {
                     parent(from, "copy operation does not apply: doc is missing from path: " + from),
                     from,
                     "error in copy for from: '" + from + "': ");
-            copied = JsonTrees.measure(source, copied, MAX_COPIED_BYTES);
+            copiedBytes = JsonTrees.measure(source, copiedBytes, MAX_COPIED_BYTES);
             JsonNode into = parent(path, "copy operation does not apply: doc is missing destination path: " + path);
             // As in Go, the copy has sorted keys in the objects that earlier paths have traversed.
-            add(into, path, PatchPrinter.arranged(source, opened), "error while adding value during copy: ");
+            add(into, path, PatchPrinter.withSortedKeys(source, traversed), "error while adding value during copy: ");
         }
 
         private void test(String path, JsonNode value) {
@@ -325,7 +325,7 @@ public final class JsonPatch {
 
         /** Returns the value at the last segment of a path, or null if the member is absent. */
         private static JsonNode member(JsonNode parent, String path, String error) {
-            JsonNode found = child(parent, Pointer.last(path), error);
+            JsonNode found = child(parent, Pointer.lastSegment(path), error);
             return found == null ? NullNode.getInstance() : found;
         }
 
@@ -333,13 +333,13 @@ public final class JsonPatch {
         private JsonNode parent(String path, String missing) {
             JsonNode at = root;
             for (String part : Pointer.parents(path, () -> Misfit.missing(missing))) {
-                opened.add(at);
+                traversed.add(at);
                 at = at instanceof ArrayNode array && !isIndex(part, array.size()) ? null : child(at, part, missing);
                 if (at == null || !at.isContainer()) {
                     throw Misfit.missing(missing);
                 }
             }
-            opened.add(at);
+            traversed.add(at);
             return at;
         }
 
@@ -365,10 +365,10 @@ public final class JsonPatch {
         }
 
         private static int index(String key, int size, String error) {
-            String why = isNumber(key)
+            String reason = isNumber(key)
                     ? "Unable to access invalid index: " + key + ": invalid index referenced"
                     : "strconv.Atoi: parsing " + Json.quote(key) + ": invalid syntax";
-            return Pointer.index(key, size, () -> Misfit.of(error + why));
+            return Pointer.index(key, size, () -> Misfit.of(error + reason));
         }
     }
 }

@@ -17,46 +17,46 @@ final class JsonTrees {
     }
 
     /**
-     * Returns {@code so} plus the approximate JSON size of a tree. Rejects a total above {@code max} and excessive
+     * Returns {@code total} plus the approximate JSON size of a tree. Rejects a total above {@code max} and excessive
      * nesting.
      */
-    static int measure(JsonNode node, int so, int max) {
-        return measure(node, so, max, 0);
+    static int measure(JsonNode node, int total, int max) {
+        return measure(node, total, max, 0);
     }
 
     /** Returns the tree, or rejects it if it exceeds the maximum nesting depth. */
-    static ObjectNode withinDepth(ObjectNode tree) {
+    static ObjectNode checkDepth(ObjectNode tree) {
         measure(tree, 0, Integer.MAX_VALUE, 0);
         return tree;
     }
 
-    private static int measure(JsonNode node, int so, int max, int depth) {
+    private static int measure(JsonNode node, int total, int max, int depth) {
         if (depth > Json.MAX_DEPTH) {
-            throw PatchErrors.unfit();
+            throw PatchErrors.notApplicable();
         }
-        long bytes = so;
+        long bytes = total;
         switch (node) {
             case ObjectNode object -> {
                 bytes += 2;
                 for (Map.Entry<String, JsonNode> member : object.properties()) {
                     bytes += member.getKey().length() + 4L;
-                    bytes = measure(member.getValue(), checked(bytes, max), max, depth + 1);
+                    bytes = measure(member.getValue(), checkSize(bytes, max), max, depth + 1);
                 }
             }
             case ArrayNode array -> {
                 bytes += 2;
                 for (JsonNode element : array) {
-                    bytes = measure(element, checked(bytes + 1, max), max, depth + 1);
+                    bytes = measure(element, checkSize(bytes + 1, max), max, depth + 1);
                 }
             }
             default -> bytes += node.isString() ? node.stringValue().length() + 2L : 5;
         }
-        return checked(bytes, max);
+        return checkSize(bytes, max);
     }
 
-    private static int checked(long bytes, int max) {
+    private static int checkSize(long bytes, int max) {
         if (bytes > max) {
-            throw PatchErrors.unfit();
+            throw PatchErrors.notApplicable();
         }
         return (int) bytes;
     }

@@ -82,8 +82,8 @@ public final class MergePatch {
     private static void open(ObjectNode into, ObjectNode patch, Set<JsonNode> opened) {
         opened.add(into);
         for (Map.Entry<String, JsonNode> member : patch.properties()) {
-            JsonNode present = into.get(member.getKey());
-            if (!(present instanceof ObjectNode below)) {
+            JsonNode existing = into.get(member.getKey());
+            if (!(existing instanceof ObjectNode below)) {
                 PatchPrinter.openAll(member.getValue(), opened);
             } else if (member.getValue() instanceof ObjectNode deeper) {
                 open(below, deeper, opened);

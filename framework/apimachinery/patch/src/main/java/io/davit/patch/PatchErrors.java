@@ -23,43 +23,46 @@ final class PatchErrors {
         }
     }
 
-    static ApiException undecodable(String why) {
-        return ApiException.badRequest("error decoding patch: " + why);
+    static ApiException undecodable(String reason) {
+        return ApiException.badRequest("error decoding patch: " + reason);
     }
 
     /** The patch has the wrong JSON type for {@code goType}. */
     static ApiException wrongType(JsonNode actual, String goType) {
-        return undecodable(wrong(actual, goType));
+        return undecodable(unmarshalMessage(actual, goType));
     }
 
     /** Like {@code wrongType}, for cases where Kubernetes reports only the decoder's message. */
     static ApiException wrongRoot(JsonNode actual, String goType) {
-        return ApiException.badRequest(wrong(actual, goType));
+        return ApiException.badRequest(unmarshalMessage(actual, goType));
     }
 
-    private static String wrong(JsonNode actual, String goType) {
+    private static String unmarshalMessage(JsonNode actual, String goType) {
         return "json: cannot unmarshal " + typeWord(actual) + " into Go " + goType;
     }
 
     /** The patch is well-formed but cannot be applied. kube-apiserver gives no further details. */
-    static ApiException unfit() {
+    static ApiException notApplicable() {
         return new ApiException(
                 Reason.INVALID,
                 "the server rejected our request due to an error in our request",
                 Details.of("", "", ""));
     }
 
-    /** Like {@link #unfit()}, with a specific message. */
-    static ApiException unfit(String why) {
-        return new ApiException(Reason.INVALID, why, Details.NONE);
+    /** Like {@link #notApplicable()}, with a specific message. */
+    static ApiException notApplicable(String reason) {
+        return new ApiException(Reason.INVALID, reason, Details.NONE);
     }
 
     /** The patched document is not a JSON object. */
     static ApiException noObject(JsonNode result) {
-        String shown = Json.quote(Json.text(result));
-        String why = "json: cannot unmarshal " + typeWord(result) + " into an object";
+        String quoted = Json.quote(Json.text(result));
+        String reason = "json: cannot unmarshal " + typeWord(result) + " into an object";
         return ApiException.invalid(
-                "", "", "", List.of(new Cause("FieldValueInvalid", "Invalid value: " + shown + ": " + why, "patch")));
+                "",
+                "",
+                "",
+                List.of(new Cause("FieldValueInvalid", "Invalid value: " + quoted + ": " + reason, "patch")));
     }
 
     private static String typeWord(JsonNode node) {

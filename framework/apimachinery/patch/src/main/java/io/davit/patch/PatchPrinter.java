@@ -16,13 +16,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class PatchPrinter {
 
-    private static final int LARGEST_EXPONENT = 21;
+    private static final int MAX_EXPONENT = 21;
 
     private PatchPrinter() {}
 
     /** Returns compact, HTML-escaped JSON in which the members of the given objects are sorted. */
     static String json(JsonNode document, Set<JsonNode> opened) {
-        return Json.text(arranged(document, opened))
+        return Json.text(withSortedKeys(document, opened))
                 .replace("<", "\\u003c")
                 .replace(">", "\\u003e")
                 .replace("&", "\\u0026")
@@ -31,21 +31,22 @@ final class PatchPrinter {
     }
 
     /** Returns a copy in which the given objects have sorted keys. */
-    static JsonNode arranged(JsonNode node, Set<JsonNode> opened) {
+    static JsonNode withSortedKeys(JsonNode node, Set<JsonNode> opened) {
         return switch (node) {
             case ObjectNode object -> {
                 ObjectNode result = Json.object();
                 Map<String, JsonNode> members = opened.contains(object) ? sorted(object) : null;
                 if (members == null) {
-                    object.properties().forEach(each -> result.set(each.getKey(), arranged(each.getValue(), opened)));
+                    object.properties()
+                            .forEach(each -> result.set(each.getKey(), withSortedKeys(each.getValue(), opened)));
                 } else {
-                    members.forEach((key, value) -> result.set(key, arranged(value, opened)));
+                    members.forEach((key, value) -> result.set(key, withSortedKeys(value, opened)));
                 }
                 yield result;
             }
             case ArrayNode array -> {
                 ArrayNode result = Json.array();
-                array.forEach(each -> result.add(arranged(each, opened)));
+                array.forEach(each -> result.add(withSortedKeys(each, opened)));
                 yield result;
             }
             default -> node;
@@ -67,14 +68,14 @@ final class PatchPrinter {
     }
 
     /** Formats a tree as Go prints it, such as {@code map[a:1 b:[x <nil>]]}. */
-    static String printed(JsonNode node) {
+    static String print(JsonNode node) {
         return switch (node) {
             case ObjectNode object ->
                 sorted(object).entrySet().stream()
-                        .map(each -> each.getKey() + ":" + printed(each.getValue()))
+                        .map(each -> each.getKey() + ":" + print(each.getValue()))
                         .collect(Collectors.joining(" ", "map[", "]"));
             case ArrayNode array ->
-                array.valueStream().map(PatchPrinter::printed).collect(Collectors.joining(" ", "[", "]"));
+                array.valueStream().map(PatchPrinter::print).collect(Collectors.joining(" ", "[", "]"));
             default ->
                 node.isNull() ? "<nil>" : node.isFloatingPointNumber() ? number(node.doubleValue()) : node.asString("");
         };
@@ -87,7 +88,7 @@ final class PatchPrinter {
         }
         BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         int exponent = exact.precision() - exact.scale() - 1;
-        if (exponent >= -4 && exponent < LARGEST_EXPONENT) {
+        if (exponent >= -4 && exponent < MAX_EXPONENT) {
             return exact.toPlainString();
         }
         String digits = exact.unscaledValue().abs().toString();

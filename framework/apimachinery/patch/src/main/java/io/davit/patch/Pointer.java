@@ -10,39 +10,39 @@ final class Pointer {
     private Pointer() {}
 
     /** Returns the unescaped names between the first and the last slash. A path without a slash is rejected. */
-    static List<String> parents(String path, Supplier<? extends RuntimeException> refusal) {
+    static List<String> parents(String path, Supplier<? extends RuntimeException> rejection) {
         int start = path.indexOf('/');
         if (start < 0) {
-            throw refusal.get();
+            throw rejection.get();
         }
         List<String> parts = new ArrayList<>();
         for (int end = path.indexOf('/', start + 1); end >= 0; end = path.indexOf('/', start + 1)) {
-            parts.add(unescaped(path.substring(start + 1, end)));
+            parts.add(unescape(path.substring(start + 1, end)));
             start = end;
         }
         return parts;
     }
 
     /** Returns the unescaped last segment. */
-    static String last(String path) {
-        return unescaped(path.substring(path.lastIndexOf('/') + 1));
+    static String lastSegment(String path) {
+        return unescape(path.substring(path.lastIndexOf('/') + 1));
     }
 
     /** Parses an index below {@code size}. Negative indexes count from the end. */
-    static int index(String key, int size, Supplier<? extends RuntimeException> refusal) {
+    static int index(String key, int size, Supplier<? extends RuntimeException> rejection) {
         int index;
         try {
             index = Integer.parseInt(key);
         } catch (NumberFormatException e) {
-            throw refusal.get();
+            throw rejection.get();
         }
         if (index < -size || index >= size) {
-            throw refusal.get();
+            throw rejection.get();
         }
         return index < 0 ? index + size : index;
     }
 
-    private static String unescaped(String part) {
+    private static String unescape(String part) {
         return part.indexOf('~') < 0 ? part : part.replace("~1", "/").replace("~0", "~");
     }
 }

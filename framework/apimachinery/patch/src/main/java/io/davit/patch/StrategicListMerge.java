@@ -46,10 +46,10 @@ final class StrategicListMerge {
         List<JsonNode> old = StrategicMergePatch.elements(live);
         List<JsonNode> changes = StrategicMergePatch.elements(patch);
         if (!holdsMaps(live, patch)) {
-            return arranged(distinct(live, patch), changes, old);
+            return reorder(distinct(live, patch), changes, old);
         }
         if (key.isEmpty()) {
-            throw PatchErrors.unfit("cannot merge lists without merge key");
+            throw PatchErrors.notApplicable("cannot merge lists without merge key");
         }
         Set<Object> deleted = new HashSet<>();
         boolean replace = false;
@@ -62,8 +62,9 @@ final class StrategicListMerge {
                 switch (directive.asString("")) {
                     case "delete" -> deleted.add(keyOf(change));
                     case "replace" -> replace = true;
-                    case "merge" -> throw PatchErrors.unfit("merging lists cannot yet be specified in the patch");
-                    default -> throw PatchErrors.unfit("unknown patch type in a list: " + Json.text(directive));
+                    case "merge" ->
+                        throw PatchErrors.notApplicable("merging lists cannot yet be specified in the patch");
+                    default -> throw PatchErrors.notApplicable("unknown patch type in a list: " + Json.text(directive));
                 }
             }
         }
@@ -72,19 +73,19 @@ final class StrategicListMerge {
             return list(plain);
         }
         old.removeIf(each -> each.has(key) && deleted.contains(keyOf(each)));
-        return arranged(mergeMaps(old, plain), plain, old);
+        return reorder(mergeMaps(old, plain), plain, old);
     }
 
-    /** Returns the list without the values in {@code gone}. */
-    ArrayNode delete(ArrayNode live, ArrayNode gone) {
-        if (live.isEmpty() && gone.isEmpty()) {
+    /** Returns the list without the values in {@code deletions}. */
+    ArrayNode delete(ArrayNode live, ArrayNode deletions) {
+        if (live.isEmpty() && deletions.isEmpty()) {
             return live;
         }
-        if (holdsMaps(live, gone)) {
-            return merge(live, gone);
+        if (holdsMaps(live, deletions)) {
+            return merge(live, deletions);
         }
         Set<Object> values = new HashSet<>();
-        gone.forEach(value -> values.add(JsonTrees.scalar(value)));
+        deletions.forEach(value -> values.add(JsonTrees.scalar(value)));
         ArrayNode left = Json.array();
         live.forEach(value -> {
             if (!values.contains(JsonTrees.scalar(value))) {
@@ -95,15 +96,15 @@ final class StrategicListMerge {
     }
 
     /** Merges both lists and sorts the result by {@code order}. At least one list must be present. */
-    ArrayNode ordered(@Nullable ArrayNode live, @Nullable ArrayNode patch, ArrayNode order, boolean merges) {
-        List<JsonNode> wanted = StrategicMergePatch.elements(order);
+    ArrayNode mergeWithOrder(@Nullable ArrayNode live, @Nullable ArrayNode patch, ArrayNode order, boolean merges) {
+        List<JsonNode> desired = StrategicMergePatch.elements(order);
         if (patch != null) {
-            checkOrder(patch, wanted);
+            checkOrder(patch, desired);
         }
         if ((live == null || live.isEmpty()) && (patch == null || patch.isEmpty())) {
-            throw PatchErrors.unfit("no elements in any of the given slices");
+            throw PatchErrors.notApplicable("no elements in any of the given slices");
         }
-        List<JsonNode> old = remembered(live, patch);
+        List<JsonNode> old = liveOrder(live, patch);
         ArrayNode merged;
         if (patch == null) {
             merged = live == null ? Json.array() : live;
@@ -119,25 +120,25 @@ final class StrategicListMerge {
         if (!key.isEmpty()) {
             holdsMaps(merged, order);
         }
-        return arranged(StrategicMergePatch.elements(merged), wanted, old);
+        return reorder(StrategicMergePatch.elements(merged), desired, old);
     }
 
     /**
      * Returns the live elements in the order that applies to those the patch does not order. Kubernetes merges in
      * place, so new elements take the positions of deleted ones.
      */
-    private List<JsonNode> remembered(@Nullable ArrayNode live, @Nullable ArrayNode patch) {
+    private List<JsonNode> liveOrder(@Nullable ArrayNode live, @Nullable ArrayNode patch) {
         List<JsonNode> old = StrategicMergePatch.elements(live);
         if (key.isEmpty() || patch == null || old.isEmpty()) {
             return old;
         }
         Set<Object> deleted = new HashSet<>();
         List<JsonNode> added = new ArrayList<>();
-        Set<Object> known = places(old).keySet();
+        Set<Object> liveKeys = indexByKey(old).keySet();
         for (JsonNode change : patch) {
             if (isDeletion(change)) {
                 deleted.add(identity(change));
-            } else if (change.has(key) && !known.contains(identity(change))) {
+            } else if (change.has(key) && !liveKeys.contains(identity(change))) {
                 added.add(change);
             }
         }
@@ -155,46 +156,46 @@ final class StrategicListMerge {
      * Checks that the patch's elements all appear in the order list, in the same sequence. Replace directives are
      * ignored unless they come last.
      */
-    private void checkOrder(ArrayNode patch, List<JsonNode> wanted) {
-        if (wanted.isEmpty()) {
+    private void checkOrder(ArrayNode patch, List<JsonNode> desired) {
+        if (desired.isEmpty()) {
             return;
         }
-        List<JsonNode> given =
+        List<JsonNode> patchItems =
                 patch.valueStream().filter(each -> !isDeletion(each)).toList();
         int next = 0;
         int at = 0;
-        while (next < given.size() && at < wanted.size()) {
-            JsonNode each = given.get(next);
+        while (next < patchItems.size() && at < desired.size()) {
+            JsonNode each = patchItems.get(next);
             if (each.has(DIRECTIVE)) {
                 next++;
             } else {
-                next += identity(wanted.get(at)).equals(identity(each)) ? 1 : 0;
+                next += identity(desired.get(at)).equals(identity(each)) ? 1 : 0;
                 at++;
             }
         }
-        if (next < given.size()) {
-            throw PatchErrors.unfit("The order in patch list:\n" + Json.text(patch)
-                    + "\n doesn't match $setElementOrder list:\n" + Json.text(list(wanted)) + "\n");
+        if (next < patchItems.size()) {
+            throw PatchErrors.notApplicable("The order in patch list:\n" + Json.text(patch)
+                    + "\n doesn't match $setElementOrder list:\n" + Json.text(list(desired)) + "\n");
         }
     }
 
     private List<JsonNode> mergeMaps(List<JsonNode> old, List<JsonNode> changes) {
         List<JsonNode> all = new ArrayList<>(old);
-        Map<Object, Integer> places = new HashMap<>();
+        Map<Object, Integer> indexes = new HashMap<>();
         for (int i = 0; i < all.size(); i++) {
             if (all.get(i).has(key)) {
-                places.putIfAbsent(keyOf(all.get(i)), i);
+                indexes.putIfAbsent(keyOf(all.get(i)), i);
             }
         }
         for (JsonNode change : changes) {
-            Integer place = places.putIfAbsent(keyOf(change), all.size());
-            if (place == null) {
+            Integer index = indexes.putIfAbsent(keyOf(change), all.size());
+            if (index == null) {
                 all.add(change);
             } else {
                 all.set(
-                        place,
+                        index,
                         StrategicMergePatch.mergeMap(
-                                (ObjectNode) all.get(place), (ObjectNode) change.deepCopy(), element));
+                                (ObjectNode) all.get(index), (ObjectNode) change.deepCopy(), element));
             }
         }
         return all;
@@ -204,19 +205,19 @@ final class StrategicListMerge {
      * Returns the merged elements in their final order. Patched elements keep the patch's order and the others keep
      * theirs; their relative order changes only if the patch requires it.
      */
-    private ArrayNode arranged(List<JsonNode> merged, List<JsonNode> first, List<JsonNode> before) {
-        Map<Object, Integer> wanted = places(first);
-        Map<Object, Integer> was = places(before);
-        List<JsonNode> named = new ArrayList<>();
+    private ArrayNode reorder(List<JsonNode> merged, List<JsonNode> first, List<JsonNode> before) {
+        Map<Object, Integer> desired = indexByKey(first);
+        Map<Object, Integer> was = indexByKey(before);
+        List<JsonNode> patched = new ArrayList<>();
         List<JsonNode> others = new ArrayList<>();
-        merged.forEach(each -> (wanted.containsKey(identity(each)) ? named : others).add(each));
-        named.sort(Comparator.comparingInt(each -> place(wanted, each)));
-        others.sort(Comparator.comparingInt(each -> place(was, each)));
+        merged.forEach(each -> (desired.containsKey(identity(each)) ? patched : others).add(each));
+        patched.sort(Comparator.comparingInt(each -> indexOf(desired, each)));
+        others.sort(Comparator.comparingInt(each -> indexOf(was, each)));
         ArrayNode result = Json.array();
         int next = 0;
-        for (JsonNode each : named) {
-            int place = place(was, each);
-            while (next < others.size() && place(was, others.get(next)) < place && place < Integer.MAX_VALUE) {
+        for (JsonNode each : patched) {
+            int index = indexOf(was, each);
+            while (next < others.size() && indexOf(was, others.get(next)) < index && index < Integer.MAX_VALUE) {
                 result.add(others.get(next++));
             }
             result.add(each);
@@ -225,16 +226,16 @@ final class StrategicListMerge {
         return result;
     }
 
-    private Map<Object, Integer> places(List<JsonNode> elements) {
-        Map<Object, Integer> places = new LinkedHashMap<>();
+    private Map<Object, Integer> indexByKey(List<JsonNode> elements) {
+        Map<Object, Integer> indexes = new LinkedHashMap<>();
         for (JsonNode each : elements) {
-            places.putIfAbsent(identity(each), places.size());
+            indexes.putIfAbsent(identity(each), indexes.size());
         }
-        return places;
+        return indexes;
     }
 
-    private int place(Map<Object, Integer> places, JsonNode element) {
-        return places.getOrDefault(identity(element), Integer.MAX_VALUE);
+    private int indexOf(Map<Object, Integer> indexes, JsonNode element) {
+        return indexes.getOrDefault(identity(element), Integer.MAX_VALUE);
     }
 
     private Object identity(JsonNode element) {
@@ -244,7 +245,7 @@ final class StrategicListMerge {
     private Object keyOf(JsonNode map) {
         JsonNode value = map.get(key);
         if (value == null) {
-            throw PatchErrors.unfit("map: " + Json.text(map) + " does not contain declared merge key: " + key);
+            throw PatchErrors.notApplicable("map: " + Json.text(map) + " does not contain declared merge key: " + key);
         }
         return JsonTrees.scalar(value);
     }
@@ -255,10 +256,10 @@ final class StrategicListMerge {
         for (ArrayNode list : lists) {
             for (JsonNode each : list) {
                 if (each.isArray()) {
-                    throw PatchErrors.unfit("lists of lists are not supported");
+                    throw PatchErrors.notApplicable("lists of lists are not supported");
                 }
                 if (each.isNull() || (first != null && first.getNodeType() != each.getNodeType())) {
-                    throw PatchErrors.unfit("list element types are not identical: " + Json.text(list));
+                    throw PatchErrors.notApplicable("list element types are not identical: " + Json.text(list));
                 }
                 first = each;
             }

@@ -73,19 +73,19 @@ public final class StrategicMergePatch {
     /** Applies the patch. {@code schema} must be that of the object's kind and version. */
     public ObjectNode applyTo(ObjectNode object, Schema schema) {
         ObjectNode changes = patch.deepCopy();
-        wholeNumbers(changes, schema);
+        normalizeIntegers(changes, schema);
         ObjectNode result = mergeMap(object.deepCopy(), changes, schema);
-        keep(object, result, "apiVersion");
-        keep(object, result, "kind");
+        retainField(object, result, "apiVersion");
+        retainField(object, result, "kind");
         return result;
     }
 
     /** Formats the patch itself for an error message. */
     public String shown() {
-        return PatchPrinter.printed(patch);
+        return PatchPrinter.print(patch);
     }
 
-    private static void keep(ObjectNode object, ObjectNode result, String field) {
+    private static void retainField(ObjectNode object, ObjectNode result, String field) {
         JsonNode value = object.get(field);
         if (value == null) {
             result.remove(field);
@@ -121,7 +121,7 @@ public final class StrategicMergePatch {
             case "replace" -> patch.without(DIRECTIVE);
             case "delete" -> Json.object();
             default ->
-                throw PatchErrors.unfit(
+                throw PatchErrors.notApplicable(
                         "unknown patch type: " + directive.asString("") + " in map: " + Json.text(patch));
         };
     }
@@ -131,10 +131,10 @@ public final class StrategicMergePatch {
             into.remove(name);
             return;
         }
-        JsonNode there = into.get(name);
-        if (there instanceof ObjectNode map && value instanceof ObjectNode patch) {
+        JsonNode existing = into.get(name);
+        if (existing instanceof ObjectNode map && value instanceof ObjectNode patch) {
             into.set(name, replaces(schema) ? patch : mergeMap(map, patch, schema));
-        } else if (there instanceof ArrayNode list && value instanceof ArrayNode patch) {
+        } else if (existing instanceof ArrayNode list && value instanceof ArrayNode patch) {
             into.set(name, merges(schema) ? StrategicListMerge.of(schema).merge(list, patch) : patch);
         } else if (isDirective(value)) {
             into.remove(name);
@@ -151,23 +151,24 @@ public final class StrategicMergePatch {
     }
 
     /** Converts values such as 2.0 to integers, which only strategic merge patch accepts. */
-    private static JsonNode wholeNumbers(JsonNode value, @Nullable Schema schema) {
+    private static JsonNode normalizeIntegers(JsonNode value, @Nullable Schema schema) {
         if (schema == null) {
             return value;
         }
         switch (value) {
             case ObjectNode map ->
                 map.properties()
-                        .forEach(each -> each.setValue(wholeNumbers(each.getValue(), field(schema, each.getKey()))));
+                        .forEach(each ->
+                                each.setValue(normalizeIntegers(each.getValue(), field(schema, each.getKey()))));
             case ArrayNode list -> {
                 for (int i = 0; i < list.size(); i++) {
-                    list.set(i, wholeNumbers(list.get(i), schema.items()));
+                    list.set(i, normalizeIntegers(list.get(i), schema.items()));
                 }
             }
             default -> {
-                boolean whole =
+                boolean isIntegral =
                         value.isFloatingPointNumber() && value.canConvertToExactIntegral() && value.canConvertToLong();
-                return whole && schema.type().equals("integer")
+                return isIntegral && schema.type().equals("integer")
                         ? LongNode.valueOf(value.decimalValue().longValueExact())
                         : value;
             }
@@ -218,8 +219,8 @@ public final class StrategicMergePatch {
     private static void deleteFrom(ObjectNode into, String name, JsonNode values, @Nullable Schema schema) {
         if (values.isNull()) {
             into.remove(name);
-        } else if (into.get(name) instanceof ArrayNode list && values instanceof ArrayNode gone) {
-            into.set(name, StrategicListMerge.of(field(schema, name)).delete(list, gone));
+        } else if (into.get(name) instanceof ArrayNode list && values instanceof ArrayNode deletions) {
+            into.set(name, StrategicListMerge.of(field(schema, name)).delete(list, deletions));
         }
     }
 
@@ -236,7 +237,7 @@ public final class StrategicMergePatch {
             ArrayNode changes = list(patch.remove(name));
             if (live != null || changes != null) {
                 Schema below = field(schema, name);
-                into.set(name, StrategicListMerge.of(below).ordered(live, changes, order, merges(below)));
+                into.set(name, StrategicListMerge.of(below).mergeWithOrder(live, changes, order, merges(below)));
             }
         }
     }
@@ -245,7 +246,7 @@ public final class StrategicMergePatch {
         return switch (value) {
             case null -> null;
             case ArrayNode list -> list;
-            default -> throw PatchErrors.unfit("$setElementOrder refers to a value that is not a list");
+            default -> throw PatchErrors.notApplicable("$setElementOrder refers to a value that is not a list");
         };
     }
 

@@ -48,7 +48,7 @@ class JsonPatchTest {
     }
 
     @Test
-    void ignoresWhatStandsBeforeTheFirstSlash() {
+    void ignoresTextBeforeTheFirstSlash() {
         assertThat(apply("[{'op':'add','path':'data/b','value':1}]").path("b").intValue())
                 .isEqualTo(1);
     }
@@ -63,7 +63,7 @@ class JsonPatchTest {
                 "[{'op':'add','path':5}]|400|error decoding patch: json: cannot unmarshal number into Go struct field jsonPatchOp.path of type string",
                 "[{|400|error decoding patch: unexpected end of JSON input",
             })
-    void refusesDocumentsThatAreNone(String patch, int code, String message) {
+    void rejectsMalformedPatches(String patch, int code, String message) {
         assertThatThrownBy(() -> apply(patch))
                 .asInstanceOf(type(ApiException.class))
                 .satisfies(e -> assertThat(e.code()).isEqualTo(code))
@@ -96,7 +96,7 @@ class JsonPatchTest {
                 "[{'op':'add','path':'/data/a/b','value':1}]",
                 "[{'op':'replace','path':'','value':[]}]",
             })
-    void refusesOperationsThatDoNotFit(String patch) {
+    void rejectsInapplicableOperations(String patch) {
         assertThatThrownBy(() -> apply(patch))
                 .asInstanceOf(type(ApiException.class))
                 .extracting(ApiException::code)
@@ -120,7 +120,7 @@ class JsonPatchTest {
                 "'😀'|'\\ud83d\\ude00'",
                 "{'a':1,'b':[2]}|{ 'b' : [2.0], 'a':1 }",
             })
-    void testsValuesAndNotTexts(String stored, String texts) {
+    void testOperationComparesParsedValues(String stored, String texts) {
         for (String text : texts.startsWith("{") ? List.of(texts) : List.of(texts.split(","))) {
             assertThat(passes(stored, text)).as(text).isTrue();
             assertThat(passes("{'in':[" + stored + "]}", "{'in':[" + text + "]}"))
@@ -144,7 +144,7 @@ class JsonPatchTest {
                 "{}|null",
                 "{'a':1}|{'a':1,'b':null}",
             })
-    void tellsValuesApart(String stored, String tested) {
+    void testOperationDetectsDifferences(String stored, String tested) {
         assertThat(passes(stored, tested)).isFalse();
         assertThat(passes(tested, stored)).isFalse();
     }
@@ -155,7 +155,7 @@ class JsonPatchTest {
     }
 
     @Test
-    void countsOperationsBeforeItLooksAtThem() {
+    void checksTheOperationLimitFirst() {
         assertThatThrownBy(() -> apply("[" + "{},".repeat(10_000) + "{}]"))
                 .asInstanceOf(type(ApiException.class))
                 .satisfies(e -> assertThat(e.code()).isEqualTo(413))
@@ -198,7 +198,7 @@ class JsonPatchTest {
 
     /** Whatever is generated, the patch either applies or is refused in the words of the API. */
     @Test
-    void neverFailsOtherwise() {
+    void throwsOnlyApiExceptions() {
         Random random = new Random(11);
         String[] paths = {
             "",
@@ -235,7 +235,7 @@ class JsonPatchTest {
 
     /** Adding what is not there and removing it again, or moving it there and back, is no change. */
     @Test
-    void undoesWhatItDid() {
+    void anInversePatchRestoresTheDocument() {
         Random random = new Random(3);
         for (int i = 0; i < 2_000; i++) {
             String name = "k" + random.nextInt(5);

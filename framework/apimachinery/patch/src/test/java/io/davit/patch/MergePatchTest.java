@@ -53,7 +53,7 @@ class MergePatchTest {
                 "{'a':|error decoding patch: unexpected end of JSON input",
                 "{} {}|error decoding patch: invalid character '{' after top-level value",
             })
-    void refusesWhatIsNoObject(String patch, String message) {
+    void rejectsNonObjectPatches(String patch, String message) {
         assertThatThrownBy(() -> MergePatch.apply(Json.object(), bytes(patch)))
                 .asInstanceOf(type(ApiException.class))
                 .satisfies(e -> assertThat(e.code()).isEqualTo(400))
@@ -125,7 +125,7 @@ class MergePatchTest {
     }
 
     @Test
-    void aRefusalShowsMembersSortedWhereThePatchLookedIn() {
+    void errorsSortTheKeysOfTraversedObjects() {
         ObjectNode object = (ObjectNode) Json.parse("""
                 {"kind":"K","spec":{"b":1,"a":{"z":"<","y":2}},"data":{"d":1,"c":2}}""");
         MergePatch patch = MergePatch.parse("""

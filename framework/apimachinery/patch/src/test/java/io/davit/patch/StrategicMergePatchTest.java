@@ -31,15 +31,15 @@ class StrategicMergePatchTest {
             "name", TEXT,
             "image", TEXT,
             "args", TEXTS,
-            "env", merged(ENV, "name"),
-            "ports", merged(map(Map.of("port", NUMBER, "protocol", TEXT)), "port")));
+            "env", merge(ENV, "name"),
+            "ports", merge(map(Map.of("port", NUMBER, "protocol", TEXT)), "port")));
     private static final Schema SCHEMA = map(Map.of(
             "kind", TEXT,
             "replicas", NUMBER,
             "labels", Schema.builder().type("object").additionalProperties(TEXT).build(),
             "finalizers", list(TEXT).patchStrategies(Set.of("merge")).build(),
             "tolerations", list(ENV).build(),
-            "containers", merged(CONTAINER, "name"),
+            "containers", merge(CONTAINER, "name"),
             "strategy",
                     Schema.builder()
                             .type("object")
@@ -119,7 +119,7 @@ class StrategicMergePatchTest {
                 "{'$setElementOrder/finalizers':'x'}|400|invalid patch format of setElementOrder list",
                 "[]|400|json: cannot unmarshal array into Go value of type map[string]interface {}",
             })
-    void refusesMalformedDirectives(String patch, int code, String message) {
+    void rejectsMalformedDirectives(String patch, int code, String message) {
         assertThatThrownBy(() -> StrategicMergePatch.apply((ObjectNode) json(OBJECT), bytes(patch), SCHEMA))
                 .asInstanceOf(type(ApiException.class))
                 .satisfies(e -> assertThat(e.code()).isEqualTo(code))
@@ -142,7 +142,7 @@ class StrategicMergePatchTest {
                 "{'$setElementOrder/finalizers':['b','a'],'finalizers':['a','b']}",
                 "{'labels':{'$patch':'merge'}}",
             })
-    void refusesWhatDoesNotFit(String patch) {
+    void rejectsInapplicablePatches(String patch) {
         assertThatThrownBy(() -> StrategicMergePatch.apply((ObjectNode) json(OBJECT), bytes(patch), SCHEMA))
                 .asInstanceOf(type(ApiException.class))
                 .extracting(ApiException::code)
@@ -199,7 +199,7 @@ class StrategicMergePatchTest {
 
     /** Whatever is generated, the patch either applies or is refused in the words of the API. */
     @Test
-    void neverFailsOtherwise() {
+    void throwsOnlyApiExceptions() {
         Random random = new Random(13);
         int applied = 0;
         for (int i = 0; i < 30_000; i++) {
@@ -270,7 +270,7 @@ class StrategicMergePatchTest {
         return Schema.builder().type("array").items(items);
     }
 
-    private static Schema merged(Schema items, String key) {
+    private static Schema merge(Schema items, String key) {
         return list(items).patchStrategies(Set.of("merge")).patchMergeKey(key).build();
     }
 

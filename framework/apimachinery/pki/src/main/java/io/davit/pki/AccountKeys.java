@@ -30,11 +30,11 @@ public final class AccountKeys {
     private static final FileTime NEVER = FileTime.fromMillis(0);
 
     private final @Nullable Path directory;
-    private @Nullable RSAPrivateCrtKey signing;
-    private @Nullable List<RSAPublicKey> trusted;
+    private @Nullable RSAPrivateCrtKey signingKey;
+    private @Nullable List<RSAPublicKey> trustedKeys;
 
     /** The modification times of the loaded files. */
-    private List<FileTime> written = List.of();
+    private List<FileTime> modifiedTimes = List.of();
 
     private AccountKeys(@Nullable Path directory) {
         this.directory = directory;
@@ -50,8 +50,8 @@ public final class AccountKeys {
 
     /** Returns the current signing key. */
     public synchronized RSAPrivateCrtKey signing() {
-        List<RSAPublicKey> known = trusted();
-        return signing == null ? change(known) : signing;
+        List<RSAPublicKey> currentKeys = trusted();
+        return signingKey == null ? change(currentKeys) : signingKey;
     }
 
     /** Rotates the signing key. */
@@ -60,14 +60,14 @@ public final class AccountKeys {
     }
 
     /** Verifiers must know a key before it signs a token, so the public key is written first. */
-    private RSAPrivateCrtKey change(List<RSAPublicKey> known) {
-        RSAPrivateCrtKey made =
+    private RSAPrivateCrtKey change(List<RSAPublicKey> currentKeys) {
+        RSAPrivateCrtKey created =
                 (RSAPrivateCrtKey) CertificateAuthority.newRsaKeyPair().getPrivate();
-        trust(made, known);
-        write(PRIVATE, Pem.key(made));
-        signing = made;
-        written = written();
-        return made;
+        trust(created, currentKeys);
+        write(PRIVATE, Pem.key(created));
+        signingKey = created;
+        modifiedTimes = modifiedTimes();
+        return created;
     }
 
     /**
@@ -76,16 +76,16 @@ public final class AccountKeys {
      * @throws PkiException if they cannot be read, in which case nothing has changed
      */
     public synchronized void takeOver() {
-        if (trusted == null || written.equals(written())) {
+        if (trustedKeys == null || modifiedTimes.equals(modifiedTimes())) {
             return;
         }
-        AccountKeys found = new AccountKeys(directory);
-        trusted = found.trusted();
-        signing = found.signing;
-        written = found.written;
+        AccountKeys keys = new AccountKeys(directory);
+        trustedKeys = keys.trusted();
+        signingKey = keys.signingKey;
+        modifiedTimes = keys.modifiedTimes;
     }
 
-    private List<FileTime> written() {
+    private List<FileTime> modifiedTimes() {
         List<FileTime> times = new ArrayList<>();
         for (String name : List.of(PRIVATE, PUBLIC)) {
             try {
@@ -99,16 +99,16 @@ public final class AccountKeys {
 
     /** Returns the verification keys, newest first. Empty until the first key is generated. */
     public synchronized List<RSAPublicKey> trusted() {
-        if (trusted == null) {
-            written = written();
-            List<RSAPublicKey> known = read(PUBLIC, Pem::publicKeys);
-            trusted = known == null ? List.of() : known;
-            signing = read(PRIVATE, AccountKeys::signing);
-            if (signing != null) {
-                trust(signing, trusted);
+        if (trustedKeys == null) {
+            modifiedTimes = modifiedTimes();
+            List<RSAPublicKey> currentKeys = read(PUBLIC, Pem::publicKeys);
+            trustedKeys = currentKeys == null ? List.of() : currentKeys;
+            signingKey = read(PRIVATE, AccountKeys::signingKey);
+            if (signingKey != null) {
+                trust(signingKey, trustedKeys);
             }
         }
-        return trusted;
+        return trustedKeys;
     }
 
     /** Returns the fingerprint of the signing key. */
@@ -129,13 +129,13 @@ public final class AccountKeys {
         }
     }
 
-    private void trust(RSAPrivateCrtKey key, List<RSAPublicKey> known) {
-        RSAPublicKey its = publicOf(key);
-        if (!known.contains(its)) {
-            List<RSAPublicKey> all = new ArrayList<>(known);
-            all.addFirst(its);
+    private void trust(RSAPrivateCrtKey key, List<RSAPublicKey> currentKeys) {
+        RSAPublicKey publicKey = publicOf(key);
+        if (!currentKeys.contains(publicKey)) {
+            List<RSAPublicKey> all = new ArrayList<>(currentKeys);
+            all.addFirst(publicKey);
             write(PUBLIC, Pem.publicKeys(all));
-            trusted = List.copyOf(all);
+            trustedKeys = List.copyOf(all);
         }
     }
 
@@ -148,7 +148,7 @@ public final class AccountKeys {
         }
     }
 
-    private static RSAPrivateCrtKey signing(byte[] text) throws GeneralSecurityException {
+    private static RSAPrivateCrtKey signingKey(byte[] text) throws GeneralSecurityException {
         if (Pem.key(text) instanceof RSAPrivateCrtKey rsa) {
             return rsa;
         }

@@ -16,12 +16,12 @@ public final class Authorities {
     /**
      * @throws PkiException if the CA certificates cannot be used
      */
-    public static X509ExtendedTrustManager trusting(Collection<X509Certificate> authorities) {
+    public static X509ExtendedTrustManager trusting(Collection<X509Certificate> caCertificates) {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
-            for (X509Certificate authority : authorities) {
-                store.setCertificateEntry("authority-" + store.size(), authority);
+            for (X509Certificate ca : caCertificates) {
+                store.setCertificateEntry("authority-" + store.size(), ca);
             }
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(store);

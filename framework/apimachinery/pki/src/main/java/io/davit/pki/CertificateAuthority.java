@@ -45,10 +45,10 @@ import org.jspecify.annotations.Nullable;
  */
 record CertificateAuthority(Credential credential) {
 
-    static final Duration AUTHORITY_LIFE = Duration.ofDays(3650);
-    static final Duration CREDENTIAL_LIFE = Duration.ofDays(365);
+    static final Duration CA_VALIDITY = Duration.ofDays(3650);
+    static final Duration CERTIFICATE_VALIDITY = Duration.ofDays(365);
 
-    private static final Duration CLOCK_LAG = Duration.ofMinutes(5);
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
     private static final String SIGNATURE = "SHA256withECDSA";
 
     static CertificateAuthority create(String commonName, Instant now) {
@@ -59,12 +59,12 @@ record CertificateAuthority(Credential credential) {
      * Renews the CA certificate for ten years with the same key and subject, so that issued certificates are valid
      * under both.
      */
-    CertificateAuthority renewed(Instant now) {
+    CertificateAuthority renew(Instant now) {
         X500Name name = subject(credential.certificate());
         return selfSigned(new KeyPair(credential.certificate().getPublicKey(), credential.key()), name, now);
     }
 
-    Credential serving(KeyPair keys, HostNames hosts, Instant now) {
+    Credential issueServing(KeyPair keys, HostNames hosts, Instant now) {
         return server(keys, "kube-apiserver", hosts, now);
     }
 
@@ -74,7 +74,7 @@ record CertificateAuthority(Credential credential) {
 
     /** Returns the time at which a certificate was issued by this class. */
     static Instant issuedAt(X509Certificate certificate) {
-        return certificate.getNotBefore().toInstant().plus(CLOCK_LAG);
+        return certificate.getNotBefore().toInstant().plus(CLOCK_SKEW);
     }
 
     /** Issues a certificate for both server and client authentication. */
@@ -114,7 +114,7 @@ record CertificateAuthority(Credential credential) {
                             request.subject(),
                             request.key(),
                             now,
-                            atMostLike(issuer, end),
+                            capToIssuer(issuer, end),
                             issuer.getPublicKey())
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             if (usages.bits() != 0) {
@@ -136,7 +136,7 @@ record CertificateAuthority(Credential credential) {
         }
     }
 
-    private static Instant atMostLike(X509Certificate issuer, Instant end) {
+    private static Instant capToIssuer(X509Certificate issuer, Instant end) {
         Instant issuersEnd = issuer.getNotAfter().toInstant();
         return end.isAfter(issuersEnd) ? issuersEnd : end;
     }
@@ -163,7 +163,7 @@ record CertificateAuthority(Credential credential) {
     private static CertificateAuthority selfSigned(KeyPair keys, X500Name name, Instant now) {
         try {
             X509v3CertificateBuilder builder = builder(
-                            name, name, keys.getPublic(), now, now.plus(AUTHORITY_LIFE), keys.getPublic())
+                            name, name, keys.getPublic(), now, now.plus(CA_VALIDITY), keys.getPublic())
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
                     .addExtension(
                             Extension.keyUsage,
@@ -189,7 +189,7 @@ record CertificateAuthority(Credential credential) {
                             subject,
                             keys.getPublic(),
                             now,
-                            atMostLike(issuer, now.plus(CREDENTIAL_LIFE)),
+                            capToIssuer(issuer, now.plus(CERTIFICATE_VALIDITY)),
                             issuer.getPublicKey())
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
@@ -214,7 +214,7 @@ record CertificateAuthority(Credential credential) {
             return new JcaX509v3CertificateBuilder(
                             issuer,
                             new BigInteger(127, new SecureRandom()),
-                            Date.from(now.minus(CLOCK_LAG)),
+                            Date.from(now.minus(CLOCK_SKEW)),
                             Date.from(end),
                             subject,
                             key)

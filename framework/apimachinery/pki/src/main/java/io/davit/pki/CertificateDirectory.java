@@ -13,7 +13,7 @@ public final class CertificateDirectory {
     /** All possible certificate names, which are the file names without extension. */
     public static final List<String> NAMES = Stream.of(
                     List.of(
-                            KeyringFiles.AUTHORITY,
+                            KeyringFiles.CA,
                             KeyringFiles.SERVING,
                             KeyringFiles.ADMINISTRATOR,
                             KeyringFiles.FRONT_PROXY),
@@ -34,10 +34,10 @@ public final class CertificateDirectory {
     /** @throws PkiException when there are no certificates */
     public static CertificateDirectory open(Path directory, Clock clock) {
         KeyringFiles files = new KeyringFiles(directory, clock);
-        if (!Files.isReadable(files.file(KeyringFiles.AUTHORITY, ".key"))) {
+        if (!Files.isReadable(files.file(KeyringFiles.CA, ".key"))) {
             throw new PkiException(
-                    Files.exists(files.file(KeyringFiles.AUTHORITY, ".key"))
-                            ? "permission denied on " + files.file(KeyringFiles.AUTHORITY, ".key")
+                    Files.exists(files.file(KeyringFiles.CA, ".key"))
+                            ? "permission denied on " + files.file(KeyringFiles.CA, ".key")
                             : "there are no certificates in " + directory
                                     + ": ./davit up generates them; specify its data directory with --data");
         }
@@ -65,7 +65,7 @@ public final class CertificateDirectory {
      * @param hosts the hosts of the servers
      */
     public void makeForEtcd(HostNames hosts) {
-        new EtcdCertificates(files, clock).make(hosts);
+        new EtcdCertificates(files, clock).issueAll(hosts);
     }
 
     /** Rotates the service account signing key. Existing tokens stay valid. */
@@ -75,7 +75,7 @@ public final class CertificateDirectory {
 
     /** Issues a client certificate with a new key. It is valid for a year and cannot be revoked. */
     public Credential issue(String user, List<String> groups) {
-        return files.readAuthority(KeyringFiles.AUTHORITY)
+        return files.readCa(KeyringFiles.CA)
                 .client(CertificateAuthority.newRsaKeyPair(), user, groups, clock.instant());
     }
 }

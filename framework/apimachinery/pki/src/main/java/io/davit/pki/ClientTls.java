@@ -19,13 +19,14 @@ public final class ClientTls {
     /**
      * Returns a context that trusts the given CAs.
      *
-     * @param authorities the CAs, or empty for the JDK's default trust store
+     * @param caCertificates the CAs, or empty for the JDK's default trust store
      * @param user the client certificate, or null for none
      * @throws PkiException if the certificates cannot be used
      */
-    public static SSLContext trusting(List<X509Certificate> authorities, @Nullable Credential user) {
+    public static SSLContext trusting(List<X509Certificate> caCertificates, @Nullable Credential user) {
         try {
-            return context(authorities.isEmpty() ? null : new TrustManager[] {Authorities.trusting(authorities)}, user);
+            return context(
+                    caCertificates.isEmpty() ? null : new TrustManager[] {Authorities.trusting(caCertificates)}, user);
         } catch (GeneralSecurityException e) {
             throw new PkiException("the certificates cannot be used: " + e.getMessage(), e);
         }

@@ -12,11 +12,11 @@ import java.util.TreeMap;
 /** The keyring files that all servers of a cluster must share. They grant full access to the cluster. */
 public final class CommonFiles {
 
-    private static final String AUTHORITY = "ca.crt";
+    private static final String CA_FILE = "ca.crt";
 
     /** The files that kubeadm copies to additional control plane nodes. */
     private static final List<String> NAMES = List.of(
-            AUTHORITY,
+            CA_FILE,
             "ca.key",
             "front-proxy-ca.crt",
             "front-proxy-ca.key",
@@ -57,8 +57,8 @@ public final class CommonFiles {
         });
         Path prepared = directory.resolveSibling(directory.getFileName() + ".new");
         try {
-            if (PrivateFiles.holdsAnything(directory)) {
-                requireSame(directory.resolve(AUTHORITY), files.getOrDefault(AUTHORITY, ""));
+            if (PrivateFiles.hasEntries(directory)) {
+                requireSame(directory.resolve(CA_FILE), files.getOrDefault(CA_FILE, ""));
                 return;
             }
             PrivateFiles.createDirectory(prepared);
@@ -73,11 +73,11 @@ public final class CommonFiles {
         }
     }
 
-    private static void requireSame(Path authority, String theirs) throws IOException {
-        if (!Files.exists(authority)
-                || !Files.readString(authority, StandardCharsets.US_ASCII).equals(theirs)) {
+    private static void requireSame(Path caFile, String theirs) throws IOException {
+        if (!Files.exists(caFile)
+                || !Files.readString(caFile, StandardCharsets.US_ASCII).equals(theirs)) {
             throw new PkiException(
-                    authority.getParent() + " has the certificates of another cluster: choose another data directory");
+                    caFile.getParent() + " has the certificates of another cluster: choose another data directory");
         }
     }
 }

@@ -17,14 +17,14 @@ import java.util.List;
 final class EtcdCertificates {
 
     private static final String DIRECTORY = "etcd";
-    private static final String AUTHORITY = "etcd/ca";
+    private static final String CA = "etcd/ca";
     private static final String SERVER = "etcd/server";
     private static final String PEER = "etcd/peer";
     private static final String HEALTH = "etcd/healthcheck-client";
     private static final String API_SERVER = "apiserver-etcd-client";
 
     /** The CA comes first, because it signs the others. */
-    static final List<String> NAMES = List.of(AUTHORITY, SERVER, PEER, HEALTH, API_SERVER);
+    static final List<String> NAMES = List.of(CA, SERVER, PEER, HEALTH, API_SERVER);
 
     private final KeyringFiles files;
     private final Clock clock;
@@ -35,7 +35,7 @@ final class EtcdCertificates {
     }
 
     /** Creates missing certificates and reissues the others for these hosts with the same keys. The CA is unchanged. */
-    void make(HostNames hosts) {
+    void issueAll(HostNames hosts) {
         Path directory = files.file(DIRECTORY, "");
         try {
             if (!Files.isDirectory(directory)) {
@@ -44,10 +44,9 @@ final class EtcdCertificates {
         } catch (IOException e) {
             throw new PkiException("cannot write certificates to " + directory + ": " + PrivateFiles.describe(e), e);
         }
-        if (!files.has(AUTHORITY)) {
+        if (!files.has(CA)) {
             files.writePair(
-                    AUTHORITY,
-                    CertificateAuthority.create("etcd-ca", clock.instant()).credential());
+                    CA, CertificateAuthority.create("etcd-ca", clock.instant()).credential());
         }
         for (String name : NAMES.subList(1, NAMES.size())) {
             KeyPair keys = files.has(name) ? files.readPair(name).keys() : CertificateAuthority.newRsaKeyPair();
@@ -56,22 +55,22 @@ final class EtcdCertificates {
     }
 
     /** Issues a new certificate with the same key, subject and hosts. */
-    Credential renewed(String name) {
-        if (name.equals(AUTHORITY)) {
-            return files.readAuthority(AUTHORITY).renewed(clock.instant()).credential();
+    Credential renewCertificate(String name) {
+        if (name.equals(CA)) {
+            return files.readCa(CA).renew(clock.instant()).credential();
         }
-        Credential found = files.readPair(name);
-        return issue(name, found.keys(), HostNames.of(found.certificate()));
+        Credential credential = files.readPair(name);
+        return issue(name, credential.keys(), HostNames.of(credential.certificate()));
     }
 
     /** Issues a certificate. Server and peer certificates are also valid for client authentication. */
     private Credential issue(String name, KeyPair keys, HostNames hosts) {
-        CertificateAuthority authority = files.readAuthority(AUTHORITY);
+        CertificateAuthority ca = files.readCa(CA);
         return switch (name) {
-            case SERVER -> authority.member(keys, "kube-etcd", hosts, clock.instant());
-            case PEER -> authority.member(keys, "kube-etcd-peer", hosts, clock.instant());
-            case HEALTH -> authority.client(keys, "kube-etcd-healthcheck-client", List.of(), clock.instant());
-            default -> authority.client(keys, "kube-apiserver-etcd-client", List.of(), clock.instant());
+            case SERVER -> ca.member(keys, "kube-etcd", hosts, clock.instant());
+            case PEER -> ca.member(keys, "kube-etcd-peer", hosts, clock.instant());
+            case HEALTH -> ca.client(keys, "kube-etcd-healthcheck-client", List.of(), clock.instant());
+            default -> ca.client(keys, "kube-apiserver-etcd-client", List.of(), clock.instant());
         };
     }
 }

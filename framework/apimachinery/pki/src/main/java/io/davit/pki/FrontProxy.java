@@ -19,11 +19,11 @@ public final class FrontProxy {
     /** The common name of the client certificate, as in kubeadm. */
     public static final String CLIENT = "front-proxy-client";
 
-    static final String AUTHORITY_NAME = "davit-front-proxy-ca";
+    static final String CA_NAME = "davit-front-proxy-ca";
 
     private final Supplier<CertificateAuthority> source;
     private final Clock clock;
-    private @Nullable CertificateAuthority authority;
+    private @Nullable CertificateAuthority ca;
     private @Nullable Credential client;
 
     FrontProxy(Supplier<CertificateAuthority> source, Clock clock) {
@@ -45,9 +45,9 @@ public final class FrontProxy {
     }
 
     private synchronized CertificateAuthority issuer() {
-        if (authority == null) {
-            authority = source.get();
+        if (ca == null) {
+            ca = source.get();
         }
-        return authority;
+        return ca;
     }
 }

@@ -92,8 +92,8 @@ public record HostNames(Set<String> names, Set<String> addresses) {
         return new HostNames(union(names, other.names), union(addresses, other.addresses));
     }
 
-    boolean covers(HostNames wanted) {
-        return names.containsAll(wanted.names) && addresses.containsAll(wanted.addresses);
+    boolean covers(HostNames desired) {
+        return names.containsAll(desired.names) && addresses.containsAll(desired.addresses);
     }
 
     private static Set<String> union(Set<String> left, Set<String> right) {
@@ -105,7 +105,7 @@ public record HostNames(Set<String> names, Set<String> addresses) {
     private static String thisHost() {
         try {
             return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException nameless) {
+        } catch (UnknownHostException e) {
             return "localhost";
         }
     }

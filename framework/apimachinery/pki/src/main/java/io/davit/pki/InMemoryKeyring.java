@@ -9,23 +9,23 @@ final class InMemoryKeyring {
 
     private final Clock clock;
     private final KeyPair servingKeys = CertificateAuthority.newKeyPair();
-    private CertificateAuthority authority;
+    private CertificateAuthority ca;
     private @Nullable KeyPair administratorKeys;
 
     InMemoryKeyring(Clock clock) {
 
         this.clock = clock;
-        this.authority = CertificateAuthority.create(KeyringFiles.AUTHORITY_NAME, clock.instant());
+        this.ca = CertificateAuthority.create(KeyringFiles.CA_NAME, clock.instant());
     }
 
     Keyring.Held issue(HostNames hosts) {
-        if (Validity.ofAuthority(authority.credential().certificate(), clock).isDue()) {
-            authority = authority.renewed(clock.instant());
+        if (Validity.ofCa(ca.credential().certificate(), clock).isDue()) {
+            ca = ca.renew(clock.instant());
         }
-        CertificateAuthority issuer = authority;
+        CertificateAuthority issuer = ca;
         return new Keyring.Held(
                 issuer,
-                issuer.serving(servingKeys, hosts, clock.instant()),
+                issuer.issueServing(servingKeys, hosts, clock.instant()),
                 () -> issuer.administrator(administratorKeys(), clock.instant()));
     }
 

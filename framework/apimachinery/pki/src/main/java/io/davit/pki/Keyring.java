@@ -28,40 +28,40 @@ public final class Keyring {
     private final Clock clock;
     private final AccountKeys accountKeys;
     private final FrontProxy frontProxy;
-    private final Function<HostNames, Held> again;
+    private final Function<HostNames, Held> reloader;
     private final @Nullable KeyringFiles files;
-    private final List<Runnable> told = new CopyOnWriteArrayList<>();
-    private volatile Held held;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private volatile Held current;
     private HostNames addedHosts = HostNames.of(List.of());
 
     /**
      * Creates a keyring from externally issued certificates. Without the CA key, they are never renewed and no others
      * can be issued.
      *
-     * @param authority the CA for the serving certificate and for client certificates
+     * @param ca the CA for the serving certificate and for client certificates
      * @param serving the serving certificate, whose chain need not include the CA
      * @param administrator the client certificate of a member of {@code system:masters}
      */
-    public Keyring(X509Certificate authority, Credential serving, Credential administrator) {
-        this(Clock.systemUTC(), new Held(authority, null, serving, () -> administrator));
+    public Keyring(X509Certificate ca, Credential serving, Credential administrator) {
+        this(Clock.systemUTC(), new Held(ca, null, serving, () -> administrator));
     }
 
-    private Keyring(Clock clock, Held given) {
-        this(clock, AccountKeys.inMemory(), frontProxyInMemory(clock), given, added -> given, null);
+    private Keyring(Clock clock, Held held) {
+        this(clock, AccountKeys.inMemory(), frontProxyInMemory(clock), held, added -> held, null);
     }
 
     private Keyring(
             Clock clock,
             AccountKeys accountKeys,
             FrontProxy frontProxy,
-            Held held,
-            Function<HostNames, Held> again,
+            Held current,
+            Function<HostNames, Held> reloader,
             @Nullable KeyringFiles files) {
         this.clock = clock;
         this.accountKeys = accountKeys;
         this.frontProxy = frontProxy;
-        this.held = held;
-        this.again = again;
+        this.current = current;
+        this.reloader = reloader;
         this.files = files;
     }
 
@@ -97,33 +97,33 @@ public final class Keyring {
 
     /** Creates a keyring that is not persisted. */
     public static Keyring inMemory(HostNames hosts, Clock clock) {
-        InMemoryKeyring kept = new InMemoryKeyring(clock);
+        InMemoryKeyring retained = new InMemoryKeyring(clock);
         return new Keyring(
                 clock,
                 AccountKeys.inMemory(),
                 frontProxyInMemory(clock),
-                kept.issue(hosts),
-                added -> kept.issue(hosts.and(added)),
+                retained.issue(hosts),
+                added -> retained.issue(hosts.and(added)),
                 null);
     }
 
     private static FrontProxy frontProxyInMemory(Clock clock) {
-        return new FrontProxy(() -> CertificateAuthority.create(FrontProxy.AUTHORITY_NAME, clock.instant()), clock);
+        return new FrontProxy(() -> CertificateAuthority.create(FrontProxy.CA_NAME, clock.instant()), clock);
     }
 
     /** Returns the CA for the serving certificate and for client certificates. */
     public X509Certificate authority() {
-        return held.authority();
+        return current.ca();
     }
 
     /** Returns the serving certificate, whose chain does not include the CA. */
     public Credential serving() {
-        return held.serving();
+        return current.serving();
     }
 
     /** Returns the serving certificate with the CA in its chain, for clients that pin the CA's hash. */
     public Credential servingWithAuthority() {
-        return held.shown;
+        return current.shown;
     }
 
     /**
@@ -131,7 +131,7 @@ public final class Keyring {
      * takes a moment.
      */
     public Credential administrator() {
-        return held.administrator();
+        return current.administrator();
     }
 
     /**
@@ -139,12 +139,12 @@ public final class Keyring {
      * renewal.
      */
     public Credential client(String user, List<String> groups) {
-        return held.issuer().client(CertificateAuthority.newKeyPair(), user, groups, clock.instant());
+        return current.issuer().client(CertificateAuthority.newKeyPair(), user, groups, clock.instant());
     }
 
     /** Returns the signer for certificate signing requests. */
     public Signer signer() {
-        return new Signer(() -> held.issuer());
+        return new Signer(() -> current.issuer());
     }
 
     /** Returns the keys for service account tokens. */
@@ -165,7 +165,7 @@ public final class Keyring {
      * @throws PkiException if files cannot be read or written, in which case nothing has changed
      */
     public synchronized boolean renew() {
-        if (!held.isDue(clock) && (files == null || !files.changed())) {
+        if (!current.isDue(clock) && (files == null || !files.changed())) {
             return false;
         }
         reissue();
@@ -184,19 +184,19 @@ public final class Keyring {
     }
 
     private void reissue() {
-        held = again.apply(addedHosts);
-        told.forEach(Runnable::run);
+        current = reloader.apply(addedHosts);
+        listeners.forEach(Runnable::run);
     }
 
     /** Registers a listener that is called after each renewal. */
-    public void whenRenewed(Runnable told) {
-        this.told.add(told);
+    public void whenRenewed(Runnable listener) {
+        this.listeners.add(listener);
     }
 
     /** A consistent set of certificates. */
     static final class Held {
 
-        private final X509Certificate authority;
+        private final X509Certificate ca;
         private final @Nullable CertificateAuthority issuer;
         private final Credential serving;
         private final Credential shown;
@@ -208,22 +208,21 @@ public final class Keyring {
         }
 
         private Held(
-                X509Certificate authority,
+                X509Certificate ca,
                 @Nullable CertificateAuthority issuer,
                 Credential serving,
                 Supplier<Credential> issueAdministrator) {
-            this.authority = authority;
+            this.ca = ca;
             this.issuer = issuer;
             this.serving = serving;
             this.shown = new Credential(
                     serving.key(),
-                    Stream.concat(serving.chain().stream(), Stream.of(authority()))
-                            .toList());
+                    Stream.concat(serving.chain().stream(), Stream.of(ca())).toList());
             this.issueAdministrator = issueAdministrator;
         }
 
-        X509Certificate authority() {
-            return authority;
+        X509Certificate ca() {
+            return ca;
         }
 
         private CertificateAuthority issuer() {
@@ -248,7 +247,7 @@ public final class Keyring {
             if (issuer == null) {
                 return false;
             }
-            return Validity.ofAuthority(authority(), clock).isDue()
+            return Validity.ofCa(ca(), clock).isDue()
                     || Validity.of(serving.certificate(), clock).isDue()
                     || (administrator != null
                             && Validity.of(administrator.certificate(), clock).isDue());

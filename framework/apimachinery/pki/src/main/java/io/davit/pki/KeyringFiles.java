@@ -27,9 +27,9 @@ import java.util.function.Supplier;
  */
 final class KeyringFiles {
 
-    static final String AUTHORITY_NAME = "davit-ca";
+    static final String CA_NAME = "davit-ca";
 
-    static final String AUTHORITY = "ca";
+    static final String CA = "ca";
     static final String SERVING = "apiserver";
     static final String ADMINISTRATOR = "admin";
 
@@ -45,7 +45,7 @@ final class KeyringFiles {
     private final List<String> ahead = new ArrayList<>();
 
     /** The modification times of the loaded certificates. */
-    private volatile List<FileTime> written = List.of();
+    private volatile List<FileTime> modifiedTimes = List.of();
 
     KeyringFiles(Path directory, Clock clock) {
         this.directory = directory;
@@ -54,22 +54,22 @@ final class KeyringFiles {
 
     Keyring.Held open(HostNames hosts) {
         Keyring.Held opened = loadOrCreate(hosts);
-        written = written();
+        modifiedTimes = modifiedTimes();
         return opened;
     }
 
     /** Returns whether the certificates were modified externally. */
     boolean changed() {
-        return !written.equals(written());
+        return !modifiedTimes.equals(modifiedTimes());
     }
 
-    private List<FileTime> written() {
+    private List<FileTime> modifiedTimes() {
         List<FileTime> times = new ArrayList<>();
-        for (String name : List.of(AUTHORITY, SERVING, ADMINISTRATOR)) {
+        for (String name : List.of(CA, SERVING, ADMINISTRATOR)) {
             try {
                 times.add(Files.getLastModifiedTime(file(name, ".crt")));
             } catch (IOException unreadable) {
-                return written;
+                return modifiedTimes;
             }
         }
         return times;
@@ -77,29 +77,28 @@ final class KeyringFiles {
 
     /** Reissues a certificate, including the CA's, for the same key and subject. */
     Credential renew(String name) {
-        Credential renewed = renewed(name);
+        Credential renewed = renewCertificate(name);
         write(file(name, ".crt"), renewed.certificatePem());
         return renewed;
     }
 
-    private Credential renewed(String name) {
-        CertificateAuthority authority = readAuthority(AUTHORITY);
-        Credential found = readPair(name);
+    private Credential renewCertificate(String name) {
+        CertificateAuthority ca = readCa(CA);
+        Credential credential = readPair(name);
         return switch (name) {
-            case AUTHORITY, FRONT_PROXY ->
-                readAuthority(name).renewed(clock.instant()).credential();
-            case SERVING -> authority.serving(found.keys(), HostNames.of(found.certificate()), clock.instant());
-            case ADMINISTRATOR -> authority.administrator(found.keys(), clock.instant());
-            default -> new EtcdCertificates(this, clock).renewed(name);
+            case CA, FRONT_PROXY -> readCa(name).renew(clock.instant()).credential();
+            case SERVING -> ca.issueServing(credential.keys(), HostNames.of(credential.certificate()), clock.instant());
+            case ADMINISTRATOR -> ca.administrator(credential.keys(), clock.instant());
+            default -> new EtcdCertificates(this, clock).renewCertificate(name);
         };
     }
 
     private Keyring.Held loadOrCreate(HostNames hosts) {
-        if (Files.exists(file(AUTHORITY, ".crt")) || Files.exists(file(AUTHORITY, ".key"))) {
+        if (Files.exists(file(CA, ".crt")) || Files.exists(file(CA, ".key"))) {
             return load(hosts);
         }
         if (Files.exists(file(SERVING, ".crt")) || Files.exists(file(ADMINISTRATOR, ".crt"))) {
-            throw bad(file(AUTHORITY, ".crt"), "is missing, but other certificates exist");
+            throw bad(file(CA, ".crt"), "is missing, but other certificates exist");
         }
         return create(hosts);
     }
@@ -112,91 +111,85 @@ final class KeyringFiles {
             if (parent != null) {
                 Files.createDirectories(parent);
             }
-            if (PrivateFiles.holdsAnything(directory)) {
+            if (PrivateFiles.hasEntries(directory)) {
                 throw bad(directory, "contains files that Davit did not create");
             }
             PrivateFiles.createDirectory(prepared);
             KeyringFiles files = new KeyringFiles(prepared, clock);
-            CertificateAuthority authority = CertificateAuthority.create(AUTHORITY_NAME, clock.instant());
-            files.writePair(AUTHORITY, authority.credential());
-            Credential serving = authority.serving(CertificateAuthority.newKeyPair(), hosts, clock.instant());
+            CertificateAuthority ca = CertificateAuthority.create(CA_NAME, clock.instant());
+            files.writePair(CA, ca.credential());
+            Credential serving = ca.issueServing(CertificateAuthority.newKeyPair(), hosts, clock.instant());
             files.writePair(SERVING, serving);
             Files.move(prepared, directory, StandardCopyOption.ATOMIC_MOVE);
             PrivateFiles.syncDirectory(directory.toAbsolutePath().getParent());
-            keyring = new Keyring.Held(authority, serving, () -> newAdministrator(authority));
+            keyring = new Keyring.Held(ca, serving, () -> newAdministrator(ca));
         } catch (IOException e) {
             throw new PkiException("cannot write certificates to " + directory + ": " + PrivateFiles.describe(e), e);
         }
         return keyring;
     }
 
-    private Credential newAdministrator(CertificateAuthority authority) {
-        Credential made = issueAnew(
-                ADMINISTRATOR,
-                CertificateAuthority.newRsaKeyPair(),
-                keys -> authority.administrator(keys, clock.instant()));
-        written = written();
-        return made;
+    private Credential newAdministrator(CertificateAuthority ca) {
+        Credential created = reissue(
+                ADMINISTRATOR, CertificateAuthority.newRsaKeyPair(), keys -> ca.administrator(keys, clock.instant()));
+        modifiedTimes = modifiedTimes();
+        return created;
     }
 
     private Keyring.Held load(HostNames hosts) {
-        CertificateAuthority authority = loadAuthority(AUTHORITY);
-        X509Certificate issuer = authority.credential().certificate();
+        CertificateAuthority ca = loadCa(CA);
+        X509Certificate issuer = ca.credential().certificate();
         Credential serving = loadOrIssue(
                 SERVING,
                 issuer,
                 CertificateAuthority::newKeyPair,
-                found -> HostNames.of(found.certificate()).covers(hosts),
-                keys -> authority.serving(keys, hosts, clock.instant()));
-        Credential administrator = loadAdministrator(authority);
-        tellOfClock();
-        return new Keyring.Held(authority, serving, () -> administrator);
+                credential -> HostNames.of(credential.certificate()).covers(hosts),
+                keys -> ca.issueServing(keys, hosts, clock.instant()));
+        Credential administrator = loadAdministrator(ca);
+        warnAboutClockSkew();
+        return new Keyring.Held(ca, serving, () -> administrator);
     }
 
     /** Replaces a non-RSA key, which some client libraries cannot read. The old certificate stays valid. */
-    private Credential loadAdministrator(CertificateAuthority authority) {
-        Function<KeyPair, Credential> issue = keys -> authority.administrator(keys, clock.instant());
-        Credential found = loadOrIssue(
-                ADMINISTRATOR,
-                authority.credential().certificate(),
-                CertificateAuthority::newRsaKeyPair,
-                any -> true,
-                issue);
-        return found.key().getAlgorithm().equals("RSA")
-                ? found
-                : issueAnew(ADMINISTRATOR, CertificateAuthority.newRsaKeyPair(), issue);
+    private Credential loadAdministrator(CertificateAuthority ca) {
+        Function<KeyPair, Credential> issue = keys -> ca.administrator(keys, clock.instant());
+        Credential credential = loadOrIssue(
+                ADMINISTRATOR, ca.credential().certificate(), CertificateAuthority::newRsaKeyPair, any -> true, issue);
+        return credential.key().getAlgorithm().equals("RSA")
+                ? credential
+                : reissue(ADMINISTRATOR, CertificateAuthority.newRsaKeyPair(), issue);
     }
 
     /** Created if it is missing, as in directories from earlier releases. */
     CertificateAuthority frontProxy() {
         if (has(FRONT_PROXY)) {
-            return loadAuthority(FRONT_PROXY);
+            return loadCa(FRONT_PROXY);
         }
-        CertificateAuthority made = CertificateAuthority.create(FrontProxy.AUTHORITY_NAME, clock.instant());
+        CertificateAuthority created = CertificateAuthority.create(FrontProxy.CA_NAME, clock.instant());
         delete(file(FRONT_PROXY, ".crt"));
-        writePair(FRONT_PROXY, made.credential());
-        return made;
+        writePair(FRONT_PROXY, created.credential());
+        return created;
     }
 
-    CertificateAuthority readAuthority(String name) {
-        CertificateAuthority authority = new CertificateAuthority(readPair(name));
-        if (authority.credential().certificate().getBasicConstraints() < 0) {
+    CertificateAuthority readCa(String name) {
+        CertificateAuthority ca = new CertificateAuthority(readPair(name));
+        if (ca.credential().certificate().getBasicConstraints() < 0) {
             throw bad(file(name, ".crt"), "is not a CA certificate");
         }
-        return authority;
+        return ca;
     }
 
-    private CertificateAuthority loadAuthority(String name) {
-        CertificateAuthority authority = readAuthority(name);
-        X509Certificate certificate = authority.credential().certificate();
-        Validity validity = Validity.ofAuthority(certificate, clock);
+    private CertificateAuthority loadCa(String name) {
+        CertificateAuthority ca = readCa(name);
+        X509Certificate certificate = ca.credential().certificate();
+        Validity validity = Validity.ofCa(certificate, clock);
         if (validity.isDue()) {
-            note(name, certificate, validity);
-            CertificateAuthority renewed = authority.renewed(clock.instant());
+            recordValidity(name, certificate, validity);
+            CertificateAuthority renewed = ca.renew(clock.instant());
             write(file(name, ".crt"), renewed.credential().certificatePem());
             return renewed;
         }
-        return authority;
+        return ca;
     }
 
     private Credential loadOrIssue(
@@ -207,33 +200,33 @@ final class KeyringFiles {
             Function<KeyPair, Credential> issue) {
         if (!has(name)) {
             // Only this pair is missing, so it is safe to reissue.
-            return issueAnew(name, newKeys.get(), issue);
+            return reissue(name, newKeys.get(), issue);
         }
-        Credential found = readPair(name);
+        Credential credential = readPair(name);
         try {
-            found.certificate().verify(issuer.getPublicKey());
+            credential.certificate().verify(issuer.getPublicKey());
         } catch (GeneralSecurityException e) {
-            throw bad(file(name, ".crt"), "was not signed by " + file(AUTHORITY, ".crt"));
+            throw bad(file(name, ".crt"), "was not signed by " + file(CA, ".crt"));
         }
-        Validity validity = Validity.of(found.certificate(), clock);
-        if (good.test(found) && !validity.isDue()) {
-            return found;
+        Validity validity = Validity.of(credential.certificate(), clock);
+        if (good.test(credential) && !validity.isDue()) {
+            return credential;
         }
-        note(name, found.certificate(), validity);
-        Credential renewed = issue.apply(found.keys());
+        recordValidity(name, credential.certificate(), validity);
+        Credential renewed = issue.apply(credential.keys());
         write(file(name, ".crt"), renewed.certificatePem());
         return renewed;
     }
 
     /** The certificate is deleted first and written last, so that a crash never leaves a mismatched pair. */
-    private Credential issueAnew(String name, KeyPair keys, Function<KeyPair, Credential> issue) {
+    private Credential reissue(String name, KeyPair keys, Function<KeyPair, Credential> issue) {
         delete(file(name, ".crt"));
-        Credential made = issue.apply(keys);
-        writePair(name, made);
-        return made;
+        Credential created = issue.apply(keys);
+        writePair(name, created);
+        return created;
     }
 
-    private void note(String name, X509Certificate certificate, Validity validity) {
+    private void recordValidity(String name, X509Certificate certificate, Validity validity) {
         if (validity == Validity.FUTURE) {
             ahead.add(name + ".crt (" + certificate.getNotBefore().toInstant() + ")");
         }
@@ -242,7 +235,7 @@ final class KeyringFiles {
     /**
      * Warns about certificates that were not yet valid, because clients with a copy are rejected without explanation.
      */
-    private void tellOfClock() {
+    private void warnAboutClockSkew() {
         if (!ahead.isEmpty()) {
             LOG.log(
                     Level.WARNING,
@@ -301,13 +294,13 @@ final class KeyringFiles {
         return Files.exists(file(name, ".crt")) && Files.exists(file(name, ".key"));
     }
 
-    Path file(String name, String ending) {
-        return directory.resolve(name + ending);
+    Path file(String name, String extension) {
+        return directory.resolve(name + extension);
     }
 
-    private PkiException bad(Path file, String what) {
+    private PkiException bad(Path file, String description) {
         return new PkiException(
-                file + " " + what + ": restore it, or delete " + directory + " to regenerate all certificates");
+                file + " " + description + ": restore it, or delete " + directory + " to regenerate all certificates");
     }
 
     private interface Parser<T> {

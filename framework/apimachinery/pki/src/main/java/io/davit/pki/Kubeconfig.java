@@ -25,8 +25,8 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
     private static final String NAME = "davit";
 
     /** Creates a kubeconfig for the namespace {@code default}. */
-    public Kubeconfig(URI server, X509Certificate authority, Credential user) {
-        this(server, authority, user, "default");
+    public Kubeconfig(URI server, X509Certificate ca, Credential user) {
+        this(server, ca, user, "default");
     }
 
     /** Returns the kubeconfig as YAML. */
@@ -75,7 +75,8 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
      */
     public void writeTo(Path file) {
         try {
-            if (Files.exists(file) && !isOurs(Files.readString(file, StandardCharsets.ISO_8859_1), entry())) {
+            if (Files.exists(file)
+                    && !isGeneratedByDavit(Files.readString(file, StandardCharsets.ISO_8859_1), entry())) {
                 throw new PkiException(
                         file + " has entries that Davit did not write: specify another file, or move this one");
             }
@@ -102,7 +103,7 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
     /**
      * Returns whether all entries have Davit's names. Also true for an empty file and after kubectl has rewritten it.
      */
-    private static boolean isOurs(String text, String user) {
+    private static boolean isGeneratedByDavit(String text, String user) {
         boolean ours = true;
         boolean kubeconfig = text.isBlank();
         for (String line : text.lines().toList()) {

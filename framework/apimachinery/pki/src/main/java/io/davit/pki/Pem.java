@@ -104,12 +104,12 @@ public final class Pem {
     }
 
     private static Optional<byte[]> content(String label, String pem) {
-        String begin = "-----BEGIN " + label + "-----";
-        int from = pem.indexOf(begin);
+        String start = "-----BEGIN " + label + "-----";
+        int from = pem.indexOf(start);
         int to = pem.indexOf("-----END " + label + "-----");
         return from < 0 || to < from
                 ? Optional.empty()
-                : Optional.of(Base64.getMimeDecoder().decode(pem.substring(from + begin.length(), to)));
+                : Optional.of(Base64.getMimeDecoder().decode(pem.substring(from + start.length(), to)));
     }
 
     private static PrivateKey key(PKCS8EncodedKeySpec encoded) throws GeneralSecurityException {

@@ -26,10 +26,10 @@ public final class PinnedAuthority extends X509ExtendedTrustManager {
     }
 
     /** Returns the hash of a CA's public key in kubeadm's format: {@code sha256:} and lowercase hexadecimal. */
-    public static String hash(X509Certificate authority) {
+    public static String hash(X509Certificate ca) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256")
-                    .digest(authority.getPublicKey().getEncoded());
+                    .digest(ca.getPublicKey().getEncoded());
             return "sha256:" + HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException e) {
             throw new PkiException("cannot compute the CA hash: " + e.getMessage(), e);
@@ -39,30 +39,30 @@ public final class PinnedAuthority extends X509ExtendedTrustManager {
     /**
      * Returns a standard trust manager for the pinned CA, which checks signature, validity, key usage and host name.
      */
-    private X509ExtendedTrustManager authority(X509Certificate[] chain) throws CertificateException {
-        List<X509Certificate> meant = Stream.of(chain)
+    private X509ExtendedTrustManager trustManagerFor(X509Certificate[] chain) throws CertificateException {
+        List<X509Certificate> certificates = Stream.of(chain)
                 .skip(1)
                 .filter(each -> hash(each).equalsIgnoreCase(hash))
                 .toList();
-        if (meant.isEmpty()) {
+        if (certificates.isEmpty()) {
             throw new CertificateException("the server's CA does not match the pinned hash");
         }
-        return Authorities.trusting(meant);
+        return Authorities.trusting(certificates);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        authority(chain).checkServerTrusted(chain, type);
+        trustManagerFor(chain).checkServerTrusted(chain, type);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        authority(chain).checkServerTrusted(chain, type, socket);
+        trustManagerFor(chain).checkServerTrusted(chain, type, socket);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        authority(chain).checkServerTrusted(chain, type, engine);
+        trustManagerFor(chain).checkServerTrusted(chain, type, engine);
     }
 
     @Override

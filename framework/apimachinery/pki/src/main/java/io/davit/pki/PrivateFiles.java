@@ -53,7 +53,7 @@ final class PrivateFiles {
         Files.createDirectory(directory, PortableFiles.ownerOnlyDirectory(directory));
     }
 
-    static boolean holdsAnything(Path directory) throws IOException {
+    static boolean hasEntries(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return Files.exists(directory);
         }

@@ -17,7 +17,7 @@ final class RsaKey {
     private static final byte[] HEADER =
             HexFormat.of().parseHex("30820000" + "020100" + "300d06092a864886f70d0101010500" + "04820000");
 
-    private static final int WHOLE_LENGTH = 2;
+    private static final int TOTAL_LENGTH_OFFSET = 2;
     private static final int KEY_LENGTH = HEADER.length - 2;
 
     private RsaKey() {}
@@ -31,7 +31,7 @@ final class RsaKey {
         return ByteBuffer.allocate(HEADER.length + key.length)
                 .put(HEADER)
                 .put(key)
-                .putShort(WHOLE_LENGTH, (short) (HEADER.length + key.length - WHOLE_LENGTH - Short.BYTES))
+                .putShort(TOTAL_LENGTH_OFFSET, (short) (HEADER.length + key.length - TOTAL_LENGTH_OFFSET - Short.BYTES))
                 .putShort(KEY_LENGTH, (short) key.length)
                 .array();
     }

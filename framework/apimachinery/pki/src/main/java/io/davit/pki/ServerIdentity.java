@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  */
 public record ServerIdentity(List<X509Certificate> authorities, PrivateKey authorityKey, Credential serving) {
 
-    private static final String AUTHORITIES = "ca.crt";
-    private static final String AUTHORITY_KEY = "ca.key";
+    private static final String CA_BUNDLE = "ca.crt";
+    private static final String CA_KEY = "ca.key";
     private static final String CERTIFICATE = "tls.crt";
     private static final String KEY = "tls.key";
 
@@ -40,15 +40,15 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
      * @param name the server's name, used in the subjects of its certificates
      */
     public static ServerIdentity create(String name, HostNames hosts, Clock clock) {
-        CertificateAuthority authority = newAuthority(name, clock);
+        CertificateAuthority ca = newCa(name, clock);
         return new ServerIdentity(
-                List.of(authority.credential().certificate()),
-                authority.credential().key(),
-                authority.server(CertificateAuthority.newKeyPair(), name, hosts, clock.instant()));
+                List.of(ca.credential().certificate()),
+                ca.credential().key(),
+                ca.server(CertificateAuthority.newKeyPair(), name, hosts, clock.instant()));
     }
 
     /** Each CA has a unique name, so that clients select the right one. */
-    private static CertificateAuthority newAuthority(String name, Clock clock) {
+    private static CertificateAuthority newCa(String name, Clock clock) {
         return CertificateAuthority.create(name + "@" + clock.instant().getEpochSecond(), clock.instant());
     }
 
@@ -61,18 +61,18 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
     public ServerIdentity renewed(HostNames hosts, Duration overlap, Clock clock) {
         X509Certificate newest = authorities.getFirst();
         String name = serving.owner();
-        if (Validity.ofAuthority(newest, clock).isDue()) {
-            CertificateAuthority next = newAuthority(name, clock);
+        if (Validity.ofCa(newest, clock).isDue()) {
+            CertificateAuthority next = newCa(name, clock);
             return new ServerIdentity(
                     Stream.concat(Stream.of(next.credential().certificate()), authorities.stream())
                             .toList(),
                     next.credential().key(),
                     serving);
         }
-        Instant known = clock.instant().minus(overlap);
+        Instant cutoff = clock.instant().minus(overlap);
         if (isOutdated(newest, hosts, clock)) {
-            boolean mayWait = isValid(serving.certificate(), clock);
-            return mayWait && CertificateAuthority.issuedAt(newest).isAfter(known)
+            boolean canWait = isValid(serving.certificate(), clock);
+            return canWait && CertificateAuthority.issuedAt(newest).isAfter(cutoff)
                     ? this
                     : new ServerIdentity(
                             authorities,
@@ -81,7 +81,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
                                     .server(CertificateAuthority.newKeyPair(), name, hosts, clock.instant()));
         }
         return authorities.size() == 1
-                        || CertificateAuthority.issuedAt(serving.certificate()).isAfter(known)
+                        || CertificateAuthority.issuedAt(serving.certificate()).isAfter(cutoff)
                 ? this
                 : new ServerIdentity(List.of(newest), authorityKey, serving);
     }
@@ -92,9 +92,9 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
                 || !isSignedBy(newest);
     }
 
-    private boolean isSignedBy(X509Certificate authority) {
+    private boolean isSignedBy(X509Certificate ca) {
         try {
-            serving.certificate().verify(authority.getPublicKey());
+            serving.certificate().verify(ca.getPublicKey());
             return true;
         } catch (GeneralSecurityException other) {
             return false;
@@ -109,8 +109,8 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
     /** Returns the PEM data under the keys of a {@code kubernetes.io/tls} Secret. */
     public Map<String, String> toPem() {
         return Map.of(
-                AUTHORITIES, Pem.certificates(authorities),
-                AUTHORITY_KEY, Pem.key(authorityKey),
+                CA_BUNDLE, Pem.certificates(authorities),
+                CA_KEY, Pem.key(authorityKey),
                 CERTIFICATE, serving.certificatePem(),
                 KEY, serving.keyPem());
     }
@@ -123,18 +123,17 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
     public static ServerIdentity fromPem(Map<String, String> texts) {
         try {
             ServerIdentity read = new ServerIdentity(
-                    Pem.certificates(text(texts, AUTHORITIES)),
-                    Pem.key(text(texts, AUTHORITY_KEY)),
+                    Pem.certificates(text(texts, CA_BUNDLE)),
+                    Pem.key(text(texts, CA_KEY)),
                     Credential.fromPem(text(texts, CERTIFICATE), text(texts, KEY)));
             if (!read.serving.isPair()) {
                 throw new PkiException("%s does not match %s".formatted(KEY, CERTIFICATE));
             }
             if (!new Credential(read.authorityKey, read.authorities).isPair()) {
-                throw new PkiException(
-                        "%s does not match the first certificate in %s".formatted(AUTHORITY_KEY, AUTHORITIES));
+                throw new PkiException("%s does not match the first certificate in %s".formatted(CA_KEY, CA_BUNDLE));
             }
             if (read.authorities.stream().noneMatch(read::isSignedBy)) {
-                throw new PkiException("none of the CAs in %s signed %s".formatted(AUTHORITIES, CERTIFICATE));
+                throw new PkiException("none of the CAs in %s signed %s".formatted(CA_BUNDLE, CERTIFICATE));
             }
             return read;
         } catch (GeneralSecurityException e) {

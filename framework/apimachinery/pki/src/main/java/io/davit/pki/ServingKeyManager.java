@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 public final class ServingKeyManager extends X509ExtendedKeyManager {
 
     private final Supplier<Credential> serving;
-    private volatile Shown shown;
+    private volatile Generations generations;
 
     /**
      * A handshake fetches the chain and the key separately, and both must come from the same credential even if it
      * changes in between.
      */
-    private record Shown(long number, Credential now, Credential before) {
+    private record Generations(long number, Credential now, Credential before) {
 
         String alias() {
             return "serving-" + number;
@@ -39,32 +39,32 @@ public final class ServingKeyManager extends X509ExtendedKeyManager {
     public ServingKeyManager(Supplier<Credential> serving) {
         this.serving = serving;
         Credential first = serving.get();
-        this.shown = new Shown(0, first, first);
+        this.generations = new Generations(0, first, first);
     }
 
-    private synchronized Shown current() {
+    private synchronized Generations current() {
         Credential now = serving.get();
-        if (now != shown.now()) {
-            shown = new Shown(shown.number() + 1, now, shown.now());
+        if (now != generations.now()) {
+            generations = new Generations(generations.number() + 1, now, generations.now());
         }
-        return shown;
+        return generations;
     }
 
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        Shown current = current();
+        Generations current = current();
         return current.now().key().getAlgorithm().equals(keyType) ? current.alias() : null;
     }
 
     @Override
     public X509Certificate[] getCertificateChain(String alias) {
-        return shown.of(alias).chain().toArray(X509Certificate[]::new);
+        return generations.of(alias).chain().toArray(X509Certificate[]::new);
     }
 
     @Override
     public PrivateKey getPrivateKey(String alias) {
-        return shown.of(alias).key();
+        return generations.of(alias).key();
     }
 
     @Override

@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 /** Signs certificate signing requests with the current CA. */
 public final class Signer {
 
-    private final Supplier<CertificateAuthority> authority;
+    private final Supplier<CertificateAuthority> ca;
 
-    Signer(Supplier<CertificateAuthority> authority) {
-        this.authority = authority;
+    Signer(Supplier<CertificateAuthority> ca) {
+        this.ca = ca;
     }
 
     /**
@@ -20,9 +20,9 @@ public final class Signer {
      * CA.
      *
      * @param usages Kubernetes key usage names, such as {@code client auth}
-     * @param life the requested lifetime
+     * @param validity the requested lifetime
      */
-    public X509Certificate sign(SigningRequest request, Collection<String> usages, Duration life, Instant now) {
-        return authority.get().sign(request, KeyUsages.of(usages), now, now.plus(life));
+    public X509Certificate sign(SigningRequest request, Collection<String> usages, Duration validity, Instant now) {
+        return ca.get().sign(request, KeyUsages.of(usages), now, now.plus(validity));
     }
 }

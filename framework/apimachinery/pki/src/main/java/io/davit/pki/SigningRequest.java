@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SigningRequest {
 
-    private static final String BEGIN = "-----BEGIN CERTIFICATE REQUEST-----";
+    private static final String PEM_HEADER = "-----BEGIN CERTIFICATE REQUEST-----";
     private static final String END = "-----END CERTIFICATE REQUEST-----";
 
     /** The types of subject alternative names that Kubernetes supports. */
@@ -60,14 +60,14 @@ public final class SigningRequest {
      */
     public static SigningRequest fromPem(byte[] pem) {
         String text = new String(pem, StandardCharsets.US_ASCII);
-        int begin = text.indexOf(BEGIN);
-        int end = text.indexOf(END, Math.max(begin, 0));
-        if (begin < 0 || end < 0) {
+        int start = text.indexOf(PEM_HEADER);
+        int end = text.indexOf(END, Math.max(start, 0));
+        if (start < 0 || end < 0) {
             throw new PkiException("PEM block type must be CERTIFICATE REQUEST");
         }
         try {
             JcaPKCS10CertificationRequest request = new JcaPKCS10CertificationRequest(
-                    Base64.getMimeDecoder().decode(text.substring(begin + BEGIN.length(), end)));
+                    Base64.getMimeDecoder().decode(text.substring(start + PEM_HEADER.length(), end)));
             SigningRequest read = new SigningRequest(request);
             if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(read.key))) {
                 throw new PkiException("the request's signature does not match its public key");
@@ -127,11 +127,11 @@ public final class SigningRequest {
         return names == null
                 ? List.of()
                 : Arrays.stream(names.getNames())
-                        .filter(name -> isKnown(name.getTagNo()))
+                        .filter(name -> isSupportedTag(name.getTagNo()))
                         .toList();
     }
 
-    private static boolean isKnown(int tag) {
+    private static boolean isSupportedTag(int tag) {
         return tag == GeneralName.dNSName
                 || tag == GeneralName.rfc822Name
                 || tag == GeneralName.iPAddress

@@ -16,16 +16,16 @@ enum Validity {
     FUTURE;
 
     /** A CA is renewed early enough that the certificates it issues always get their full year. */
-    private static final Duration RENEW_AUTHORITY = CertificateAuthority.CREDENTIAL_LIFE.multipliedBy(2);
+    private static final Duration CA_RENEW_BEFORE = CertificateAuthority.CERTIFICATE_VALIDITY.multipliedBy(2);
 
-    private static final Duration RENEW_CREDENTIAL = Duration.ofDays(60);
+    private static final Duration CERTIFICATE_RENEW_BEFORE = Duration.ofDays(60);
 
-    static Validity ofAuthority(X509Certificate certificate, Clock clock) {
-        return of(certificate, RENEW_AUTHORITY, clock.instant());
+    static Validity ofCa(X509Certificate certificate, Clock clock) {
+        return of(certificate, CA_RENEW_BEFORE, clock.instant());
     }
 
     static Validity of(X509Certificate certificate, Clock clock) {
-        return of(certificate, RENEW_CREDENTIAL, clock.instant());
+        return of(certificate, CERTIFICATE_RENEW_BEFORE, clock.instant());
     }
 
     private static Validity of(X509Certificate certificate, Duration early, Instant now) {

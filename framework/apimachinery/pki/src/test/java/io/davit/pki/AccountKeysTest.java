@@ -33,7 +33,7 @@ class AccountKeysTest {
     }
 
     @Test
-    void trustsTheKeyBeforeAfterARotation() throws IOException {
+    void trustsThePreviousKeyAfterRotation() throws IOException {
         AccountKeys before = AccountKeys.in(directory);
         before.signing();
         Files.delete(directory.resolve("sa.key"));
@@ -47,7 +47,7 @@ class AccountKeysTest {
     }
 
     @Test
-    void aRunningServerTakesOverANewKey() throws IOException {
+    void aRunningServerReloadsANewKey() throws IOException {
         AccountKeys running = AccountKeys.in(directory);
         RSAPrivateCrtKey before = running.signing();
         running.takeOver();
@@ -67,7 +67,7 @@ class AccountKeysTest {
     }
 
     @Test
-    void trustsAKeyThatWasPutThere() throws IOException {
+    void trustsAManuallyAddedKey() throws IOException {
         AccountKeys.in(directory).signing();
         Files.delete(directory.resolve("sa.pub"));
 
@@ -75,7 +75,7 @@ class AccountKeysTest {
     }
 
     @Test
-    void saysWhichFileIsDamaged() throws IOException {
+    void reportsWhichFileIsDamaged() throws IOException {
         Files.writeString(directory.resolve("sa.key"), "nothing");
 
         assertThatExceptionOfType(PkiException.class)

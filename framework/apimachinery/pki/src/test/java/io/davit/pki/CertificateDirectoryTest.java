@@ -37,7 +37,7 @@ class CertificateDirectoryTest {
     }
 
     @Test
-    void aRunningServerTakesOverWhatIsRenewed() throws Exception {
+    void aRunningServerReloadsRenewedCertificates() throws Exception {
         Keyring keyring = Keyring.in(temp.resolve("pki"), HOSTS, Clock.systemUTC());
         List<String> told = new ArrayList<>();
         keyring.whenRenewed(() -> told.add("renewed"));
@@ -57,7 +57,7 @@ class CertificateDirectoryTest {
     }
 
     @Test
-    void aRenewedAuthorityTrustsWhatItSignedBefore() throws Exception {
+    void aRenewedCaStillVerifiesOldCertificates() throws Exception {
         Keyring keyring = Keyring.in(temp.resolve("pki"), HOSTS, Clock.systemUTC());
         X509Certificate renewed =
                 directory(Clock.offset(Clock.systemUTC(), Duration.ofDays(2))).renew("ca");
@@ -67,7 +67,7 @@ class CertificateDirectoryTest {
     }
 
     @Test
-    void makesCertificatesForEtcdWhenAsked() throws Exception {
+    void issuesEtcdCertificatesOnRequest() throws Exception {
         Keyring.in(temp.resolve("pki"), HOSTS, Clock.systemUTC());
         CertificateDirectory directory = directory(Clock.systemUTC());
         assertThat(directory.names()).containsExactly("ca", "apiserver", "admin");
@@ -84,9 +84,9 @@ class CertificateDirectoryTest {
                         "etcd/peer",
                         "etcd/healthcheck-client",
                         "apiserver-etcd-client");
-        X509Certificate authority = directory.certificate("etcd/ca");
+        X509Certificate ca = directory.certificate("etcd/ca");
         X509Certificate server = directory.certificate("etcd/server");
-        server.verify(authority.getPublicKey());
+        server.verify(ca.getPublicKey());
         assertThat(HostNames.of(server)).isEqualTo(HOSTS);
         assertThat(server.getExtendedKeyUsage()).as("for servers and clients").hasSize(2);
         assertThat(Credential.owner(directory.certificate("apiserver-etcd-client")))
@@ -100,7 +100,7 @@ class CertificateDirectoryTest {
     }
 
     @Test
-    void aMissingDirectoryIsNamedWithTheRemedy() {
+    void aMissingDirectoryIsReportedWithTheRemedy() {
         assertThatThrownBy(() -> directory(Clock.systemUTC()))
                 .isInstanceOf(PkiException.class)
                 .hasMessage("there are no certificates in " + temp.resolve("pki")

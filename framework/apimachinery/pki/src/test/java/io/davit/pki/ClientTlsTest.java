@@ -26,31 +26,31 @@ class ClientTlsTest {
     private final Keyring theirs = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
 
     @Test
-    void trustsItsAuthority() throws Exception {
+    void trustsItsCa() throws Exception {
         assertThat(greeting(ClientTls.trusting(List.of(ours.authority()), null)))
                 .isEqualTo("hello");
     }
 
     @Test
-    void trustsAnyOfItsAuthorities() throws Exception {
+    void trustsAnyOfItsCas() throws Exception {
         List<X509Certificate> both = List.of(theirs.authority(), ours.authority());
         assertThat(greeting(ClientTls.trusting(both, ours.administrator()))).isEqualTo("hello");
     }
 
     @Test
-    void trustsNobodyElse() {
+    void rejectsOtherCas() {
         assertThatThrownBy(() -> greeting(ClientTls.trusting(List.of(theirs.authority()), null)))
                 .isInstanceOf(SSLException.class);
         assertThatThrownBy(() -> greeting(ClientTls.trusting(List.of(), null))).isInstanceOf(SSLException.class);
     }
 
     @Test
-    void trustsAnybodyWhenAskedTo() throws Exception {
+    void skipsVerificationWhenInsecure() throws Exception {
         assertThat(greeting(ClientTls.trustingAnybody(null))).isEqualTo("hello");
     }
 
     @Test
-    void trustsAnAuthorityOfWhichItKnowsTheHash() throws Exception {
+    void trustsACaPinnedByHash() throws Exception {
         assertThat(greeting(ClientTls.trustingAuthority(PinnedAuthority.hash(ours.authority()))))
                 .isEqualTo("hello");
         assertThatThrownBy(() -> greeting(ClientTls.trustingAuthority(PinnedAuthority.hash(theirs.authority()))))
@@ -60,7 +60,7 @@ class ClientTlsTest {
 
     /** Whoever has a client certificate could otherwise pass for a server. */
     @Test
-    void takesNoClientForAServer() {
+    void rejectsAClientCertificateAsServerCertificate() {
         assertThatThrownBy(() -> greeting(
                         ClientTls.trustingAuthority(PinnedAuthority.hash(ours.authority())), ours.administrator()))
                 .isInstanceOf(SSLException.class);
@@ -81,9 +81,10 @@ class ClientTlsTest {
         return greeting(client, ours.serving());
     }
 
-    private String greeting(SSLContext client, Credential shown) throws Exception {
-        try (SSLServerSocket server = (SSLServerSocket)
-                serving(shown).getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    private String greeting(SSLContext client, Credential credential) throws Exception {
+        try (SSLServerSocket server = (SSLServerSocket) serving(credential)
+                .getServerSocketFactory()
+                .createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             CompletableFuture<Void> greeted = CompletableFuture.runAsync(() -> greet(server));
             try (SSLSocket socket = (SSLSocket)
                     client.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), server.getLocalPort())) {
@@ -97,7 +98,7 @@ class ClientTlsTest {
     private static void greet(SSLServerSocket server) {
         try (SSLSocket socket = (SSLSocket) server.accept()) {
             socket.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
-        } catch (IOException refused) {
+        } catch (IOException rejection) {
             // The client's side of the test tells.
         }
     }

@@ -18,7 +18,7 @@ class CommonFilesTest {
 
     @Test
     void anotherServerHasTheSameKeysAndItsOwnCertificate() throws Exception {
-        Keyring first = whole("first");
+        Keyring first = completeKeyring("first");
         Path second = temp.resolve("second");
         CommonFiles.write(second, CommonFiles.read(temp.resolve("first")));
         Keyring other = Keyring.in(second, HostNames.ofThisMachine(), Clock.systemUTC());
@@ -35,8 +35,8 @@ class CommonFilesTest {
 
     @Test
     void neverReplacesTheKeysOfAnotherCluster() {
-        whole("first");
-        whole("second");
+        completeKeyring("first");
+        completeKeyring("second");
         Map<String, String> files = CommonFiles.read(temp.resolve("first"));
 
         assertThatThrownBy(() -> CommonFiles.write(temp.resolve("second"), files))
@@ -46,8 +46,8 @@ class CommonFilesTest {
     }
 
     @Test
-    void wantsAllOfThem() {
-        whole("first");
+    void requiresAllFiles() {
+        completeKeyring("first");
         Map<String, String> files = new TreeMap<>(CommonFiles.read(temp.resolve("first")));
         files.remove("sa.key");
 
@@ -56,7 +56,7 @@ class CommonFilesTest {
         assertThat(temp.resolve("second")).doesNotExist();
     }
 
-    private Keyring whole(String name) {
+    private Keyring completeKeyring(String name) {
         Keyring keyring = Keyring.in(temp.resolve(name), HostNames.ofThisMachine(), Clock.systemUTC());
         keyring.frontProxy().authority();
         keyring.accountKeys().signing();

@@ -35,7 +35,7 @@ class EcKeyTest {
     }
 
     @Test
-    void refusesAKeyWithoutItsCurve() {
+    void rejectsAKeyWithoutItsCurve() {
         assertThatThrownBy(() -> Pem.key(pem(new byte[] {0x30, 0x06, 0x02, 0x01, 0x01, 0x04, 0x01, 0x07})))
                 .isInstanceOf(GeneralSecurityException.class);
     }

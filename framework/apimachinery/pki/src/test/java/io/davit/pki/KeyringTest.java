@@ -48,15 +48,15 @@ class KeyringTest {
     }
 
     @Test
-    void oneOfGivenCertificatesShowsThemAndIssuesNone() {
-        Keyring made = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
+    void servesSuppliedCertificatesAndIssuesNone() {
+        Keyring created = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
 
-        Keyring given = new Keyring(made.authority(), made.serving(), made.administrator());
+        Keyring keyring = new Keyring(created.authority(), created.serving(), created.administrator());
 
-        assertThat(given.servingWithAuthority()).isEqualTo(made.servingWithAuthority());
-        assertThat(given.administrator()).isEqualTo(made.administrator());
-        assertThat(given.renew()).isFalse();
-        assertThatThrownBy(() -> given.client("jane", List.of())).hasMessageContaining("does not have the CA key");
+        assertThat(keyring.servingWithAuthority()).isEqualTo(created.servingWithAuthority());
+        assertThat(keyring.administrator()).isEqualTo(created.administrator());
+        assertThat(keyring.renew()).isFalse();
+        assertThatThrownBy(() -> keyring.client("jane", List.of())).hasMessageContaining("does not have the CA key");
     }
 
     @Test
@@ -70,12 +70,12 @@ class KeyringTest {
     }
 
     @Test
-    void everythingIsSignedByTheAuthority() throws Exception {
+    void everythingIsSignedByTheCa() throws Exception {
         Opened keyring = open();
 
-        keyring.serving().certificate().verify(keyring.authority().getPublicKey());
-        keyring.administrator().certificate().verify(keyring.authority().getPublicKey());
-        assertThat(keyring.authority().getBasicConstraints()).isGreaterThanOrEqualTo(0);
+        keyring.serving().certificate().verify(keyring.ca().getPublicKey());
+        keyring.administrator().certificate().verify(keyring.ca().getPublicKey());
+        assertThat(keyring.ca().getBasicConstraints()).isGreaterThanOrEqualTo(0);
         assertThat(keyring.serving().certificate().getBasicConstraints()).isEqualTo(-1);
     }
 
@@ -85,7 +85,7 @@ class KeyringTest {
     }
 
     @Test
-    void filesAreTheOwnersOnly() throws IOException {
+    void filesAreReadableOnlyByTheOwner() throws IOException {
         open();
 
         try (Stream<Path> files = Files.list(pki)) {
@@ -97,12 +97,12 @@ class KeyringTest {
     }
 
     @Test
-    void aCertificateNearItsEndIsRenewedWithTheSameKey() {
+    void renewsAnExpiringCertificateWithTheSameKey() {
         Opened first = open();
 
         Opened later = openAt(NOW.plus(Duration.ofDays(320)));
 
-        assertThat(later.authority()).isEqualTo(first.authority());
+        assertThat(later.ca()).isEqualTo(first.ca());
         assertThat(later.serving().certificate()).isNotEqualTo(first.serving().certificate());
         assertThat(later.serving().key()).isEqualTo(first.serving().key());
         assertThat(later.administrator().certificate().getNotAfter().toInstant())
@@ -111,45 +111,42 @@ class KeyringTest {
     }
 
     @Test
-    void anAuthorityNearItsEndIsRenewedSoThatOldCertificatesStayValid() throws Exception {
+    void renewsAnExpiringCaAndKeepsOldCertificatesValid() throws Exception {
         Opened first = open();
 
         Opened later = openAt(NOW.plus(Duration.ofDays(9 * 365)));
 
-        assertThat(later.authority()).isNotEqualTo(first.authority());
-        assertThat(later.authority().getSubjectX500Principal())
-                .isEqualTo(first.authority().getSubjectX500Principal());
-        later.serving().certificate().verify(first.authority().getPublicKey());
-        first.administrator().certificate().verify(later.authority().getPublicKey());
+        assertThat(later.ca()).isNotEqualTo(first.ca());
+        assertThat(later.ca().getSubjectX500Principal()).isEqualTo(first.ca().getSubjectX500Principal());
+        later.serving().certificate().verify(first.ca().getPublicKey());
+        first.administrator().certificate().verify(later.ca().getPublicKey());
     }
 
     @Test
-    void whatWasMadeWhileTheClockWasAheadIsMadeAgainWithTheSameKeys() throws Exception {
+    void reissuesNotYetValidCertificatesWithTheSameKeys() throws Exception {
         Opened ahead = openAt(NOW.plus(Duration.ofDays(400)));
 
         Opened now = open();
 
         for (X509Certificate certificate : List.of(
-                now.authority(),
-                now.serving().certificate(),
-                now.administrator().certificate())) {
+                now.ca(), now.serving().certificate(), now.administrator().certificate())) {
             certificate.checkValidity(Date.from(NOW));
         }
         assertThat(now.serving().key()).isEqualTo(ahead.serving().key());
         assertThat(now.administrator().key()).isEqualTo(ahead.administrator().key());
-        now.serving().certificate().verify(ahead.authority().getPublicKey());
+        now.serving().certificate().verify(ahead.ca().getPublicKey());
         assertThat(open()).isEqualTo(now);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void renewsWhatIsInUse(boolean kept) throws Exception {
+    void renewsCertificatesInUse(boolean retained) throws Exception {
         Instant[] now = {NOW};
         Clock clock = ((InstantSource) () -> now[0]).withZone(ZoneOffset.UTC);
-        Keyring keyring = kept ? Keyring.in(pki, HOSTS, clock) : Keyring.inMemory(HOSTS, clock);
+        Keyring keyring = retained ? Keyring.in(pki, HOSTS, clock) : Keyring.inMemory(HOSTS, clock);
         Opened first = Opened.of(keyring);
-        List<Opened> told = new ArrayList<>();
-        keyring.whenRenewed(() -> told.add(Opened.of(keyring)));
+        List<Opened> openeds = new ArrayList<>();
+        keyring.whenRenewed(() -> openeds.add(Opened.of(keyring)));
 
         assertThat(keyring.renew()).isFalse();
         now[0] = NOW.plus(Duration.ofDays(310));
@@ -157,8 +154,8 @@ class KeyringTest {
         assertThat(keyring.renew()).isFalse();
 
         Opened second = Opened.of(keyring);
-        assertThat(told).containsExactly(second);
-        assertThat(second.authority()).isEqualTo(first.authority());
+        assertThat(openeds).containsExactly(second);
+        assertThat(second.ca()).isEqualTo(first.ca());
         assertThat(second.serving().key()).isEqualTo(first.serving().key());
         assertThat(second.administrator().certificate().getNotAfter().toInstant())
                 .isEqualTo(now[0].plus(Duration.ofDays(365)));
@@ -170,18 +167,18 @@ class KeyringTest {
     }
 
     @Test
-    void nothingIssuedOutlivesTheAuthority() {
-        CertificateAuthority authority = CertificateAuthority.create("davit-ca", NOW);
+    void nothingIssuedOutlivesTheCa() {
+        CertificateAuthority ca = CertificateAuthority.create("davit-ca", NOW);
 
         Credential late =
-                authority.client(CertificateAuthority.newKeyPair(), "a", List.of("b"), NOW.plus(Duration.ofDays(3600)));
+                ca.client(CertificateAuthority.newKeyPair(), "a", List.of("b"), NOW.plus(Duration.ofDays(3600)));
 
         assertThat(late.certificate().getNotAfter())
-                .isEqualTo(authority.credential().certificate().getNotAfter());
+                .isEqualTo(ca.credential().certificate().getNotAfter());
     }
 
     @Test
-    void aNewHostMakesANewServingCertificate() {
+    void reissuesTheServingCertificateForANewHost() {
         Opened first = open();
 
         HostNames more = HOSTS.and(HostNames.of(List.of("api.example.com")));
@@ -193,7 +190,7 @@ class KeyringTest {
     }
 
     @Test
-    void aQuickOpeningMakesTheAdministratorsCertificateLater() {
+    void fastOpenDefersTheAdminCertificate() {
         Keyring keyring = Keyring.open(pki, HOSTS, at(NOW));
         assertThat(pki.resolve("admin.crt")).doesNotExist();
 
@@ -215,7 +212,7 @@ class KeyringTest {
     }
 
     @Test
-    void whatACrashLeftBehindIsCleared() throws IOException {
+    void removesLeftoversOfACrash() throws IOException {
         Path unfinished = temp.resolve("data/pki.new");
         Files.createDirectories(unfinished);
         Files.writeString(unfinished.resolve("ca.key"), "half");
@@ -227,22 +224,22 @@ class KeyringTest {
     @Test
     void anAdministratorWithAnEcKeyGetsAnRsaKey() throws Exception {
         Opened first = open();
-        CertificateAuthority authority = new CertificateAuthority(Credential.fromPem(
+        CertificateAuthority ca = new CertificateAuthority(Credential.fromPem(
                 Files.readAllBytes(pki.resolve("ca.crt")), Files.readAllBytes(pki.resolve("ca.key"))));
-        Credential old = authority.administrator(CertificateAuthority.newKeyPair(), NOW);
+        Credential old = ca.administrator(CertificateAuthority.newKeyPair(), NOW);
         Files.writeString(pki.resolve("admin.key"), old.keyPem());
         Files.writeString(pki.resolve("admin.crt"), old.certificatePem());
 
         Opened second = open();
 
         assertThat(second.administrator().key().getAlgorithm()).isEqualTo("RSA");
-        assertThat(second.authority()).isEqualTo(first.authority());
+        assertThat(second.ca()).isEqualTo(first.ca());
         assertThat(open()).isEqualTo(second);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ca.crt", "ca.key", "apiserver.crt", "apiserver.key", "admin.crt", "admin.key"})
-    void aDamagedFileIsNamed(String name) throws IOException {
+    void aDamagedFileIsReported(String name) throws IOException {
         open();
         Files.writeString(pki.resolve(name), "-----BEGIN nothing");
 
@@ -251,7 +248,7 @@ class KeyringTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ca.crt", "ca.key"})
-    void aMissingHalfOfTheAuthorityIsNamed(String name) throws IOException {
+    void reportsAMissingCaKeyOrCertificate(String name) throws IOException {
         open();
         Files.delete(pki.resolve(name));
 
@@ -259,7 +256,7 @@ class KeyringTest {
     }
 
     @Test
-    void aKeyOfAnotherCertificateIsRefused() throws IOException {
+    void aKeyOfAnotherCertificateIsRejected() throws IOException {
         open();
         Files.copy(pki.resolve("admin.key"), pki.resolve("ca.key"), StandardCopyOption.REPLACE_EXISTING);
 
@@ -267,7 +264,7 @@ class KeyringTest {
     }
 
     @Test
-    void aCertificateOfAnotherAuthorityIsRefused() throws IOException {
+    void aCertificateOfAnotherCaIsRejected() throws IOException {
         open();
         Files.delete(pki.resolve("ca.crt"));
         Files.delete(pki.resolve("ca.key"));
@@ -288,7 +285,7 @@ class KeyringTest {
     }
 
     @Test
-    void aFileInPlaceOfADirectoryIsOneLine() throws IOException {
+    void reportsAFileInPlaceOfADirectoryInOneLine() throws IOException {
         Files.writeString(temp.resolve("data"), "a file");
 
         assertThatThrownBy(this::open)
@@ -299,7 +296,7 @@ class KeyringTest {
     }
 
     @Test
-    void inMemoryCertificatesFitTogether() throws Exception {
+    void inMemoryCertificatesAreConsistent() throws Exception {
         Keyring keyring = Keyring.inMemory(HOSTS, at(NOW));
 
         keyring.serving().certificate().verify(keyring.authority().getPublicKey());
@@ -307,15 +304,15 @@ class KeyringTest {
     }
 
     @Test
-    void hostsThatAreNeitherNameNorAddressAreLeftOut() {
+    void omitsInvalidHosts() {
         assertThat(HostNames.of(List.of("my_pc", "-x", "", "Example.COM", "10.0.0.1")))
                 .isEqualTo(new HostNames(Set.of("example.com"), Set.of("10.0.0.1")));
     }
 
-    private void assertOneLine(String beginning) {
+    private void assertOneLine(String prefix) {
         assertThatThrownBy(this::open)
                 .isInstanceOf(PkiException.class)
-                .hasMessageStartingWith(beginning)
+                .hasMessageStartingWith(prefix)
                 .hasMessageContaining("delete " + pki)
                 .hasMessageNotContaining("\n");
     }
@@ -333,7 +330,7 @@ class KeyringTest {
     }
 
     /** What a keyring holds, to compare. */
-    private record Opened(X509Certificate authority, Credential serving, Credential administrator) {
+    private record Opened(X509Certificate ca, Credential serving, Credential administrator) {
 
         static Opened of(Keyring keyring) {
             return new Opened(keyring.authority(), keyring.serving(), keyring.administrator());

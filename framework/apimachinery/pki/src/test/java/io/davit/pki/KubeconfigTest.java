@@ -92,14 +92,14 @@ class KubeconfigTest {
     }
 
     @Test
-    void isExportedAsAShellReadsIt() {
+    void quotesTheExportCommandForTheShell() {
         assertThat(Kubeconfig.export(Path.of("/home/me/.davit/kubeconfig")))
                 .isEqualTo("export KUBECONFIG=/home/me/.davit/kubeconfig");
         assertThat(Kubeconfig.export(Path.of("/my files/it's"))).isEqualTo("export KUBECONFIG='/my files/it'\\''s'");
     }
 
     @Test
-    void neverReplacesSomebodyElsesFile() throws IOException {
+    void neverReplacesAForeignKubeconfig() throws IOException {
         Path file = temp.resolve("config");
         String theirs = kubeconfig.text().replace("- name: davit\n  context", "- name: production\n  context");
         Files.writeString(file, theirs);
@@ -111,7 +111,7 @@ class KubeconfigTest {
     }
 
     @Test
-    void neverReplacesAFileThatIsNoKubeconfig() throws IOException {
+    void neverReplacesAFileThatIsNotAKubeconfig() throws IOException {
         Path file = temp.resolve("thesis.txt");
         Files.writeString(file, "Chapter 1");
 

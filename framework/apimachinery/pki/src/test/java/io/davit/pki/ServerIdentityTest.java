@@ -28,13 +28,13 @@ class ServerIdentityTest {
     }
 
     @Test
-    void staysWhileNothingIsDue() {
+    void isUnchangedUntilRenewalIsDue() {
         assertThat(first.renewed(HOSTS, HOUR, at(START.plus(Duration.ofDays(300)))))
                 .isSameAs(first);
     }
 
     @Test
-    void renewsACertificateBeforeItsEndWithTheSameAuthority() {
+    void renewsAnExpiringCertificateWithTheSameCa() {
         ServerIdentity next = first.renewed(HOSTS, HOUR, at(START.plus(Duration.ofDays(306))));
         assertThat(next.authorities()).isEqualTo(first.authorities());
         assertThat(next.serving()).isNotEqualTo(first.serving());
@@ -62,10 +62,10 @@ class ServerIdentityTest {
     }
 
     private static void trusts(ServerIdentity client, ServerIdentity server) throws CertificateException {
-        X509Certificate shown = server.serving().certificate();
-        assertThat(client.authorities()).anyMatch(authority -> {
+        X509Certificate certificate = server.serving().certificate();
+        assertThat(client.authorities()).anyMatch(ca -> {
             try {
-                shown.verify(authority.getPublicKey());
+                certificate.verify(ca.getPublicKey());
                 return true;
             } catch (java.security.GeneralSecurityException other) {
                 return false;
@@ -74,28 +74,28 @@ class ServerIdentityTest {
     }
 
     @Test
-    void getsACertificateForNewHostsAtOnceWhereTheAuthorityIsKnown() {
+    void reissuesImmediatelyForNewHostsIfTheCaIsTrusted() {
         HostNames more = HOSTS.and(HostNames.of(List.of("other.web.svc")));
         ServerIdentity next = first.renewed(more, HOUR, at(START.plus(HOUR.multipliedBy(2))));
         assertThat(HostNames.of(next.serving().certificate()).covers(more)).isTrue();
     }
 
     @Test
-    void isReadAsItWasWritten() {
+    void roundTrips() {
         assertThat(ServerIdentity.fromPem(first.toPem())).isEqualTo(first);
         assertThat(first.toString()).contains("CN=pages").doesNotContain("PRIVATE");
     }
 
     @Test
-    void saysWhatIsWrongWithItsTexts() {
+    void reportsInvalidPemData() {
         ServerIdentity other = ServerIdentity.create("pages", HOSTS, at(START));
         assertThatThrownBy(() -> ServerIdentity.fromPem(Map.of())).hasMessageContaining("missing ca.crt");
-        refuses("ca.crt", "nonsense", "cannot be read");
-        refuses("tls.key", other.serving().keyPem(), "tls.key does not match tls.crt");
-        refuses("ca.key", other.serving().keyPem(), "ca.key does not match the first certificate in ca.crt");
+        rejects("ca.crt", "nonsense", "cannot be read");
+        rejects("tls.key", other.serving().keyPem(), "tls.key does not match tls.crt");
+        rejects("ca.key", other.serving().keyPem(), "ca.key does not match the first certificate in ca.crt");
     }
 
-    private void refuses(String name, String text, String message) {
+    private void rejects(String name, String text, String message) {
         Map<String, String> texts = new HashMap<>(first.toPem());
         texts.put(name, text);
         assertThatThrownBy(() -> ServerIdentity.fromPem(texts))

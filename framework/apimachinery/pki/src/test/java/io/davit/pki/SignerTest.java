@@ -56,7 +56,7 @@ class SignerTest {
     }
 
     @Test
-    void whatIsSignedIsNoAuthorityWhateverItsRequestSays() throws Exception {
+    void neverIssuesACaCertificate() throws Exception {
         SigningRequest request = SigningRequest.fromPem(request(keys, keys, "CN=jane"));
 
         X509Certificate signed = keyring.signer().sign(request, CLIENT, Duration.ofDays(36500), NOW);
@@ -66,7 +66,7 @@ class SignerTest {
     }
 
     @Test
-    void aRequestForSomebodyElsesKeyIsRefused() throws Exception {
+    void rejectsACsrSignedWithAnotherKey() throws Exception {
         byte[] stolen = request(keys, CertificateAuthority.newKeyPair(), "CN=jane");
 
         assertThatThrownBy(() -> SigningRequest.fromPem(stolen))
@@ -75,7 +75,7 @@ class SignerTest {
     }
 
     @Test
-    void whatIsNoRequestIsRefused() {
+    void rejectsAMalformedCsr() {
         assertThatThrownBy(() -> SigningRequest.fromPem("hello".getBytes(StandardCharsets.US_ASCII)))
                 .isInstanceOf(PkiException.class)
                 .hasMessage("PEM block type must be CERTIFICATE REQUEST");
@@ -85,7 +85,7 @@ class SignerTest {
     }
 
     /** It asks to be an authority, too. */
-    private static byte[] request(KeyPair about, KeyPair signing, String subject)
+    private static byte[] request(KeyPair pair, KeyPair signing, String subject)
             throws IOException, OperatorCreationException {
         ExtensionsGenerator extensions = new ExtensionsGenerator();
         extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
@@ -93,7 +93,7 @@ class SignerTest {
             new GeneralName(GeneralName.dNSName, "one.example.com"), new GeneralName(GeneralName.iPAddress, "192.0.2.1")
         }));
         Extensions all = extensions.generate();
-        return pem(new JcaPKCS10CertificationRequestBuilder(new X500Name(subject), about.getPublic())
+        return pem(new JcaPKCS10CertificationRequestBuilder(new X500Name(subject), pair.getPublic())
                 .addAttribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, all)
                 .build(new JcaContentSignerBuilder("SHA256withECDSA").build(signing.getPrivate()))
                 .getEncoded());

@@ -24,29 +24,29 @@ public final class ApplyConfigurationMerger {
         configuration.set("apiVersion", object.get("apiVersion"));
         configuration.set("kind", object.get("kind"));
         Typed patch = new Typed(configuration, type, apiVersion);
-        List<String> complaints = patch.complaintsAlsoOfNulls();
-        if (!complaints.isEmpty()) {
-            throw failed("failed to convert patch object to typed object: " + joined(complaints));
+        List<String> errors = patch.complaintsAlsoOfNulls();
+        if (!errors.isEmpty()) {
+            throw failure("failed to convert patch object to typed object: " + join(errors));
         }
         List<String> atomics = patch.atomics();
         if (!atomics.isEmpty()) {
-            throw failed("invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: "
+            throw failure("invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: "
                     + String.join(", ", atomics));
         }
         return new Typed(object, type, apiVersion).merge(patch).object().deepCopy();
     }
 
-    private static String joined(List<String> complaints) {
-        return complaints.size() == 1 ? complaints.getFirst() : "errors:\n  " + String.join("\n  ", complaints);
+    private static String join(List<String> errors) {
+        return errors.size() == 1 ? errors.getFirst() : "errors:\n  " + String.join("\n  ", errors);
     }
 
     /** Creates the exception for a kind whose schema is unknown. */
     public static MutationException unknownType(GroupVersionKind kind) {
-        return failed("failed to convert patch object to typed object: no corresponding type for " + kind.group() + "/"
+        return failure("failed to convert patch object to typed object: no corresponding type for " + kind.group() + "/"
                 + kind.version() + ", Kind=" + kind.kind());
     }
 
-    private static MutationException failed(String why) {
-        return new MutationException("error applying patch: " + why);
+    private static MutationException failure(String reason) {
+        return new MutationException("error applying patch: " + reason);
     }
 }

@@ -5,10 +5,10 @@ final class BudgetExceededException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    static final String WHY =
+    static final String MESSAGE =
             "validation failed due to running out of cost budget, no further validation rules will be run";
 
     BudgetExceededException() {
-        super(WHY, null, false, false);
+        super(MESSAGE, null, false, false);
     }
 }

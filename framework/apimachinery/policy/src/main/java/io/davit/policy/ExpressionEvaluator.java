@@ -24,17 +24,18 @@ final class ExpressionEvaluator {
     /** Evaluates an expression to a value or an error. */
     ExpressionResult evaluate(PolicyExpression expression) throws BudgetExceededException {
         return switch (expression) {
-            case PolicyExpression.Refused refused -> new ExpressionResult.Failed("compilation error: " + refused.why());
+            case PolicyExpression.Invalid rejected ->
+                new ExpressionResult.Failed("compilation error: " + rejected.reason());
             case PolicyExpression.Compiled compiled -> evaluate(compiled);
         };
     }
 
     private ExpressionResult evaluate(PolicyExpression.Compiled expression) throws BudgetExceededException {
-        return switch (expression.program().evaluate(names::inScope, budget)) {
+        return switch (expression.program().evaluate(names::resolve, budget)) {
             case Outcome.Result result -> new ExpressionResult.Is(result.value());
             case Outcome.Failed failed -> failed(expression, failed.message());
-            case Outcome.OverBudget over -> {
-                if (over.limit() == Outcome.Limit.TOTAL) {
+            case Outcome.OverBudget e -> {
+                if (e.limit() == Outcome.Limit.TOTAL) {
                     throw new BudgetExceededException();
                 }
                 yield failed(expression, Outcome.OverBudget.STOPPED);
@@ -42,7 +43,7 @@ final class ExpressionEvaluator {
         };
     }
 
-    private static ExpressionResult failed(PolicyExpression.Compiled expression, String why) {
-        return new ExpressionResult.Failed("expression '" + expression.text() + "' resulted in error: " + why);
+    private static ExpressionResult failed(PolicyExpression.Compiled expression, String reason) {
+        return new ExpressionResult.Failed("expression '" + expression.text() + "' resulted in error: " + reason);
     }
 }

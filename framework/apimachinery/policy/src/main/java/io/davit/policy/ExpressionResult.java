@@ -8,5 +8,5 @@ sealed interface ExpressionResult {
     record Is(Value value) implements ExpressionResult {}
 
     /** The expression failed. The message names it. */
-    record Failed(String why) implements ExpressionResult {}
+    record Failed(String reason) implements ExpressionResult {}
 }

@@ -16,13 +16,13 @@ public sealed interface Invocation<P extends Policy> {
     /**
      * An invocation that can be evaluated.
      *
-     * @param as the version to which objects are converted
+     * @param matchedVersion the version to which objects are converted
      * @param param null if there is none
      */
     record Ready<P extends Policy>(
             P policy,
             PolicyBinding binding,
-            MatchedVersion as,
+            MatchedVersion matchedVersion,
             @Nullable ObjectNode param) implements Invocation<P> {
 
         /**
@@ -32,16 +32,17 @@ public sealed interface Invocation<P extends Policy> {
          */
         public MatchConditionResult conditions(PolicyRequest request) {
             if (policy.conditions().isEmpty()) {
-                return new MatchConditionResult.Hold();
+                return new MatchConditionResult.Matched();
             }
-            Function<String, @Nullable Object> names =
-                    new PolicyActivation(request, as, request.itself().resource(), null, param);
+            Function<String, @Nullable Object> names = new PolicyActivation(
+                    request, matchedVersion, request.requestVersion().resource(), null, param);
             return MatchConditionResult.of(policy.conditions(), policy.variables(), names);
         }
 
         /** Returns the CEL variables other than the policy's own {@code variables}. */
         Function<String, @Nullable Object> names(PolicyRequest request) {
-            return new PolicyActivation(request, as, as.resource(), request.namespaceObject(), param);
+            return new PolicyActivation(
+                    request, matchedVersion, matchedVersion.resource(), request.namespaceObject(), param);
         }
     }
 
@@ -49,9 +50,9 @@ public sealed interface Invocation<P extends Policy> {
      * The policy or binding is misconfigured.
      *
      * @param binding null if the error is in the policy
-     * @param why the error
+     * @param reason the error
      */
-    record Impossible<P extends Policy>(P policy, @Nullable PolicyBinding binding, String why)
+    record Impossible<P extends Policy>(P policy, @Nullable PolicyBinding binding, String reason)
             implements Invocation<P> {}
 
     /** Returns all invocations for a request, in the order of policies and bindings. */
@@ -65,27 +66,27 @@ public sealed interface Invocation<P extends Policy> {
     private static <P extends Policy> void collect(
             BoundPolicy<P> bound, PolicyRequest request, ParamSource params, List<Invocation<P>> into) {
         P policy = bound.policy();
-        MatchedVersion as;
+        MatchedVersion matchedVersion;
         ParamSource.Objects objects;
         try {
-            as = match(policy.constraint(), request);
-            if (as == null) {
+            matchedVersion = match(policy.constraint(), request);
+            if (matchedVersion == null) {
                 return;
             }
             objects = policy.params() == null ? null : params.of(policy.params());
         } catch (MisconfiguredPolicyException e) {
-            into.add(new Impossible<>(policy, null, "failed to configure policy: " + e.why()));
+            into.add(new Impossible<>(policy, null, "failed to configure policy: " + e.reason()));
             return;
         }
         for (PolicyBinding binding : bound.bindings()) {
             try {
                 if (match(binding.constraint(), request) != null) {
                     for (ObjectNode param : params(objects, binding, request)) {
-                        into.add(new Ready<>(policy, binding, as, param));
+                        into.add(new Ready<>(policy, binding, matchedVersion, param));
                     }
                 }
             } catch (MisconfiguredPolicyException e) {
-                into.add(new Impossible<>(policy, binding, "failed to configure binding: " + e.why()));
+                into.add(new Impossible<>(policy, binding, "failed to configure binding: " + e.reason()));
             }
         }
     }

@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 public sealed interface MatchConditionResult {
 
     /** All conditions are true, or there are none. */
-    record Hold() implements MatchConditionResult {}
+    record Matched() implements MatchConditionResult {}
 
     /** A condition is false, so the policy is skipped. */
-    record DoNotHold() implements MatchConditionResult {}
+    record NotMatched() implements MatchConditionResult {}
 
     /** No condition is false, but some failed to evaluate. */
-    record Fail(String why) implements MatchConditionResult {}
+    record Fail(String reason) implements MatchConditionResult {}
 
     static MatchConditionResult of(
             List<PolicyExpression> conditions,
             Map<String, PolicyExpression> variables,
             Function<String, @Nullable Object> names) {
         if (conditions.isEmpty()) {
-            return new Hold();
+            return new Matched();
         }
         ExpressionEvaluator evaluator = new ExpressionEvaluator(names, variables, Budget.matchConditions());
         List<ExpressionResult> outcomes = new ArrayList<>();
@@ -37,23 +37,23 @@ public sealed interface MatchConditionResult {
                 outcomes.add(evaluator.evaluate(condition));
             }
         } catch (BudgetExceededException e) {
-            return new Fail(BudgetExceededException.WHY);
+            return new Fail(BudgetExceededException.MESSAGE);
         }
         List<String> failures = new ArrayList<>();
         for (ExpressionResult outcome : outcomes) {
             switch (outcome) {
-                case ExpressionResult.Failed failed -> failures.add(failed.why());
+                case ExpressionResult.Failed failed -> failures.add(failed.reason());
                 case ExpressionResult.Is is -> {
                     if (!is.value().isTrue()) {
-                        return new DoNotHold();
+                        return new NotMatched();
                     }
                 }
             }
         }
-        return failures.isEmpty() ? new Hold() : new Fail(joined(failures));
+        return failures.isEmpty() ? new Matched() : new Fail(join(failures));
     }
 
-    private static String joined(List<String> failures) {
+    private static String join(List<String> failures) {
         List<String> different = failures.stream().distinct().toList();
         return different.size() == 1 ? different.getFirst() : "[" + String.join(", ", different) + "]";
     }

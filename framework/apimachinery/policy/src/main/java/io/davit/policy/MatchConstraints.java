@@ -43,7 +43,7 @@ public record MatchConstraints(
         if (!selectsObject(request) || find(excluded, request) != null) {
             return null;
         }
-        MatchedVersion match = rules.isEmpty() ? request.itself() : find(rules, request);
+        MatchedVersion match = rules.isEmpty() ? request.requestVersion() : find(rules, request);
         return match != null && selectsNamespace(request) ? match : null;
     }
 
@@ -59,17 +59,17 @@ public record MatchConstraints(
         return labels != null && selector.matches(labels);
     }
 
-    private @Nullable MatchedVersion find(List<ResourceRule> among, PolicyRequest request) {
-        for (ResourceRule rule : among) {
-            if (rule.covers(request.name()) && covers(rule, request, request.itself())) {
-                return request.itself();
+    private @Nullable MatchedVersion find(List<ResourceRule> candidates, PolicyRequest request) {
+        for (ResourceRule rule : candidates) {
+            if (rule.covers(request.name()) && covers(rule, request, request.requestVersion())) {
+                return request.requestVersion();
             }
         }
-        return among.isEmpty() || !equivalent ? null : findEquivalent(among, request);
+        return candidates.isEmpty() || !equivalent ? null : findEquivalent(candidates, request);
     }
 
-    private static @Nullable MatchedVersion findEquivalent(List<ResourceRule> among, PolicyRequest request) {
-        for (ResourceRule rule : among) {
+    private static @Nullable MatchedVersion findEquivalent(List<ResourceRule> candidates, PolicyRequest request) {
+        for (ResourceRule rule : candidates) {
             for (MatchedVersion other : request.equivalents()) {
                 if (rule.covers(request.name()) && covers(rule, request, other)) {
                     return other;

@@ -5,12 +5,12 @@ public final class MisconfiguredPolicyException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    public MisconfiguredPolicyException(String why) {
-        super(why, null, false, false);
+    public MisconfiguredPolicyException(String reason) {
+        super(reason, null, false, false);
     }
 
-    public String why() {
-        String why = getMessage();
-        return why == null ? "" : why;
+    public String reason() {
+        String reason = getMessage();
+        return reason == null ? "" : reason;
     }
 }

@@ -17,7 +17,7 @@ public record MutatingPolicy(
         MatchConstraints constraint,
         @Nullable ParamKind params,
         boolean ignoresFailures,
-        boolean reinvoked,
+        boolean reinvokeIfNeeded,
         Map<String, PolicyExpression> variables,
         List<PolicyExpression> conditions,
         List<Mutation> mutations)
@@ -52,7 +52,8 @@ public record MutatingPolicy(
     }
 
     public MutatingPolicy withVariables(Map<String, PolicyExpression> others) {
-        return new MutatingPolicy(name, constraint, params, ignoresFailures, reinvoked, others, conditions, mutations);
+        return new MutatingPolicy(
+                name, constraint, params, ignoresFailures, reinvokeIfNeeded, others, conditions, mutations);
     }
 
     private static List<Mutation> mutations(JsonNode spec, PolicyExpressions expressions) {

@@ -36,18 +36,18 @@ public final class MutationEvaluator {
 
     private static Value evaluate(Mutation mutation, Invocation.Ready<MutatingPolicy> invocation, PolicyRequest request)
             throws MutationException {
-        if (mutation.expression() instanceof PolicyExpression.Refused refused) {
-            throw new MutationException(refused.why());
+        if (mutation.expression() instanceof PolicyExpression.Invalid rejected) {
+            throw new MutationException(rejected.reason());
         }
         ExpressionEvaluator evaluator = new ExpressionEvaluator(
                 invocation.names(request), invocation.policy().variables(), Budget.perObject());
         try {
             return switch (evaluator.evaluate(mutation.expression())) {
                 case ExpressionResult.Is is -> is.value();
-                case ExpressionResult.Failed failed -> throw new MutationException(failed.why());
+                case ExpressionResult.Failed failed -> throw new MutationException(failed.reason());
             };
         } catch (BudgetExceededException e) {
-            throw new MutationException(BudgetExceededException.WHY);
+            throw new MutationException(BudgetExceededException.MESSAGE);
         }
     }
 

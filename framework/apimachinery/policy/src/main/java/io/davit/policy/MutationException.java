@@ -5,12 +5,12 @@ public final class MutationException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    public MutationException(String why) {
-        super(why, null, false, false);
+    public MutationException(String reason) {
+        super(reason, null, false, false);
     }
 
-    public String why() {
-        String why = getMessage();
-        return why == null ? "" : why;
+    public String reason() {
+        String reason = getMessage();
+        return reason == null ? "" : reason;
     }
 }

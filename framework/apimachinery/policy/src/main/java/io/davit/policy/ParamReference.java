@@ -11,10 +11,10 @@ import tools.jackson.databind.JsonNode;
  * @param name the name of the parameter object; empty if there is a selector
  * @param namespace the namespace of the parameter objects; empty for the request's namespace
  * @param selector the label selector; null if there is a name
- * @param needed whether the request is denied if no parameter object is found
+ * @param required whether the request is denied if no parameter object is found
  */
 public record ParamReference(
-        String name, String namespace, @Nullable LabelSelector selector, boolean needed) {
+        String name, String namespace, @Nullable LabelSelector selector, boolean required) {
 
     static ParamReference of(JsonNode reference) {
         JsonNode selector = reference.get("selector");
@@ -36,17 +36,17 @@ public record ParamReference(
             throw new MisconfiguredPolicyException(
                     "paramRef.namespace must not be provided for a cluster-scoped `paramKind`");
         }
-        String where = namespace.isEmpty() ? request : namespace;
-        if (namespaced && where.isEmpty()) {
+        String location = namespace.isEmpty() ? request : namespace;
+        if (namespaced && location.isEmpty()) {
             throw new MisconfiguredPolicyException(
                     "cannot use namespaced paramRef in policy binding that matches cluster-scoped resources");
         }
-        return namespaced ? where : "";
+        return namespaced ? location : "";
     }
 
     /** Applies the {@code parameterNotFoundAction} to the objects found. */
-    public <T> List<T> checked(List<T> found) throws MisconfiguredPolicyException {
-        if (found.isEmpty() && needed) {
+    public <T> List<T> applyNotFoundAction(List<T> found) throws MisconfiguredPolicyException {
+        if (found.isEmpty() && required) {
             throw new MisconfiguredPolicyException(
                     "no params found for policy binding with `Deny` parameterNotFoundAction");
         }

@@ -22,27 +22,27 @@ import tools.jackson.databind.node.ObjectNode;
 final class PolicyActivation implements Function<String, @Nullable Object> {
 
     private final PolicyRequest request;
-    private final MatchedVersion as;
+    private final MatchedVersion matchedVersion;
     private final GroupVersionResource matched;
     private final @Nullable ObjectNode namespace;
     private final @Nullable ObjectNode param;
-    private @Nullable Fields shownRequest;
-    private @Nullable ObjectNode shownNamespace;
+    private @Nullable Fields requestValue;
+    private @Nullable ObjectNode namespaceValue;
 
     /**
-     * @param as the version to which the objects are converted for the policy
+     * @param matchedVersion the version to which the objects are converted for the policy
      * @param matched the resource that matched, exposed as {@code request.resource}
      * @param namespace the Namespace; null if there is none or it is not exposed
      * @param param the parameter object; null if there is none
      */
     PolicyActivation(
             PolicyRequest request,
-            MatchedVersion as,
+            MatchedVersion matchedVersion,
             GroupVersionResource matched,
             @Nullable ObjectNode namespace,
             @Nullable ObjectNode param) {
         this.request = request;
-        this.as = as;
+        this.matchedVersion = matchedVersion;
         this.matched = matched;
         this.namespace = namespace;
         this.param = param;
@@ -52,11 +52,11 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
     @Override
     public @Nullable Object apply(String name) {
         return switch (name) {
-            case "object" -> orNull(request.object(as));
-            case "oldObject" -> orNull(request.oldObject(as));
+            case "object" -> orNull(request.object(matchedVersion));
+            case "oldObject" -> orNull(request.oldObject(matchedVersion));
             case "params" -> orNull(param);
-            case "request" -> shownRequest();
-            case "namespaceObject" -> orNull(shownNamespace());
+            case "request" -> requestValue();
+            case "namespaceObject" -> orNull(namespaceValue());
             case "authorizer" -> request.authorizer();
             case "authorizer.requestResource" -> requested(request);
             default -> request.variable(name);
@@ -67,18 +67,18 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
         return object == null ? Null.NULL : object;
     }
 
-    private Fields shownRequest() {
-        if (shownRequest == null) {
-            shownRequest = withNulls(shown(request, as.kind(), matched));
+    private Fields requestValue() {
+        if (requestValue == null) {
+            requestValue = withNulls(admissionRequest(request, matchedVersion.kind(), matched));
         }
-        return shownRequest;
+        return requestValue;
     }
 
-    private @Nullable ObjectNode shownNamespace() {
-        if (shownNamespace == null && namespace != null) {
-            shownNamespace = withoutOwnership(namespace);
+    private @Nullable ObjectNode namespaceValue() {
+        if (namespaceValue == null && namespace != null) {
+            namespaceValue = withoutOwnership(namespace);
         }
-        return shownNamespace;
+        return namespaceValue;
     }
 
     /** Exposes absent request options as null. */
@@ -90,7 +90,7 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
     }
 
     private static ResourceCheck requested(PolicyRequest request) {
-        GroupVersionResource resource = request.itself().resource();
+        GroupVersionResource resource = request.requestVersion().resource();
         return new ResourceCheck(
                 request.authorizer(),
                 resource.group(),
@@ -102,38 +102,38 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
 
     /** Returns the Namespace with only the metadata fields that policies can access. */
     private static ObjectNode withoutOwnership(ObjectNode namespace) {
-        ObjectNode shown = Json.object();
+        ObjectNode result = Json.object();
         for (String part : List.of("metadata", "spec", "status")) {
             if (namespace.get(part) != null) {
-                shown.set(part, namespace.get(part));
+                result.set(part, namespace.get(part));
             }
         }
-        if (shown.get("metadata") instanceof ObjectNode metadata) {
+        if (result.get("metadata") instanceof ObjectNode metadata) {
             ObjectNode copy = metadata.deepCopy();
             copy.remove("managedFields");
             copy.remove("ownerReferences");
             copy.remove("selfLink");
-            shown.set("metadata", copy);
+            result.set("metadata", copy);
         }
-        return shown;
+        return result;
     }
 
     /** Returns the AdmissionRequest for expressions and webhooks, without its objects. */
-    static ObjectNode shown(PolicyRequest request, GroupVersionKind kind, GroupVersionResource resource) {
-        ObjectNode shown = Json.object();
-        shown.set("kind", kind(kind));
-        shown.set("resource", resource(resource));
-        put(shown, "subResource", request.subresource());
-        shown.set("requestKind", kind(request.itself().kind()));
-        shown.set("requestResource", resource(request.itself().resource()));
-        put(shown, "requestSubResource", request.subresource());
-        put(shown, "name", request.name());
-        put(shown, "namespace", request.namespace());
-        shown.put("operation", request.operation());
-        shown.set("userInfo", request.userInfo());
-        shown.put("dryRun", request.dryRun());
-        shown.set("options", request.options().isEmpty() ? null : request.options());
-        return shown;
+    static ObjectNode admissionRequest(PolicyRequest request, GroupVersionKind kind, GroupVersionResource resource) {
+        ObjectNode result = Json.object();
+        result.set("kind", kind(kind));
+        result.set("resource", resource(resource));
+        put(result, "subResource", request.subresource());
+        result.set("requestKind", kind(request.requestVersion().kind()));
+        result.set("requestResource", resource(request.requestVersion().resource()));
+        put(result, "requestSubResource", request.subresource());
+        put(result, "name", request.name());
+        put(result, "namespace", request.namespace());
+        result.put("operation", request.operation());
+        result.set("userInfo", request.userInfo());
+        result.put("dryRun", request.dryRun());
+        result.set("options", request.options().isEmpty() ? null : request.options());
+        return result;
     }
 
     private static ObjectNode kind(GroupVersionKind kind) {

@@ -13,5 +13,5 @@ public sealed interface PolicyExpression {
      *
      * @param internal whether it is well-formed but cannot be instantiated, which counts as an internal error
      */
-    record Refused(String why, boolean internal) implements PolicyExpression {}
+    record Invalid(String reason, boolean internal) implements PolicyExpression {}
 }

@@ -92,17 +92,17 @@ public final class PolicyExpressions {
     }
 
     private static PolicyExpression compile(
-            String expression, Declarations declarations, String wanted, List<Type> results) {
-        return result(expression, Compiler.compile(expression, declarations, results), wanted);
+            String expression, Declarations declarations, String desired, List<Type> results) {
+        return result(expression, Compiler.compile(expression, declarations, results), desired);
     }
 
-    private static PolicyExpression result(String expression, Compilation compilation, String wanted) {
+    private static PolicyExpression result(String expression, Compilation compilation, String desired) {
         return switch (compilation) {
             case Compilation.Compiled compiled -> new PolicyExpression.Compiled(expression, compiled.program());
             case Compilation.Rejected rejected ->
-                new PolicyExpression.Refused(rejected.message(), rejected.stage() == Compilation.Stage.PLAN);
+                new PolicyExpression.Invalid(rejected.message(), rejected.stage() == Compilation.Stage.PLAN);
             case Compilation.Mistyped mistyped ->
-                new PolicyExpression.Refused("must evaluate to " + wanted + " but got " + mistyped.found(), false);
+                new PolicyExpression.Invalid("must evaluate to " + desired + " but got " + mistyped.found(), false);
         };
     }
 

@@ -16,7 +16,7 @@ public interface PolicyRequest {
     String operation();
 
     /** Returns the resource and kind of the request itself. */
-    MatchedVersion itself();
+    MatchedVersion requestVersion();
 
     /** Returns the equivalent resources in other versions and, for Events, other groups. */
     List<MatchedVersion> equivalents();

@@ -70,8 +70,8 @@ public final class PolicyTypeCheck {
     private void check(JsonNode validation, String field, FieldPath path, List<Warning> warnings) {
         List<String> faults = new ArrayList<>();
         for (Kind kind : kinds) {
-            if (Compiler.infer(text(validation, field), kind.names) instanceof Inference.Faulty(String why)) {
-                faults.add(told(kind.kind) + ": " + why + "\n");
+            if (Compiler.infer(text(validation, field), kind.names) instanceof Inference.Faulty(String reason)) {
+                faults.add(format(kind.kind) + ": " + reason + "\n");
             }
         }
         if (!faults.isEmpty()) {
@@ -79,7 +79,7 @@ public final class PolicyTypeCheck {
         }
     }
 
-    private static String told(GroupVersionKind kind) {
+    private static String format(GroupVersionKind kind) {
         return kind.group() + "/" + kind.version() + ", Kind=" + kind.kind();
     }
 

@@ -30,7 +30,7 @@ final class PolicyVariables implements Fields {
 
     /** Resolves a name in the policy's expressions; returns null if it is unknown. */
     @Nullable
-    Object inScope(String name) {
+    Object resolve(String name) {
         return name.equals("variables") ? this : names.apply(name);
     }
 
@@ -40,27 +40,27 @@ final class PolicyVariables implements Fields {
         if (expression == null) {
             return null;
         }
-        Outcome known = outcomes.get(name);
-        if (known == null) {
-            known = compute(name, expression);
-            outcomes.put(name, known);
+        Outcome cached = outcomes.get(name);
+        if (cached == null) {
+            cached = compute(name, expression);
+            outcomes.put(name, cached);
         }
-        return known;
+        return cached;
     }
 
     private Outcome compute(String name, PolicyExpression expression) {
         return switch (expression) {
-            case PolicyExpression.Refused refused -> failed(name, "compile", refused.why());
+            case PolicyExpression.Invalid rejected -> failed(name, "compile", rejected.reason());
             case PolicyExpression.Compiled compiled ->
-                switch (compiled.program().evaluate(this::inScope, budget)) {
+                switch (compiled.program().evaluate(this::resolve, budget)) {
                     case Outcome.Result result -> result;
                     case Outcome.Failed failed -> failed(name, "evaluate", failed.message());
-                    case Outcome.OverBudget over -> failed(name, "evaluate", Outcome.OverBudget.STOPPED);
+                    case Outcome.OverBudget e -> failed(name, "evaluate", Outcome.OverBudget.STOPPED);
                 };
         };
     }
 
-    private static Outcome failed(String name, String doing, String why) {
-        return new Outcome.Failed("composited variable \"" + name + "\" fails to " + doing + ": " + why);
+    private static Outcome failed(String name, String action, String reason) {
+        return new Outcome.Failed("composited variable \"" + name + "\" fails to " + action + ": " + reason);
     }
 }

@@ -88,8 +88,8 @@ public record ResourceRule(
                 && (ruleSubresource.equals(ALL) || ruleSubresource.equals(subresource));
     }
 
-    private static boolean has(List<String> items, String wanted) {
-        return items.contains(ALL) || items.contains(wanted);
+    private static boolean has(List<String> items, String desired) {
+        return items.contains(ALL) || items.contains(desired);
     }
 
     private static List<String> texts(JsonNode list) {

@@ -16,47 +16,47 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The combined results of all validating policies for one request.
  *
- * @param refusals the denials; empty if the request is admitted
+ * @param rejections the denials; empty if the request is admitted
  * @param warnings the warnings for the client
- * @param audited the failed validations of bindings with the {@code Audit} action
+ * @param auditFailures the failed validations of bindings with the {@code Audit} action
  * @param annotations the audit annotations
- * @param evaluated the names of the policies that matched
+ * @param evaluatedPolicies the names of the policies that matched
  */
 public record ValidationResults(
-        List<Refusal> refusals,
+        List<Rejection> rejections,
         List<Warning> warnings,
-        List<Warning> audited,
+        List<Warning> auditFailures,
         List<Annotation> annotations,
-        List<String> evaluated) {
+        List<String> evaluatedPolicies) {
 
     /**
      * A reason to deny the request.
      *
      * @param binding empty if the policy itself is misconfigured
      */
-    public record Refusal(String policy, String binding, String why, Reason reason) {
+    public record Rejection(String policy, String binding, String explanation, Reason reason) {
 
         public String message() {
             String with = binding.isEmpty() ? "" : " with binding '" + binding + "'";
-            return "ValidatingAdmissionPolicy '" + policy + "'" + with + " denied request: " + why;
+            return "ValidatingAdmissionPolicy '" + policy + "'" + with + " denied request: " + explanation;
         }
     }
 
     /** A failed validation that does not deny the request. */
-    public record Warning(String policy, String binding, String why) {
+    public record Warning(String policy, String binding, String reason) {
 
         public String message() {
             return "Validation failed for ValidatingAdmissionPolicy '" + policy + "' with binding '" + binding + "': "
-                    + why;
+                    + reason;
         }
     }
 
     public record Annotation(String key, String value) {}
 
-    /** The audit annotation key for {@link #audited} failures. */
+    /** The audit annotation key for {@link #auditFailures} failures. */
     public static final String FAILURE = "validation.policy.admission.k8s.io/validation_failure";
 
-    private static final int LONGEST_ANNOTATION = 10 * 1024;
+    private static final int MAX_ANNOTATION_LENGTH = 10 * 1024;
 
     /** Evaluates the policies for a request, and applies their bindings' actions to the failures. */
     public static ValidationResults of(
@@ -81,12 +81,12 @@ public record ValidationResults(
         ValidationResults results = new ValidationResults(
                 new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (BoundPolicy<ValidatingPolicy> each : policies) {
-            results.judge(each, request, params, allMessages);
+            results.evaluate(each, request, params, allMessages);
         }
         return results;
     }
 
-    private void judge(
+    private void evaluate(
             BoundPolicy<ValidatingPolicy> bound, PolicyRequest request, ParamSource params, boolean allMessages) {
         Map<String, Set<String>> values = new LinkedHashMap<>();
         for (Invocation<ValidatingPolicy> invocation : Invocation.all(List.of(bound), request, params)) {
@@ -94,17 +94,17 @@ public record ValidationResults(
                 case Invocation.Impossible<ValidatingPolicy>(
                         ValidatingPolicy policy,
                         PolicyBinding binding,
-                        String why) -> {
+                        String reason) -> {
                     if (!policy.ignoresFailures()) {
-                        refuse(policy, binding, why, Reason.INVALID);
+                        reject(policy, binding, reason, Reason.INVALID);
                     }
                 }
                 case Invocation.Ready<ValidatingPolicy> ready -> {
                     Verdict verdict = verdict(ready, request, allMessages);
-                    follow(ready.policy(), ready.binding(), verdict);
+                    applyActions(ready.policy(), ready.binding(), verdict);
                     verdict.annotations()
                             .forEach(each -> values.computeIfAbsent(each.key(), key -> new LinkedHashSet<>())
-                                    .add(shortened(each.value())));
+                                    .add(truncate(each.value())));
                 }
             }
         }
@@ -115,35 +115,35 @@ public record ValidationResults(
     private Verdict verdict(Invocation.Ready<ValidatingPolicy> invocation, PolicyRequest request, boolean allMessages) {
         ValidatingPolicy policy = invocation.policy();
         return switch (invocation.conditions(request)) {
-            case MatchConditionResult.Hold hold -> {
-                evaluated.add(policy.name());
-                yield new ValidationRun(policy, invocation.names(request), allMessages).judge();
+            case MatchConditionResult.Matched hold -> {
+                evaluatedPolicies.add(policy.name());
+                yield new ValidationRun(policy, invocation.names(request), allMessages).evaluate();
             }
-            case MatchConditionResult.DoNotHold doNotHold -> Verdict.NOTHING;
+            case MatchConditionResult.NotMatched notMatched -> Verdict.EMPTY;
             case MatchConditionResult.Fail fail ->
-                policy.ignoresFailures() ? Verdict.NOTHING : Verdict.failed(fail.why());
+                policy.ignoresFailures() ? Verdict.EMPTY : Verdict.failed(fail.reason());
         };
     }
 
-    private void follow(ValidatingPolicy policy, PolicyBinding binding, Verdict verdict) {
+    private void applyActions(ValidatingPolicy policy, PolicyBinding binding, Verdict verdict) {
         for (Denial denial : verdict.denials()) {
             for (String action : binding.actions()) {
                 switch (action) {
-                    case "Deny" -> refuse(policy, binding, denial.message(), denial.reason());
+                    case "Deny" -> reject(policy, binding, denial.message(), denial.reason());
                     case "Warn" -> warnings.add(new Warning(policy.name(), binding.name(), denial.message()));
                     case "Audit" -> {
-                        audited.add(new Warning(policy.name(), binding.name(), denial.message()));
+                        auditFailures.add(new Warning(policy.name(), binding.name(), denial.message()));
                         annotations.add(new Annotation(FAILURE, failure(binding, denial)));
                     }
                     default -> throw new IllegalStateException("no such action: " + action);
                 }
             }
         }
-        verdict.failures().forEach(why -> refuse(policy, binding, why, Reason.INVALID));
+        verdict.failures().forEach(reason -> reject(policy, binding, reason, Reason.INVALID));
     }
 
-    private void refuse(ValidatingPolicy policy, @Nullable PolicyBinding binding, String why, Reason reason) {
-        refusals.add(new Refusal(policy.name(), binding == null ? "" : binding.name(), why, reason));
+    private void reject(ValidatingPolicy policy, @Nullable PolicyBinding binding, String explanation, Reason reason) {
+        rejections.add(new Rejection(policy.name(), binding == null ? "" : binding.name(), explanation, reason));
     }
 
     private static String failure(PolicyBinding binding, Denial denial) {
@@ -157,7 +157,7 @@ public record ValidationResults(
         return "[" + Json.text(failure) + "]";
     }
 
-    private static String shortened(String value) {
-        return value.length() > LONGEST_ANNOTATION ? value.substring(0, LONGEST_ANNOTATION) : value;
+    private static String truncate(String value) {
+        return value.length() > MAX_ANNOTATION_LENGTH ? value.substring(0, MAX_ANNOTATION_LENGTH) : value;
     }
 }

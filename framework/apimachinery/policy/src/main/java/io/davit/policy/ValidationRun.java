@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Evaluates a validating policy for one request and one parameter object. */
 final class ValidationRun {
 
-    private static final int LONGEST_MESSAGE = 5 * 1024;
+    private static final int MAX_MESSAGE_LENGTH = 5 * 1024;
 
     private final ValidatingPolicy policy;
     private final Function<String, @Nullable Object> names;
@@ -30,12 +30,12 @@ final class ValidationRun {
         this.allMessages = allMessages;
     }
 
-    Verdict judge() {
+    Verdict evaluate() {
         List<Denial> denials;
         try {
             denials = validate();
         } catch (BudgetExceededException e) {
-            return failed(BudgetExceededException.WHY);
+            return failed(BudgetExceededException.MESSAGE);
         }
         List<Annotation> annotations = new ArrayList<>();
         List<String> failures = new ArrayList<>();
@@ -49,17 +49,17 @@ final class ValidationRun {
                             annotations.add(new Annotation(each.key(), text.strip()));
                         }
                     }
-                    case ExpressionResult.Failed failed -> failures.add(failed.why());
+                    case ExpressionResult.Failed failed -> failures.add(failed.reason());
                 }
             }
         } catch (BudgetExceededException e) {
-            return failed(BudgetExceededException.WHY);
+            return failed(BudgetExceededException.MESSAGE);
         }
         return new Verdict(denials, annotations, policy.ignoresFailures() ? List.of() : failures);
     }
 
-    private Verdict failed(String why) {
-        return policy.ignoresFailures() ? Verdict.NOTHING : Verdict.failed(why);
+    private Verdict failed(String reason) {
+        return policy.ignoresFailures() ? Verdict.EMPTY : Verdict.failed(reason);
     }
 
     private List<Denial> validate() throws BudgetExceededException {
@@ -75,7 +75,7 @@ final class ValidationRun {
         for (int i = 0; i < outcomes.size(); i++) {
             Validation validation = policy.validations().get(i);
             switch (outcomes.get(i)) {
-                case ExpressionResult.Failed failed -> deny(denials, i, failed.why());
+                case ExpressionResult.Failed failed -> deny(denials, i, failed.reason());
                 case ExpressionResult.Is is -> {
                     if (!messagesFailed.isEmpty()) {
                         deny(denials, i, "failed messageExpression: " + messagesFailed);
@@ -88,9 +88,9 @@ final class ValidationRun {
         return denials;
     }
 
-    private void deny(List<Denial> denials, int index, String why) {
+    private void deny(List<Denial> denials, int index, String reason) {
         if (!policy.ignoresFailures()) {
-            denials.add(new Denial(index, why, Reason.INVALID));
+            denials.add(new Denial(index, reason, Reason.INVALID));
         }
     }
 
@@ -116,7 +116,7 @@ final class ValidationRun {
             }
             return "";
         } catch (BudgetExceededException e) {
-            return BudgetExceededException.WHY;
+            return BudgetExceededException.MESSAGE;
         }
     }
 
@@ -126,7 +126,7 @@ final class ValidationRun {
      */
     private static String message(Validation validation, String computed) {
         String message = computed.strip();
-        if (message.indexOf('\n') >= 0 || message.getBytes(StandardCharsets.UTF_8).length > LONGEST_MESSAGE) {
+        if (message.indexOf('\n') >= 0 || message.getBytes(StandardCharsets.UTF_8).length > MAX_MESSAGE_LENGTH) {
             message = "";
         }
         if (message.isEmpty()) {

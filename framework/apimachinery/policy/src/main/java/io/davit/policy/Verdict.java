@@ -12,7 +12,7 @@ import java.util.List;
  */
 record Verdict(List<Denial> denials, List<Annotation> annotations, List<String> failures) {
 
-    static final Verdict NOTHING = new Verdict(List.of(), List.of(), List.of());
+    static final Verdict EMPTY = new Verdict(List.of(), List.of(), List.of());
 
     /**
      * A validation that is false or failed to evaluate.
@@ -24,7 +24,7 @@ record Verdict(List<Denial> denials, List<Annotation> annotations, List<String> 
     record Annotation(String key, String value) {}
 
     /** Returns the result of a policy that could not be evaluated. */
-    static Verdict failed(String why) {
-        return new Verdict(List.of(new Denial(0, why, Reason.INVALID)), List.of(), List.of());
+    static Verdict failed(String reason) {
+        return new Verdict(List.of(new Denial(0, reason, Reason.INVALID)), List.of(), List.of());
     }
 }

@@ -43,17 +43,18 @@ public record WebhookMatch(MatchConstraints constraint, List<PolicyExpression> c
     /** Evaluates the match conditions. */
     public MatchConditionResult conditions(PolicyRequest request, MatchedVersion as) {
         return conditions.isEmpty()
-                ? new MatchConditionResult.Hold()
+                ? new MatchConditionResult.Matched()
                 : MatchConditionResult.of(
                         conditions,
                         Map.of(),
-                        new PolicyActivation(request, as, request.itself().resource(), null, null));
+                        new PolicyActivation(
+                                request, as, request.requestVersion().resource(), null, null));
     }
 
     /** Builds the {@code request} of an AdmissionReview. */
     public static ObjectNode review(PolicyRequest request, MatchedVersion as, String uid) {
         ObjectNode review = Json.object().put("uid", uid);
-        review.setAll(PolicyActivation.shown(request, as.kind(), as.resource()));
+        review.setAll(PolicyActivation.admissionRequest(request, as.kind(), as.resource()));
         review.set("object", request.object(as));
         review.set("oldObject", request.oldObject(as));
         return review;

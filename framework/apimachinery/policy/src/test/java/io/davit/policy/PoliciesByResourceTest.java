@@ -16,7 +16,7 @@ class PoliciesByResourceTest {
             List.of("pods", "*", "services,pods/status,pods", "*/scale", "secrets"), PoliciesByResourceTest::matching);
 
     @Test
-    void keepTheirOrderWithWildcardsBetweenThem() {
+    void preservesOrderAcrossWildcards() {
         assertThat(policies.of(new GroupResource("", "pods")))
                 .containsExactly("pods", "*", "services,pods/status,pods", "*/scale");
         assertThat(policies.of(new GroupResource("", "secrets"))).containsExactly("*", "*/scale", "secrets");
@@ -24,7 +24,7 @@ class PoliciesByResourceTest {
     }
 
     @Test
-    void areNoneForExemptResources() {
+    void returnsNoPoliciesForExemptResources() {
         assertThat(policies.of(new GroupResource("authentication.k8s.io", "tokenreviews")))
                 .isEmpty();
     }

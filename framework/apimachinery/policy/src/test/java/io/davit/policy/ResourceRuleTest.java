@@ -14,28 +14,28 @@ class ResourceRuleTest {
     private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
 
     @Test
-    void aPlainResourceIsWithoutItsSubresources() {
+    void aPlainResourceExcludesSubresources() {
         ResourceRule rule = rule("deployments", "*");
         assertThat(covers(rule, DEPLOYMENTS, "", "a")).isTrue();
         assertThat(covers(rule, DEPLOYMENTS, "scale", "a")).isFalse();
     }
 
     @Test
-    void aStarBehindTheSlashIsTheResourceAndAllItsSubresources() {
+    void aSubresourceWildcardMatchesTheResourceAndAllSubresources() {
         ResourceRule rule = rule("deployments/*", "*");
         assertThat(covers(rule, DEPLOYMENTS, "", "a")).isTrue();
         assertThat(covers(rule, DEPLOYMENTS, "scale", "a")).isTrue();
     }
 
     @Test
-    void aStarBeforeTheSlashIsThatSubresourceOfAll() {
+    void aResourceWildcardMatchesThatSubresourceOfAnyResource() {
         ResourceRule rule = rule("*/scale", "*");
         assertThat(covers(rule, DEPLOYMENTS, "", "a")).isFalse();
         assertThat(covers(rule, DEPLOYMENTS, "scale", "a")).isTrue();
     }
 
     @Test
-    void operationsGroupsAndVersionsMustFit() {
+    void matchesOperationsGroupsAndVersions() {
         ResourceRule rule = rule("deployments", "*");
         assertThat(rule.covers("DELETE", DEPLOYMENTS, "", "a")).isFalse();
         assertThat(covers(rule, new GroupVersionResource("apps", "v1beta1", "deployments"), "", "a"))
@@ -45,7 +45,7 @@ class ResourceRuleTest {
     }
 
     @Test
-    void aNamespaceIsOfClusterScope() {
+    void namespacesAreClusterScoped() {
         assertThat(covers(namespaces("Cluster"), NAMESPACES, "", "a")).isTrue();
         assertThat(covers(namespaces("Namespaced"), NAMESPACES, "", "a")).isFalse();
         assertThat(covers(rule("deployments", "Namespaced"), DEPLOYMENTS, "", "a"))
@@ -54,7 +54,7 @@ class ResourceRuleTest {
     }
 
     @Test
-    void namesMustBeAmongThoseGivenIfAnyAre() {
+    void matchesResourceNamesIfSpecified() {
         assertThat(rule("deployments", "*").covers("anything")).isTrue();
         ResourceRule named = ResourceRule.of(tree("{\"resourceNames\":[\"one\"]}"));
         assertThat(named.covers("one")).isTrue();

@@ -9,14 +9,14 @@ import tools.jackson.databind.node.ObjectNode;
 /** Counts objects. Some kinds can also be limited by their plain plural name. */
 final class ObjectCountEvaluator implements QuotaEvaluator {
 
-    private static final Set<String> BY_PLURAL =
+    private static final Set<String> LEGACY_COUNTED_RESOURCES =
             Set.of("configmaps", "secrets", "replicationcontrollers", "resourcequotas");
 
     private final List<String> names;
 
     ObjectCountEvaluator(GroupResource resource) {
         List<String> all = new ArrayList<>(List.of(QuotaEvaluator.count(resource)));
-        if (resource.group().isEmpty() && BY_PLURAL.contains(resource.resource())) {
+        if (resource.group().isEmpty() && LEGACY_COUNTED_RESOURCES.contains(resource.resource())) {
             all.add(resource.resource());
         }
         this.names = List.copyOf(all);

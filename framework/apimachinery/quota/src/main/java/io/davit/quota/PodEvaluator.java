@@ -24,10 +24,10 @@ final class PodEvaluator implements QuotaEvaluator {
     private static final Set<String> COMPUTE = Set.of("cpu", "memory", "ephemeral-storage");
 
     /** If a quota limits one of these, every container must specify it. */
-    private static final Set<String> TO_BE_STATED =
+    private static final Set<String> REQUIRED_RESOURCES =
             Set.of("cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
-    private static final Set<String> OVER = Set.of("Failed", "Succeeded");
+    private static final Set<String> TERMINAL_PHASES = Set.of("Failed", "Succeeded");
 
     @Override
     public boolean counts(String resource) {
@@ -54,7 +54,7 @@ final class PodEvaluator implements QuotaEvaluator {
     }
 
     @Override
-    public boolean inScope(JsonNode scope, ObjectNode pod) {
+    public boolean matchesScope(JsonNode scope, ObjectNode pod) {
         String qos = pod.path("status").path("qosClass").asString("");
         return switch (scope.path("scopeName").asString("")) {
             case "Terminating" -> hasDeadline(pod);
@@ -108,7 +108,7 @@ final class PodEvaluator implements QuotaEvaluator {
                                     ResourceList.of(resources.path("limits")))
                             .names();
                     counted.stream()
-                            .filter(TO_BE_STATED::contains)
+                            .filter(REQUIRED_RESOURCES::contains)
                             .filter(resource -> !stated.contains(resource))
                             .forEach(resource -> containers
                                     .computeIfAbsent(resource, missing -> new TreeSet<>())
@@ -122,7 +122,7 @@ final class PodEvaluator implements QuotaEvaluator {
     @Override
     public ResourceList usage(ObjectNode pod) {
         ResourceList object = ResourceList.of(COUNT, Quantity.of(1));
-        if (OVER.contains(pod.path("status").path("phase").asString(""))) {
+        if (TERMINAL_PHASES.contains(pod.path("status").path("phase").asString(""))) {
             return object;
         }
         JsonNode spec = pod.path("spec");

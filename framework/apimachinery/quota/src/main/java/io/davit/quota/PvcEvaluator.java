@@ -15,7 +15,7 @@ final class PvcEvaluator implements QuotaEvaluator {
 
     private static final String CLAIMS = "persistentvolumeclaims";
     private static final String STORAGE = "requests.storage";
-    private static final String BY_CLASS = ".storageclass.storage.k8s.io/";
+    private static final String STORAGE_CLASS_SUFFIX = ".storageclass.storage.k8s.io/";
     private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
     @Override
@@ -23,12 +23,12 @@ final class PvcEvaluator implements QuotaEvaluator {
         return resource.equals("count/" + CLAIMS)
                 || resource.equals(CLAIMS)
                 || resource.equals(STORAGE)
-                || resource.endsWith(BY_CLASS + CLAIMS)
-                || resource.endsWith(BY_CLASS + STORAGE);
+                || resource.endsWith(STORAGE_CLASS_SUFFIX + CLAIMS)
+                || resource.endsWith(STORAGE_CLASS_SUFFIX + STORAGE);
     }
 
     @Override
-    public boolean inScope(JsonNode scope, ObjectNode claim) {
+    public boolean matchesScope(JsonNode scope, ObjectNode claim) {
         if (!scope.path("scopeName").asString("").equals("VolumeAttributesClass")) {
             return false;
         }
@@ -50,19 +50,21 @@ final class PvcEvaluator implements QuotaEvaluator {
         String storageClass = storageClass(claim);
         List<String> each = new ArrayList<>(List.of(CLAIMS, "count/" + CLAIMS));
         if (!storageClass.isEmpty()) {
-            each.add(storageClass + BY_CLASS + CLAIMS);
+            each.add(storageClass + STORAGE_CLASS_SUFFIX + CLAIMS);
         }
         ResourceList usage = ResourceList.ofEach(each, 1);
-        ResourceList asked =
+        ResourceList resources =
                 ResourceList.of(claim.path("spec").path("resources").path("requests"));
-        if (!asked.has("storage")) {
+        if (!resources.has("storage")) {
             return usage;
         }
         Quantity allocated =
                 ResourceList.of(claim.path("status").path("allocatedResources")).of("storage");
-        Quantity storage = wholeBytes(asked.of("storage").max(allocated));
+        Quantity storage = roundUpToBytes(resources.of("storage").max(allocated));
         usage = usage.plus(ResourceList.of(STORAGE, storage));
-        return storageClass.isEmpty() ? usage : usage.plus(ResourceList.of(storageClass + BY_CLASS + STORAGE, storage));
+        return storageClass.isEmpty()
+                ? usage
+                : usage.plus(ResourceList.of(storageClass + STORAGE_CLASS_SUFFIX + STORAGE, storage));
     }
 
     private static String storageClass(ObjectNode claim) {
@@ -72,7 +74,7 @@ final class PvcEvaluator implements QuotaEvaluator {
                 : claim.path("spec").path("storageClassName").asString("");
     }
 
-    private static Quantity wholeBytes(Quantity storage) {
+    private static Quantity roundUpToBytes(Quantity storage) {
         return storage.isWhole()
                 ? storage
                 : Quantity.parse(storage.amount().setScale(0, RoundingMode.UP).toPlainString());

@@ -26,7 +26,7 @@ public record Quota(String name, ResourceList hard, ResourceList used, List<Json
     }
 
     /** Reads the quota from its spec, with zero usage. */
-    public static Quota wanted(ObjectNode quota) {
+    public static Quota fromSpec(ObjectNode quota) {
         return read(quota, quota.path("spec").path("hard"), ResourceList.none());
     }
 
@@ -41,13 +41,13 @@ public record Quota(String name, ResourceList hard, ResourceList used, List<Json
     }
 
     /** Returns whether the quota applies to this object. */
-    public boolean concerns(QuotaEvaluator quotaEvaluator, ObjectNode object) {
-        return !counted(quotaEvaluator).isEmpty()
-                && scopes.stream().allMatch(scope -> quotaEvaluator.inScope(scope, object));
+    public boolean appliesTo(QuotaEvaluator quotaEvaluator, ObjectNode object) {
+        return !matchingResources(quotaEvaluator).isEmpty()
+                && scopes.stream().allMatch(scope -> quotaEvaluator.matchesScope(scope, object));
     }
 
     /** Returns the limited resources that objects of a kind consume. */
-    public Set<String> counted(QuotaEvaluator quotaEvaluator) {
+    public Set<String> matchingResources(QuotaEvaluator quotaEvaluator) {
         return hard.names().stream().filter(quotaEvaluator::counts).collect(Collectors.toCollection(TreeSet::new));
     }
 

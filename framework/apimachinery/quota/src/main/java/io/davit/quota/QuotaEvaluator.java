@@ -24,7 +24,7 @@ public interface QuotaEvaluator {
     boolean counts(String resource);
 
     /** Returns whether an object matches a scope requirement with scopeName, operator and values. */
-    default boolean inScope(JsonNode scope, ObjectNode object) {
+    default boolean matchesScope(JsonNode scope, ObjectNode object) {
         return false;
     }
 

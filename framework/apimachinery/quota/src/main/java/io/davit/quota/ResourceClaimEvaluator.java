@@ -10,14 +10,14 @@ import tools.jackson.databind.node.ObjectNode;
 final class ResourceClaimEvaluator implements QuotaEvaluator {
 
     private static final String COUNT = "count/resourceclaims.resource.k8s.io";
-    private static final String BY_CLASS = ".deviceclass.resource.k8s.io/devices";
+    private static final String DEVICE_CLASS_SUFFIX = ".deviceclass.resource.k8s.io/devices";
 
     /** The maximum number of devices that one ResourceClaim can be allocated. */
-    private static final long MOST = 32;
+    private static final long MAX_DEVICES = 32;
 
     @Override
     public boolean counts(String resource) {
-        return resource.equals(COUNT) || resource.endsWith(BY_CLASS);
+        return resource.equals(COUNT) || resource.endsWith(DEVICE_CLASS_SUFFIX);
     }
 
     /** For alternative subrequests, each device class is charged the maximum that any of them requests. */
@@ -25,16 +25,16 @@ final class ResourceClaimEvaluator implements QuotaEvaluator {
     public ResourceList usage(ObjectNode claim) {
         ResourceList usage = ResourceList.ofEach(List.of(COUNT), 1);
         for (JsonNode request : claim.path("spec").path("devices").path("requests")) {
-            Map<String, Long> most = new TreeMap<>();
+            Map<String, Long> max = new TreeMap<>();
             for (JsonNode alternative : request.path("firstAvailable")) {
-                most.merge(alternative.path("deviceClassName").asString(""), devices(alternative), Math::max);
+                max.merge(alternative.path("deviceClassName").asString(""), devices(alternative), Math::max);
             }
-            if (most.isEmpty() && request.has("exactly")) {
+            if (max.isEmpty() && request.has("exactly")) {
                 JsonNode exactly = request.path("exactly");
-                most.put(exactly.path("deviceClassName").asString(""), devices(exactly));
+                max.put(exactly.path("deviceClassName").asString(""), devices(exactly));
             }
-            for (Map.Entry<String, Long> each : most.entrySet()) {
-                usage = usage.plus(ResourceList.ofEach(List.of(each.getKey() + BY_CLASS), each.getValue()));
+            for (Map.Entry<String, Long> each : max.entrySet()) {
+                usage = usage.plus(ResourceList.ofEach(List.of(each.getKey() + DEVICE_CLASS_SUFFIX), each.getValue()));
             }
         }
         return usage;
@@ -43,7 +43,7 @@ final class ResourceClaimEvaluator implements QuotaEvaluator {
     private static long devices(JsonNode request) {
         return switch (request.path("allocationMode").asString("")) {
             case "ExactCount" -> request.path("count").asLong(0);
-            case "All" -> MOST;
+            case "All" -> MAX_DEVICES;
             default -> 0;
         };
     }

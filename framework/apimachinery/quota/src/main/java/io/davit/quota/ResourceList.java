@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** A {@code ResourceList}: quantities by resource name, sorted by name. */
 public final class ResourceList {
 
-    private static final List<String> OF_WHOLE_PODS = List.of("cpu", "memory", "hugepages-");
+    private static final List<String> POD_LEVEL_RESOURCES = List.of("cpu", "memory", "hugepages-");
 
     private final Map<String, Quantity> byResource = new TreeMap<>();
 
@@ -59,30 +59,30 @@ public final class ResourceList {
      * @param field {@code requests} or {@code limits}
      */
     public static ResourceList ofPod(JsonNode spec, String field) {
-        ResourceList together = new ResourceList();
+        ResourceList total = new ResourceList();
         for (JsonNode container : spec.path("containers")) {
-            together.add(of(container.path("resources").path(field)));
+            total.add(of(container.path("resources").path(field)));
         }
         ResourceList sidecars = new ResourceList();
         ResourceList before = new ResourceList();
         for (JsonNode container : spec.path("initContainers")) {
-            ResourceList own = of(container.path("resources").path(field));
+            ResourceList containerResources = of(container.path("resources").path(field));
             if (container.path("restartPolicy").asString("").equals("Always")) {
-                together.add(own);
-                sidecars.add(own);
+                total.add(containerResources);
+                sidecars.add(containerResources);
                 before.raise(sidecars);
             } else {
-                own.add(sidecars);
-                before.raise(own);
+                containerResources.add(sidecars);
+                before.raise(containerResources);
             }
         }
-        together.raise(before);
+        total.raise(before);
         of(spec.path("resources").path(field)).byResource.forEach((resource, amount) -> {
-            if (OF_WHOLE_PODS.stream().anyMatch(resource::startsWith)) {
-                together.byResource.put(resource, amount);
+            if (POD_LEVEL_RESOURCES.stream().anyMatch(resource::startsWith)) {
+                total.byResource.put(resource, amount);
             }
         });
-        return together;
+        return total;
     }
 
     public boolean has(String resource) {
@@ -128,16 +128,16 @@ public final class ResourceList {
 
     /** Returns the amounts of the given resources only. */
     public ResourceList only(Set<String> resources) {
-        return filtered((resource, amount) -> resources.contains(resource));
+        return filter((resource, amount) -> resources.contains(resource));
     }
 
     public ResourceList withoutZeros() {
-        return filtered((resource, amount) -> !amount.isZero());
+        return filter((resource, amount) -> !amount.isZero());
     }
 
     /** Returns the resources with negative amounts. */
     public Set<String> negative() {
-        return filtered((resource, amount) -> amount.signum() < 0).names();
+        return filter((resource, amount) -> amount.signum() < 0).names();
     }
 
     /** Serializes the quantities as a {@code ResourceList}. */
@@ -155,14 +155,14 @@ public final class ResourceList {
                 .collect(Collectors.joining(","));
     }
 
-    private ResourceList filtered(BiPredicate<String, Quantity> wanted) {
-        ResourceList kept = new ResourceList();
+    private ResourceList filter(BiPredicate<String, Quantity> predicate) {
+        ResourceList retained = new ResourceList();
         byResource.forEach((resource, amount) -> {
-            if (wanted.test(resource, amount)) {
-                kept.byResource.put(resource, amount);
+            if (predicate.test(resource, amount)) {
+                retained.byResource.put(resource, amount);
             }
         });
-        return kept;
+        return retained;
     }
 
     private void add(ResourceList others) {

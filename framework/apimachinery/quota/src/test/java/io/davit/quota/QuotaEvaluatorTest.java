@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 class QuotaEvaluatorTest {
 
     @Test
-    void aPodUsesWhatItsContainersAskForTogether() {
+    void sumsContainerRequests() {
         ObjectNode pod = object("""
                 {"spec": {"containers": [
                   {"name": "a", "resources": {"requests": {"cpu": "100m", "memory": "1Gi"}, "limits": {"cpu": "1"}}},
@@ -26,7 +26,7 @@ class QuotaEvaluatorTest {
     }
 
     @Test
-    void overheadCountsBesideWhatIsAskedFor() {
+    void addsPodOverhead() {
         ObjectNode pod = object("""
                 {"spec": {"overhead": {"cpu": "50m", "memory": "10Mi"}, "containers": [
                   {"name": "a", "resources": {"requests": {"cpu": "100m"}, "limits": {"cpu": "1"}}}]}}""");
@@ -36,7 +36,7 @@ class QuotaEvaluatorTest {
     }
 
     @Test
-    void aPodThatIsOverIsOnlyAnObject() {
+    void aTerminatedPodCountsOnlyAsAnObject() {
         ObjectNode pod = object("""
                 {"status": {"phase": "Succeeded"}, "spec": {"containers": [
                   {"name": "a", "resources": {"requests": {"cpu": "100m"}}}]}}""");
@@ -45,7 +45,7 @@ class QuotaEvaluatorTest {
     }
 
     @Test
-    void containersMustStateWhatIsCounted() {
+    void containersMustSpecifyLimitedResources() {
         ObjectNode pod = object("""
                 {"spec": {"containers": [{"name": "b"}, {"name": "a", "resources": {"requests": {"cpu": "1"}}}]}}""");
 
@@ -54,7 +54,7 @@ class QuotaEvaluatorTest {
     }
 
     @Test
-    void nothingIsMissingWhereThePodStatesItAsAWhole() {
+    void podLevelResourcesSatisfyTheRequirement() {
         ObjectNode pod = object("""
                 {"spec": {"resources": {"requests": {"cpu": "1"}}, "containers": [{"name": "b"}]}}""");
 
@@ -73,10 +73,10 @@ class QuotaEvaluatorTest {
         "CrossNamespacePodAffinity, '{\"spec\": {\"affinity\": {\"podAffinity\": {\"preferredDuringSchedulingIgnoredDuringExecution\": [{\"podAffinityTerm\": {\"namespaceSelector\": {}}}]}}}}', true",
         "CrossNamespacePodAffinity, '{\"spec\": {\"affinity\": {\"podAffinity\": {\"requiredDuringSchedulingIgnoredDuringExecution\": [{\"topologyKey\": \"x\"}]}}}}', false"
     })
-    void scopesChoosePods(String scope, String pod, boolean chosen) {
-        ObjectNode wanted = Json.object().put("scopeName", scope).put("operator", "Exists");
+    void scopesSelectPods(String scope, String pod, boolean selected) {
+        ObjectNode desired = Json.object().put("scopeName", scope).put("operator", "Exists");
 
-        assertThat(meter("", "pods").inScope(wanted, object(pod))).isEqualTo(chosen);
+        assertThat(meter("", "pods").matchesScope(desired, object(pod))).isEqualTo(selected);
     }
 
     @ParameterizedTest
@@ -106,7 +106,7 @@ class QuotaEvaluatorTest {
     }
 
     @Test
-    void ofAlternativeDevicesTheMostIsCharged() {
+    void chargesTheLargestDeviceAlternative() {
         ObjectNode claim = object("""
                 {"spec": {"devices": {"requests": [
                   {"firstAvailable": [
@@ -120,7 +120,7 @@ class QuotaEvaluatorTest {
     }
 
     @Test
-    void whateverElseIsCountedByItsName() {
+    void countsOtherObjectsByResource() {
         assertThat(meter("example.com", "things").usage(Json.object())).hasToString("count/things.example.com=1");
         assertThat(meter("", "secrets").usage(Json.object())).hasToString("count/secrets=1,secrets=1");
         assertThat(meter("", "events").usage(Json.object()).isEmpty()).isTrue();

@@ -20,23 +20,23 @@ final class Grants {
 
     /** Returns the first matching grant to the user or one of the user's groups, or null. */
     @Nullable
-    Grant find(User user, Predicate<Grant> wanted) {
-        Grant found = find(ofUsers.get(user.name()), wanted);
-        if (found == null && !ofGroups.isEmpty()) {
+    Grant find(User user, Predicate<Grant> desired) {
+        Grant grant = find(ofUsers.get(user.name()), desired);
+        if (grant == null && !ofGroups.isEmpty()) {
             for (String group : user.groups()) {
-                found = find(ofGroups.get(group), wanted);
-                if (found != null) {
-                    return found;
+                grant = find(ofGroups.get(group), desired);
+                if (grant != null) {
+                    return grant;
                 }
             }
         }
-        return found;
+        return grant;
     }
 
-    private static @Nullable Grant find(@Nullable List<Grant> grants, Predicate<Grant> wanted) {
+    private static @Nullable Grant find(@Nullable List<Grant> grants, Predicate<Grant> desired) {
         if (grants != null) {
             for (Grant each : grants) {
-                if (wanted.test(each)) {
+                if (desired.test(each)) {
                     return each;
                 }
             }
@@ -65,8 +65,8 @@ final class Grants {
     }
 
     private void replace(Holder holder, String binding, @Nullable Grant now) {
-        (holder.group ? ofGroups : ofUsers).compute(holder.name, (name, present) -> {
-            List<Grant> next = new ArrayList<>(present == null ? List.of() : present);
+        (holder.group ? ofGroups : ofUsers).compute(holder.name, (name, existing) -> {
+            List<Grant> next = new ArrayList<>(existing == null ? List.of() : existing);
             next.removeIf(grant -> grant.binding().name().equals(binding));
             if (now != null) {
                 next.add(now);

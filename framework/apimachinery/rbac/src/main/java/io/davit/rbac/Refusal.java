@@ -16,21 +16,24 @@ public final class Refusal {
         if (!denied.failure().isEmpty()) {
             return ApiException.internal(denied.failure());
         }
-        String because = denied.reason().isEmpty() ? "" : ": " + denied.reason();
+        String reason = denied.reason().isEmpty() ? "" : ": " + denied.reason();
         return switch (action) {
             case Action.OnPath on ->
                 ApiException.forbidden(
-                        NONE, "", harmless(who(user, action) + " path " + Json.quote(on.path())) + because);
+                        NONE, "", harmless(describeUser(user, action) + " path " + Json.quote(on.path())) + reason);
             case Action.OnResource on ->
-                ApiException.forbidden(on.groupResource(), on.name(), harmless(who(user, action) + what(on)) + because);
+                ApiException.forbidden(
+                        on.groupResource(),
+                        on.name(),
+                        harmless(describeUser(user, action) + describeResource(on)) + reason);
         };
     }
 
-    private static String who(User user, Action action) {
+    private static String describeUser(User user, Action action) {
         return "User " + Json.quote(user.name()) + " cannot " + action.verb();
     }
 
-    private static String what(Action.OnResource on) {
+    private static String describeResource(Action.OnResource on) {
         return " resource " + Json.quote(on.inRules()) + " in API group " + Json.quote(on.group())
                 + (on.namespace().isEmpty()
                         ? " at the cluster scope"

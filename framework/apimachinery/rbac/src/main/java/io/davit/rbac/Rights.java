@@ -22,7 +22,7 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
      * The limit on combinations of verbs, groups, resources and names. No role needs more, and checking them would take
      * too long.
      */
-    private static final int MOST_PARTS = 20_000;
+    private static final int MAX_PARTS = 20_000;
 
     public Rights {
         rules = List.copyOf(rules);
@@ -45,21 +45,21 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
      *     href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping">Privilege
      *     escalation prevention</a>
      */
-    public String refusalToGrant(User user, List<Rule> wanted) {
-        Set<String> missing = missing(wanted);
+    public String refusalToGrant(User user, List<Rule> desired) {
+        Set<String> missing = missing(desired);
         return missing.isEmpty()
                 ? ""
-                : "user " + Json.quote(user.name()) + " (groups=" + Rule.quoted(user.groups())
+                : "user " + Json.quote(user.name()) + " (groups=" + Rule.quote(user.groups())
                         + ") is attempting to grant RBAC permissions not currently held:\n"
                         + String.join("\n", missing)
                         + (problem.isEmpty() ? "" : "; resolution errors: [" + problem + "]");
     }
 
     /** Returns the missing rules, broken down per resource with their verbs combined, and sorted. */
-    private Set<String> missing(List<Rule> wanted) {
-        List<Rule> inParts = wanted.stream().filter(this::isMissing).toList();
-        if (inParts.stream().mapToDouble(Rights::parts).sum() > MOST_PARTS) {
-            return Set.of("rules with more than " + MOST_PARTS
+    private Set<String> missing(List<Rule> desired) {
+        List<Rule> inParts = desired.stream().filter(this::isMissing).toList();
+        if (inParts.stream().mapToDouble(Rights::parts).sum() > MAX_PARTS) {
+            return Set.of("rules with more than " + MAX_PARTS
                     + " combinations of verbs, groups, resources and names: split them into several roles");
         }
         Map<Rule, Set<String>> verbs = new LinkedHashMap<>();
@@ -72,20 +72,21 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
                         missing.add(part.toString());
                     }
                 }
-                for (Rule about : resources(rule)) {
-                    if (isMissing(with(about, List.of(verb)))) {
-                        verbs.computeIfAbsent(about, any -> new LinkedHashSet<>())
+                for (Rule resourceRule : resources(rule)) {
+                    if (isMissing(with(resourceRule, List.of(verb)))) {
+                        verbs.computeIfAbsent(resourceRule, any -> new LinkedHashSet<>())
                                 .add(verb);
                     }
                 }
             }
         }
-        verbs.forEach((about, its) -> missing.add(with(about, List.copyOf(its)).toString()));
+        verbs.forEach((resourceRule, ruleVerbs) ->
+                missing.add(with(resourceRule, List.copyOf(ruleVerbs)).toString()));
         return missing;
     }
 
-    private boolean isMissing(Rule wanted) {
-        return rules.stream().noneMatch(rule -> rule.covers(wanted));
+    private boolean isMissing(Rule desired) {
+        return rules.stream().noneMatch(rule -> rule.covers(desired));
     }
 
     /** Breaks a rule down into single resources, each with at most one name and no verbs. */
@@ -104,8 +105,9 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
         return parts;
     }
 
-    private static Rule with(Rule about, List<String> verbs) {
-        return new Rule(verbs, about.groups(), about.resources(), about.names(), about.paths());
+    private static Rule with(Rule resourceRule, List<String> verbs) {
+        return new Rule(
+                verbs, resourceRule.groups(), resourceRule.resources(), resourceRule.names(), resourceRule.paths());
     }
 
     private static double parts(Rule rule) {

@@ -10,11 +10,12 @@ final class Role {
 
     private final List<Rule> rules;
     private final Map<String, List<Rule>> byResource = new HashMap<>();
-    private final List<Rule> aboutPaths;
+    private final List<Rule> nonResourceRules;
 
     Role(List<Rule> rules) {
         this.rules = List.copyOf(rules);
-        this.aboutPaths = rules.stream().filter(rule -> !rule.paths().isEmpty()).toList();
+        this.nonResourceRules =
+                rules.stream().filter(rule -> !rule.paths().isEmpty()).toList();
         for (Rule rule : rules) {
             for (String resource : rule.resources()) {
                 byResource.computeIfAbsent(resource, any -> new ArrayList<>()).add(rule);
@@ -28,7 +29,7 @@ final class Role {
 
     boolean allows(Action action) {
         return switch (action) {
-            case Action.OnPath on -> aboutPaths.stream().anyMatch(rule -> rule.allows(on));
+            case Action.OnPath on -> nonResourceRules.stream().anyMatch(rule -> rule.allows(on));
             case Action.OnResource on ->
                 any(on.inRules(), on)
                         || any(Rule.ALL, on)
@@ -37,10 +38,10 @@ final class Role {
     }
 
     private boolean any(String resource, Action.OnResource on) {
-        List<Rule> about = byResource.get(resource);
-        if (about != null) {
-            for (Rule rule : about) {
-                if (rule.allowsThere(on)) {
+        List<Rule> rules = byResource.get(resource);
+        if (rules != null) {
+            for (Rule rule : rules) {
+                if (rule.allowsMatchedResource(on)) {
                     return true;
                 }
             }

@@ -24,7 +24,7 @@ public final class RoleAuthorizer implements Authorizer {
     /** The decision for members of the superuser group. */
     public static final Decision WITHOUT_A_RULE = new Decision.Allow("");
 
-    private static final String EVERYWHERE = "";
+    private static final String ALL_NAMESPACES = "";
 
     private final Map<RoleRef, Role> roles = new ConcurrentHashMap<>();
     private final Map<String, Map<String, Binding>> bindings = new ConcurrentHashMap<>();
@@ -49,10 +49,10 @@ public final class RoleAuthorizer implements Authorizer {
     }
 
     private void replace(String namespace, String name, @Nullable Binding now) {
-        Map<String, Binding> there = bindings.computeIfAbsent(namespace, any -> new ConcurrentHashMap<>());
-        Binding before = now == null ? there.remove(name) : there.put(name, now);
+        Map<String, Binding> existing = bindings.computeIfAbsent(namespace, any -> new ConcurrentHashMap<>());
+        Binding before = now == null ? existing.remove(name) : existing.put(name, now);
         grants.computeIfAbsent(namespace, any -> new Grants()).replace(before, now);
-        if (there.isEmpty()) {
+        if (existing.isEmpty()) {
             bindings.remove(namespace);
             grants.remove(namespace);
         }
@@ -63,13 +63,13 @@ public final class RoleAuthorizer implements Authorizer {
         if (isAdministrator(user)) {
             return WITHOUT_A_RULE;
         }
-        Grant found = find(EVERYWHERE, user, action);
-        String namespace = action instanceof Action.OnResource on ? on.namespace() : EVERYWHERE;
-        if (found == null && !namespace.isEmpty()) {
-            found = find(namespace, user, action);
+        Grant grant = find(ALL_NAMESPACES, user, action);
+        String namespace = action instanceof Action.OnResource on ? on.namespace() : ALL_NAMESPACES;
+        if (grant == null && !namespace.isEmpty()) {
+            grant = find(namespace, user, action);
         }
-        if (found != null) {
-            return found.allow();
+        if (grant != null) {
+            return grant.allow();
         }
         String problem = problem(bound(user, namespace));
         return new Decision.Deny(problem.isEmpty() ? "" : "RBAC: " + problem);
@@ -86,10 +86,10 @@ public final class RoleAuthorizer implements Authorizer {
     }
 
     private @Nullable Grant find(String namespace, User user, Action action) {
-        Grants there = grants.get(namespace);
-        return there == null
+        Grants existing = grants.get(namespace);
+        return existing == null
                 ? null
-                : there.find(user, grant -> {
+                : existing.find(user, grant -> {
                     Role role = roles.get(grant.binding().role());
                     return role != null && role.allows(action);
                 });
@@ -110,10 +110,10 @@ public final class RoleAuthorizer implements Authorizer {
 
     private Set<RoleRef> bound(User user, String namespace) {
         Set<RoleRef> bound = new LinkedHashSet<>();
-        for (String scope : namespace.isEmpty() ? List.of(EVERYWHERE) : List.of(EVERYWHERE, namespace)) {
-            Grants there = grants.get(scope);
-            if (there != null) {
-                there.find(user, grant -> {
+        for (String scope : namespace.isEmpty() ? List.of(ALL_NAMESPACES) : List.of(ALL_NAMESPACES, namespace)) {
+            Grants existing = grants.get(scope);
+            if (existing != null) {
+                existing.find(user, grant -> {
                     bound.add(grant.binding().role());
                     return false;
                 });

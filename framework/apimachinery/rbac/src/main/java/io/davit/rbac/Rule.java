@@ -65,7 +65,7 @@ public record Rule(
     }
 
     /** Returns whether the rule allows an action, given that it matches the action's resource. */
-    boolean allowsThere(Action.OnResource action) {
+    boolean allowsMatchedResource(Action.OnResource action) {
         return has(verbs, action.verb())
                 && has(groups, action.group())
                 && (names.isEmpty() || names.contains(action.name()));
@@ -98,12 +98,12 @@ public record Rule(
         return false;
     }
 
-    private static boolean has(List<String> some, String one) {
-        return some.contains(one) || some.contains(ALL);
+    private static boolean has(List<String> values, String one) {
+        return values.contains(one) || values.contains(ALL);
     }
 
-    private static boolean hasAll(List<String> some, List<String> others) {
-        return some.contains(ALL) || some.containsAll(others);
+    private static boolean hasAll(List<String> values, List<String> others) {
+        return values.contains(ALL) || values.containsAll(others);
     }
 
     /** Formats the rule for error messages. */
@@ -120,12 +120,12 @@ public record Rule(
 
     private static void show(String name, List<String> values, List<String> parts) {
         if (!values.isEmpty()) {
-            parts.add(name + ":" + quoted(values));
+            parts.add(name + ":" + quote(values));
         }
     }
 
     /** Formats a list as Go prints it. */
-    static String quoted(List<String> values) {
+    static String quote(List<String> values) {
         return values.stream().map(Json::quote).collect(Collectors.joining(" ", "[", "]"));
     }
 }

@@ -36,15 +36,15 @@ public sealed interface Subject {
     }
 
     /**
-     * @param home the binding's namespace, which is the default for a service account
+     * @param homeNamespace the binding's namespace, which is the default for a service account
      */
-    static Subject of(JsonNode subject, String home) {
+    static Subject of(JsonNode subject, String homeNamespace) {
         String name = subject.path("name").asString("");
         return switch (subject.path("kind").asString("")) {
             case "Group" -> new Group(name);
             case "ServiceAccount" -> {
                 String namespace = subject.path("namespace").asString("");
-                yield new ServiceAccount(namespace.isEmpty() ? home : namespace, name);
+                yield new ServiceAccount(namespace.isEmpty() ? homeNamespace : namespace, name);
             }
             default -> new Person(name);
         };

@@ -20,10 +20,10 @@ class RightsTest {
         }
     };
 
-    private static final String REFUSED = "user \"alice\" (groups=[\"developers\" \"system:authenticated\"]) is"
+    private static final String REJECTED = "user \"alice\" (groups=[\"developers\" \"system:authenticated\"]) is"
             + " attempting to grant RBAC permissions not currently held:\n";
 
-    private final Rights rights = new Rights(
+    private final Rights permissions = new Rights(
             List.of(
                     rule("get,list", "", "configmaps", ""),
                     rule("*", "apps", "*/scale", ""),
@@ -32,8 +32,8 @@ class RightsTest {
             "");
 
     @Test
-    void handsOnWhatOneHas() {
-        assertThat(refusal(
+    void allowsGrantingHeldPermissions() {
+        assertThat(rejection(
                         rule("get", "", "configmaps", ""),
                         rule("list", "", "configmaps", "one"),
                         rule("fly", "apps", "deployments/scale", ""),
@@ -44,12 +44,12 @@ class RightsTest {
 
     @Test
     void listsWhatIsMissingVerbByVerb() {
-        assertThat(refusal(
+        assertThat(rejection(
                         rule("watch,get,list", "", "pods,configmaps", ""),
                         rule("get", "", "secrets", "yours,mine"),
                         rule("get", "apps", "deployments", ""),
                         new Rule(List.of("get"), List.of(), List.of(), List.of(), List.of("/logs", "/logs/a"))))
-                .isEqualTo(REFUSED + """
+                .isEqualTo(REJECTED + """
                         {APIGroups:[""], Resources:["configmaps"], Verbs:["watch"]}
                         {APIGroups:[""], Resources:["pods"], Verbs:["watch" "get" "list"]}
                         {APIGroups:[""], Resources:["secrets"], ResourceNames:["yours"], Verbs:["get"]}
@@ -58,21 +58,21 @@ class RightsTest {
     }
 
     @Test
-    void aRightToOneObjectIsNoneToAll() {
-        assertThat(refusal(rule("get", "", "secrets", "")))
-                .isEqualTo(REFUSED + "{APIGroups:[\"\"], Resources:[\"secrets\"], Verbs:[\"get\"]}");
+    void aNamedPermissionDoesNotCoverAllObjects() {
+        assertThat(rejection(rule("get", "", "secrets", "")))
+                .isEqualTo(REJECTED + "{APIGroups:[\"\"], Resources:[\"secrets\"], Verbs:[\"get\"]}");
     }
 
     @Test
-    void refusesRulesThatAreTooLargeToCompare() {
+    void rejectsRulesThatAreTooLargeToCompare() {
         String many =
                 String.join(",", IntStream.range(0, 1000).mapToObj(i -> "r" + i).toList());
 
-        assertThat(refusal(rule(many, many, many, many))).startsWith(REFUSED + "rules with more than 20000");
+        assertThat(rejection(rule(many, many, many, many))).startsWith(REJECTED + "rules with more than 20000");
     }
 
-    private String refusal(Rule... wanted) {
-        return rights.refusalToGrant(ALICE, List.of(wanted));
+    private String rejection(Rule... desired) {
+        return permissions.refusalToGrant(ALICE, List.of(desired));
     }
 
     private static Rule rule(String verbs, String group, String resources, String names) {

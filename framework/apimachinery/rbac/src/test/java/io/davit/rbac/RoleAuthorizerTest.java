@@ -82,18 +82,19 @@ class RoleAuthorizerTest {
             kim:shopkeepers, get,       nodes,                  n,     '',        false
             root:system:masters, fly,   things.example.io,      t,     '',        true
             """)
-    void decidesAboutResources(String who, String verb, String what, String name, String namespace, boolean allowed) {
-        int dot = what.indexOf('.');
-        String[] resource = (dot < 0 ? what : what.substring(0, dot)).split("/", 2);
+    void authorizesResourceRequests(
+            String user, String verb, String description, String name, String namespace, boolean allowed) {
+        int dot = description.indexOf('.');
+        String[] resource = (dot < 0 ? description : description.substring(0, dot)).split("/", 2);
         Action action = new Action.OnResource(
                 verb,
-                dot < 0 ? "" : what.substring(dot + 1),
+                dot < 0 ? "" : description.substring(dot + 1),
                 resource[0],
                 resource.length > 1 ? resource[1] : "",
                 namespace,
                 name);
 
-        assertThat(roles.decide(user(who), action).allowed()).isEqualTo(allowed);
+        assertThat(roles.decide(user(user), action).allowed()).isEqualTo(allowed);
     }
 
     @ParameterizedTest(name = "{0} {1} {2}: {3}")
@@ -107,13 +108,13 @@ class RoleAuthorizerTest {
         "kim:shopkeepers, get, /metrics, false",
         "root:system:masters, get, /metrics, true"
     })
-    void decidesAboutPaths(String who, String verb, String path, boolean allowed) {
-        assertThat(roles.decide(user(who), new Action.OnPath(verb, path)).allowed())
+    void authorizesNonResourceRequests(String user, String verb, String path, boolean allowed) {
+        assertThat(roles.decide(user(user), new Action.OnPath(verb, path)).allowed())
                 .isEqualTo(allowed);
     }
 
     @Test
-    void saysWhy() {
+    void reportsTheReason() {
         assertThat(roles.decide(user("sa:lab:far"), get("secrets", "key")).reason())
                 .isEqualTo(
                         "RBAC: allowed by RoleBinding \"d/shop\" of Role \"one-secret\" to ServiceAccount \"far/lab\"");
@@ -126,7 +127,7 @@ class RoleAuthorizerTest {
     }
 
     @Test
-    void refusesInUpstreamsWords() {
+    void deniesWithUpstreamsMessage() {
         assertThatThrownBy(() -> roles.require(user("jane"), get("secrets", "key")))
                 .hasMessage("secrets \"key\" is forbidden: User \"jane\" cannot get resource \"secrets\" in API group"
                         + " \"\" in the namespace \"shop\"");
@@ -140,7 +141,7 @@ class RoleAuthorizerTest {
     }
 
     @Test
-    void followsChanges() {
+    void reflectsRoleChanges() {
         Action action = get("pods", "p");
         Binding binding = Binding.of(objects(BINDINGS).get(2));
         assertThat(roles.decide(user("jane"), action).allowed()).isTrue();
@@ -173,7 +174,7 @@ class RoleAuthorizerTest {
     }
 
     @Test
-    void asksOnlyTheBindingsOfTheUser() {
+    void evaluatesOnlyTheUsersBindings() {
         Action action = get("pods", "p");
         long few = nanos(action);
         for (int i = 0; i < 10_000; i++) {
@@ -208,12 +209,12 @@ class RoleAuthorizerTest {
     /** {@code name:group}, or {@code sa:namespace:name}. */
     private static User user(String text) {
         if (text.startsWith("sa:")) {
-            return new Known("system:serviceaccount:" + text.substring(3), List.of("system:serviceaccounts"));
+            return new TestUser("system:serviceaccount:" + text.substring(3), List.of("system:serviceaccounts"));
         }
         int colon = text.indexOf(':');
         return colon < 0
-                ? new Known(text, List.of())
-                : new Known(text.substring(0, colon), List.of("others", text.substring(colon + 1)));
+                ? new TestUser(text, List.of())
+                : new TestUser(text.substring(0, colon), List.of("others", text.substring(colon + 1)));
     }
 
     private static List<ObjectNode> objects(String text) {
@@ -222,5 +223,5 @@ class RoleAuthorizerTest {
                 .toList();
     }
 
-    private record Known(String name, List<String> groups) implements User {}
+    private record TestUser(String name, List<String> groups) implements User {}
 }

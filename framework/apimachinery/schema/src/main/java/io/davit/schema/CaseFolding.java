@@ -12,14 +12,14 @@ import java.util.TreeSet;
 final class CaseFolding {
 
     /** Case-folding groups with more than two letters. */
-    private static final List<String> MORE_THAN_PAIRS =
+    private static final List<String> MULTI_LETTER_FOLDS =
             List.of("ßẞ", "Ввᲀ", "Ддᲁ", "Ооᲂ", "Ссᲃ", "Ттᲄᲅ", "Ъъᲆ", "Ѣѣᲇ", "Ꙋꙋᲈ");
 
     /**
      * The cased scripts that the regex library lacks: Osage, Vithkuqi, Old Hungarian, Warang Citi, Medefaidrin and
      * Adlam.
      */
-    private static final int[][] LATER_SCRIPTS = {
+    private static final int[][] UNSUPPORTED_SCRIPTS = {
         {0x104B0, 0x104FB},
         {0x10570, 0x105BC},
         {0x10C80, 0x10CF2},
@@ -40,10 +40,11 @@ final class CaseFolding {
         this.pattern = pattern;
     }
 
-    static String writtenOut(String pattern) {
+    static String expand(String pattern) {
         boolean mayIgnoreCase = pattern.contains("(?") && pattern.indexOf('i') >= 0;
-        boolean hasSuchLetters = pattern.contains("\\x") || pattern.codePoints().anyMatch(c -> c >= 'ß');
-        return mayIgnoreCase && hasSuchLetters ? new CaseFolding(pattern).write() : pattern;
+        boolean hasAffectedLetters =
+                pattern.contains("\\x") || pattern.codePoints().anyMatch(c -> c >= 'ß');
+        return mayIgnoreCase && hasAffectedLetters ? new CaseFolding(pattern).write() : pattern;
     }
 
     private String write() {
@@ -58,7 +59,7 @@ final class CaseFolding {
                 default -> {
                     int start = at;
                     int letter = character();
-                    String others = letter == NONE ? "" : others(letter, letter);
+                    String others = letter == NONE ? "" : caseVariants(letter, letter);
                     if (!others.isEmpty()) {
                         out.insert(out.length() - (at - start), '[')
                                 .append(others)
@@ -97,9 +98,9 @@ final class CaseFolding {
         boolean first = true;
         while (at < pattern.length() && (first || pattern.charAt(at) != ']')) {
             first = false;
-            int named = pattern.startsWith("[:", at) ? pattern.indexOf(":]", at) : NONE;
-            if (named != NONE) {
-                copy(named + 2);
+            int classEnd = pattern.startsWith("[:", at) ? pattern.indexOf(":]", at) : NONE;
+            if (classEnd != NONE) {
+                copy(classEnd + 2);
                 continue;
             }
             int from = character();
@@ -108,7 +109,7 @@ final class CaseFolding {
                 copy(at + 1);
                 to = character();
             }
-            others.append(from == NONE || to == NONE ? "" : others(from, to));
+            others.append(from == NONE || to == NONE ? "" : caseVariants(from, to));
         }
         out.append(others);
         copy(at + 1);
@@ -139,17 +140,17 @@ final class CaseFolding {
     }
 
     /** Returns the case variants of a range's letters, in character class syntax. */
-    private String others(int from, int to) {
+    private String caseVariants(int from, int to) {
         if (!ignoresCase || to < 'ß') {
             return "";
         }
         TreeSet<Integer> others = new TreeSet<>();
-        for (String same : MORE_THAN_PAIRS) {
+        for (String same : MULTI_LETTER_FOLDS) {
             if (same.codePoints().anyMatch(letter -> from <= letter && letter <= to)) {
                 same.codePoints().forEach(others::add);
             }
         }
-        for (int[] script : LATER_SCRIPTS) {
+        for (int[] script : UNSUPPORTED_SCRIPTS) {
             for (int letter = Math.max(from, script[0]); letter <= Math.min(to, script[1]); letter++) {
                 others.add(Character.toLowerCase(letter));
                 others.add(Character.toUpperCase(letter));

@@ -19,7 +19,7 @@ public final class Correlation {
     private final JsonNode value;
     private final JsonNode old;
     private final Schema schema;
-    private final Map<Object, Correlation> below = new HashMap<>();
+    private final Map<Object, Correlation> children = new HashMap<>();
     private @Nullable OldElements elements;
     private @Nullable Boolean unchanged;
 
@@ -41,10 +41,10 @@ public final class Correlation {
         JsonNode now = map.get(name);
         JsonNode then = before.get(name);
         Schema property = schema.property(name);
-        Schema known = property == null ? schema.additionalProperties() : property;
-        return now == null || then == null || known == null
+        Schema childSchema = property == null ? schema.additionalProperties() : property;
+        return now == null || then == null || childSchema == null
                 ? null
-                : below.computeIfAbsent(name, any -> new Correlation(now, then, known));
+                : children.computeIfAbsent(name, any -> new Correlation(now, then, childSchema));
     }
 
     /** Returns the correlation for a map list element whose keys exist in the old list; otherwise null. */
@@ -57,7 +57,9 @@ public final class Correlation {
             return null;
         }
         JsonNode then = elements().like(list.get(index));
-        return then == null ? null : below.computeIfAbsent(index, any -> new Correlation(list.get(index), then, items));
+        return then == null
+                ? null
+                : children.computeIfAbsent(index, any -> new Correlation(list.get(index), then, items));
     }
 
     /**
@@ -65,12 +67,12 @@ public final class Correlation {
      * and an uncorrelated value counts as changed.
      */
     public boolean isUnchanged() {
-        Boolean known = unchanged;
-        if (known == null) {
-            known = compare();
-            unchanged = known;
+        Boolean cached = unchanged;
+        if (cached == null) {
+            cached = compare();
+            unchanged = cached;
         }
-        return known;
+        return cached;
     }
 
     private boolean compare() {
@@ -109,11 +111,11 @@ public final class Correlation {
     }
 
     private OldElements elements() {
-        OldElements known = elements;
-        if (known == null) {
-            known = OldElements.of(old, schema);
-            elements = known;
+        OldElements cached = elements;
+        if (cached == null) {
+            cached = OldElements.of(old, schema);
+            elements = cached;
         }
-        return known;
+        return cached;
     }
 }

@@ -28,7 +28,7 @@ public final class Defaulter {
 
     /** Sets defaults, also in place of nulls in fields that are not nullable. Such nulls stay where there is no default. */
     public static void fill(ObjectNode object, Schema schema) {
-        value(object, schema);
+        defaultValue(object, schema);
     }
 
     /** Removes nulls from fields that are not nullable, except in lists and where there is a default. */
@@ -39,52 +39,52 @@ public final class Defaulter {
         if (value instanceof ObjectNode map) {
             Schema others = schema.additionalProperties();
             map.properties().removeIf(member -> {
-                Schema known = schema.property(member.getKey());
-                Schema below = known == null ? others : known;
+                Schema property = schema.property(member.getKey());
+                Schema below = property == null ? others : property;
                 return below != null && isNoValue(member.getValue(), below) && below.defaultValue() == null;
             });
             map.forEachEntry((name, member) -> {
-                Schema known = schema.property(name);
-                dropNulls(member, known == null ? others : known);
+                Schema property = schema.property(name);
+                dropNulls(member, property == null ? others : property);
             });
         } else if (value instanceof ArrayNode list) {
             list.forEach(element -> dropNulls(element, schema.items()));
         }
     }
 
-    private static void value(JsonNode value, @Nullable Schema schema) {
+    private static void defaultValue(JsonNode value, @Nullable Schema schema) {
         if (schema == null) {
             return;
         }
         if (value instanceof ObjectNode map) {
-            map(map, schema);
+            defaultMap(map, schema);
         } else if (value instanceof ArrayNode list) {
-            list(list, schema.items());
+            defaultList(list, schema.items());
         }
     }
 
-    private static void map(ObjectNode map, Schema schema) {
+    private static void defaultMap(ObjectNode map, Schema schema) {
         Schema others = schema.additionalProperties();
         schema.properties().forEach((name, property) -> {
             JsonNode fallback = property.defaultValue();
-            JsonNode there = map.get(name);
-            if (fallback != null && (there == null || isNoValue(there, property))) {
+            JsonNode existing = map.get(name);
+            if (fallback != null && (existing == null || isNoValue(existing, property))) {
                 map.set(name, fallback.deepCopy());
             }
         });
         for (Map.Entry<String, JsonNode> member : map.properties()) {
-            Schema known = schema.property(member.getKey());
-            if (known == null && others != null && isNoValue(member.getValue(), others)) {
+            Schema property = schema.property(member.getKey());
+            if (property == null && others != null && isNoValue(member.getValue(), others)) {
                 JsonNode fallback = others.defaultValue();
                 if (fallback != null) {
                     member.setValue(fallback.deepCopy());
                 }
             }
-            value(member.getValue(), known == null ? others : known);
+            defaultValue(member.getValue(), property == null ? others : property);
         }
     }
 
-    private static void list(ArrayNode list, @Nullable Schema items) {
+    private static void defaultList(ArrayNode list, @Nullable Schema items) {
         if (items == null) {
             return;
         }
@@ -93,7 +93,7 @@ public final class Defaulter {
             if (fallback != null && isNoValue(list.get(i), items)) {
                 list.set(i, fallback.deepCopy());
             }
-            value(list.get(i), items);
+            defaultValue(list.get(i), items);
         }
     }
 

@@ -24,9 +24,9 @@ final class EmbeddedResources {
     /** Coerces the metadata of embedded objects. Wrong types are a bad request. */
     void coerce(ObjectNode object, Schema schema) {
         try {
-            below(object, schema, FieldPath.root(), this::coerce);
+            visitChildren(object, schema, FieldPath.root(), this::coerce);
         } catch (Malformed e) {
-            throw ApiException.badRequest(e.path + ": Invalid value: " + Json.text(e.value) + ": " + e.why);
+            throw ApiException.badRequest(e.path + ": Invalid value: " + Json.text(e.value) + ": " + e.reason);
         }
     }
 
@@ -43,7 +43,7 @@ final class EmbeddedResources {
             }
             walk(copy, schema, at, all::coerce);
         } catch (Malformed e) {
-            errors.invalid(e.path, e.value, e.why);
+            errors.invalid(e.path, e.value, e.reason);
         }
     }
 
@@ -64,19 +64,19 @@ final class EmbeddedResources {
         if (schema.embeddedResource() && value instanceof ObjectNode embedded) {
             visitor.accept(path, embedded);
         }
-        below(value, schema, path, visitor);
+        visitChildren(value, schema, path, visitor);
     }
 
-    private static void below(
+    private static void visitChildren(
             JsonNode value, Schema schema, FieldPath path, BiConsumer<FieldPath, ObjectNode> visitor) {
         if (value instanceof ObjectNode map) {
             for (Map.Entry<String, JsonNode> member : map.properties()) {
                 String name = member.getKey();
-                Schema known = schema.property(name);
+                Schema property = schema.property(name);
                 walk(
                         member.getValue(),
-                        known == null ? schema.additionalProperties() : known,
-                        known == null ? path.key(name) : path.child(name),
+                        property == null ? schema.additionalProperties() : property,
+                        property == null ? path.key(name) : path.child(name),
                         visitor);
             }
         } else if (value instanceof ArrayNode list) {
@@ -101,12 +101,12 @@ final class EmbeddedResources {
             throw new Malformed(
                     path.child("metadata"),
                     metadata,
-                    "json: cannot unmarshal " + ObjectMetaShape.word(metadata)
+                    "json: cannot unmarshal " + ObjectMetaShape.typeName(metadata)
                             + " into Go value of type v1.ObjectMeta");
         }
-        JsonNode shown = Json.sorted(metadata);
+        JsonNode sorted = Json.sorted(metadata);
         ObjectMetaShape.conform(map, dropped, path.child("metadata").toString(), problem -> {
-            throw new Malformed(path.child("metadata"), shown, problem);
+            throw new Malformed(path.child("metadata"), sorted, problem);
         });
     }
 
@@ -124,13 +124,13 @@ final class EmbeddedResources {
 
         private final transient FieldPath path;
         private final transient JsonNode value;
-        private final String why;
+        private final String reason;
 
-        Malformed(FieldPath path, JsonNode value, String why) {
-            super(why, null, false, false);
+        Malformed(FieldPath path, JsonNode value, String reason) {
+            super(reason, null, false, false);
             this.path = path;
             this.value = value;
-            this.why = why;
+            this.reason = reason;
         }
     }
 
@@ -144,17 +144,17 @@ final class EmbeddedResources {
             errors.required(path.child("kind"), "");
         }
         if (apiVersion != null) {
-            apiVersion(path.child("apiVersion"), apiVersion, errors);
+            validateApiVersion(path.child("apiVersion"), apiVersion, errors);
         }
         if (kind != null) {
-            kind(path.child("kind"), kind, errors);
+            validateKind(path.child("kind"), kind, errors);
         }
         if (embedded.get("metadata") instanceof ObjectNode metadata) {
             ObjectMetaShape.validate(path.child("metadata"), metadata, errors);
         }
     }
 
-    private static void apiVersion(FieldPath path, JsonNode value, FieldErrors errors) {
+    private static void validateApiVersion(FieldPath path, JsonNode value, FieldErrors errors) {
         if (!isText(path, value, errors)) {
             return;
         }
@@ -165,13 +165,14 @@ final class EmbeddedResources {
         }
     }
 
-    private static void kind(FieldPath path, JsonNode value, FieldErrors errors) {
+    private static void validateKind(FieldPath path, JsonNode value, FieldErrors errors) {
         if (!isText(path, value, errors)) {
             return;
         }
-        List<String> wrong = Names.dns1035Label(value.asString().toLowerCase(Locale.ROOT));
-        if (!wrong.isEmpty()) {
-            errors.invalid(path, value, "may have mixed case, but should otherwise match: " + String.join(",", wrong));
+        List<String> problems = Names.dns1035Label(value.asString().toLowerCase(Locale.ROOT));
+        if (!problems.isEmpty()) {
+            errors.invalid(
+                    path, value, "may have mixed case, but should otherwise match: " + String.join(",", problems));
         }
     }
 

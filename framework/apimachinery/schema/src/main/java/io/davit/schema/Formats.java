@@ -84,19 +84,19 @@ public final class Formats {
     private Formats() {}
 
     /** Whether strings of this format are checked. */
-    static boolean known(String format) {
+    static boolean isSupported(String format) {
         return !format.isEmpty() && CHECKS.containsKey(normal(format));
     }
 
     /** Whether the format is known for strings or numbers. */
     public static boolean supported(String format) {
-        return NUMBERS.contains(format) || known(format);
+        return NUMBERS.contains(format) || isSupported(format);
     }
 
     /** Returns whether a format applies to values of a type, which defaults to string. */
     public static boolean supported(String format, String type) {
         return switch (type) {
-            case "", "string" -> known(format) && !NUMBERS.contains(format);
+            case "", "string" -> isSupported(format) && !NUMBERS.contains(format);
             case "integer" -> format.equals("int32") || format.equals("int64");
             case "number" -> format.equals("float") || format.equals("double");
             default -> false;
@@ -166,8 +166,8 @@ public final class Formats {
         int sum = 0;
         for (int i = 0; i < digits.length(); i++) {
             int digit = digits.charAt(digits.length() - 1 - i) - '0';
-            int twice = i % 2 == 1 ? digit * 2 : digit;
-            sum += twice > 9 ? twice - 9 : twice;
+            int weighted = i % 2 == 1 ? digit * 2 : digit;
+            sum += weighted > 9 ? weighted - 9 : weighted;
         }
         return sum % 10 == 0;
     }

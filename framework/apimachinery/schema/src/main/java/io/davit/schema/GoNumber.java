@@ -32,11 +32,11 @@ public final class GoNumber {
     }
 
     /** Returns whether a double is an integer that JSON can represent exactly. */
-    static boolean isWhole(double value) {
+    static boolean isSafeInteger(double value) {
         if (!(Math.abs(value) <= MAX_EXACT)) {
             return false;
         }
-        double whole = value < 0 ? Math.ceil(value) : Math.floor(value);
-        return value == whole || Math.abs(value - whole) / (Math.abs(value) + Math.abs(whole)) < EPSILON;
+        double truncated = value < 0 ? Math.ceil(value) : Math.floor(value);
+        return value == truncated || Math.abs(value - truncated) / (Math.abs(value) + Math.abs(truncated)) < EPSILON;
     }
 }

@@ -27,11 +27,11 @@ final class ListRules {
         if (value instanceof ObjectNode map) {
             for (Map.Entry<String, JsonNode> member : map.properties()) {
                 String name = member.getKey();
-                Schema known = schema.property(name);
+                Schema property = schema.property(name);
                 validate(
-                        known == null ? path.key(name) : path.child(name),
+                        property == null ? path.key(name) : path.child(name),
                         member.getValue(),
-                        known == null ? schema.additionalProperties() : known,
+                        property == null ? schema.additionalProperties() : property,
                         errors);
             }
         } else if (value instanceof ArrayNode list) {
@@ -52,11 +52,11 @@ final class ListRules {
 
     private static void duplicates(FieldPath path, ArrayNode list, Identity identity, FieldErrors errors) {
         Set<String> seen = new HashSet<>();
-        Set<String> told = new HashSet<>();
+        Set<String> reported = new HashSet<>();
         for (int i = 0; i < list.size(); i++) {
             JsonNode value = identity.of(list.get(i));
             String key = key(value);
-            if (!seen.add(key) && told.add(key)) {
+            if (!seen.add(key) && reported.add(key)) {
                 errors.duplicate(path.index(i), value);
             }
         }

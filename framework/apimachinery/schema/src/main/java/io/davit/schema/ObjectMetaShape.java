@@ -66,12 +66,12 @@ final class ObjectMetaShape {
     private ObjectMetaShape() {}
 
     /** Drops unknown fields, nulls and empty values, and reports values of the wrong type. */
-    static void conform(ObjectNode metadata, List<String> dropped, String path, Consumer<String> wrongType) {
-        map(metadata, FIELDS, "ObjectMeta", dropped, path, wrongType);
-        metadata.removeIf(ObjectMetaShape::isNothing);
+    static void conform(ObjectNode metadata, List<String> dropped, String path, Consumer<String> onTypeError) {
+        map(metadata, FIELDS, "ObjectMeta", dropped, path, onTypeError);
+        metadata.removeIf(ObjectMetaShape::isEmptyValue);
     }
 
-    private static boolean isNothing(JsonNode value) {
+    private static boolean isEmptyValue(JsonNode value) {
         return value.isString() ? value.stringValue().isEmpty() : value.isContainer() && value.isEmpty();
     }
 
@@ -79,36 +79,38 @@ final class ObjectMetaShape {
         String generateName = metadata.path("generateName").asString("");
         if (!generateName.isEmpty()) {
             Names.pathSegmentPrefix(generateName)
-                    .forEach(wrong -> errors.invalid(path.child("generateName"), generateName, wrong));
+                    .forEach(problem -> errors.invalid(path.child("generateName"), generateName, problem));
         }
         String name = metadata.path("name").asString("");
         if (!name.isEmpty()) {
-            Names.pathSegment(name).forEach(wrong -> errors.invalid(path.child("name"), name, wrong));
+            Names.pathSegment(name).forEach(problem -> errors.invalid(path.child("name"), name, problem));
         }
         String namespace = metadata.path("namespace").asString("");
         if (!namespace.isEmpty()) {
-            Names.dns1123Label(namespace).forEach(wrong -> errors.invalid(path.child("namespace"), namespace, wrong));
+            Names.dns1123Label(namespace)
+                    .forEach(problem -> errors.invalid(path.child("namespace"), namespace, problem));
         }
         JsonNode generation = metadata.path("generation");
         if (generation.isNumber() && generation.doubleValue() < 0) {
             errors.invalid(path.child("generation"), generation, "must be greater than or equal to 0");
         }
         metadata.path("labels").properties().forEach(label -> {
-            Labels.key(label.getKey()).forEach(wrong -> errors.invalid(path.child("labels"), label.getKey(), wrong));
+            Labels.key(label.getKey())
+                    .forEach(problem -> errors.invalid(path.child("labels"), label.getKey(), problem));
             String value = label.getValue().asString("");
-            Labels.value(value).forEach(wrong -> errors.invalid(path.child("labels"), value, wrong));
+            Labels.value(value).forEach(problem -> errors.invalid(path.child("labels"), value, problem));
         });
         annotations(path.child("annotations"), metadata.path("annotations"), errors);
         metadata.path("finalizers")
                 .forEach(finalizer -> Labels.key(finalizer.asString(""))
-                        .forEach(wrong -> errors.invalid(path.child("finalizers"), finalizer, wrong)));
+                        .forEach(problem -> errors.invalid(path.child("finalizers"), finalizer, problem)));
     }
 
     private static void annotations(FieldPath path, JsonNode annotations, FieldErrors errors) {
         long bytes = 0;
         for (Map.Entry<String, JsonNode> annotation : annotations.properties()) {
             String key = annotation.getKey();
-            Labels.key(key.toLowerCase(Locale.ROOT)).forEach(wrong -> errors.invalid(path, key, wrong));
+            Labels.key(key.toLowerCase(Locale.ROOT)).forEach(problem -> errors.invalid(path, key, problem));
             bytes += key.getBytes(StandardCharsets.UTF_8).length
                     + annotation.getValue().asString("").getBytes(StandardCharsets.UTF_8).length;
         }
@@ -123,22 +125,22 @@ final class ObjectMetaShape {
             String type,
             List<String> dropped,
             String path,
-            Consumer<String> wrongType) {
-        List<String> gone = new ArrayList<>();
+            Consumer<String> onTypeError) {
+        List<String> removed = new ArrayList<>();
         for (Map.Entry<String, JsonNode> member : map.properties()) {
             String name = member.getKey();
             Shape shape = fields.get(name);
             if (shape == null) {
                 dropped.add(path + "." + name);
-                gone.add(name);
+                removed.add(name);
             } else if (member.getValue().isNull()) {
-                gone.add(name);
-            } else if (!conforms(member.getValue(), shape, dropped, path + "." + name, wrongType)) {
-                wrongType.accept("json: cannot unmarshal " + word(misfit(member.getValue(), shape))
+                removed.add(name);
+            } else if (!conforms(member.getValue(), shape, dropped, path + "." + name, onTypeError)) {
+                onTypeError.accept("json: cannot unmarshal " + typeName(misfit(member.getValue(), shape))
                         + " into Go struct field " + type + "." + name + " of type " + goType(shape));
             }
         }
-        map.remove(gone);
+        map.remove(removed);
     }
 
     /** Returns the first non-string element of a string list or map. */
@@ -153,15 +155,15 @@ final class ObjectMetaShape {
     }
 
     private static boolean conforms(
-            JsonNode value, Shape shape, List<String> dropped, String path, Consumer<String> wrongType) {
+            JsonNode value, Shape shape, List<String> dropped, String path, Consumer<String> onTypeError) {
         return switch (shape) {
             case TEXT -> value.isString();
             case NUMBER -> value.isIntegralNumber();
             case BOOLEAN -> value.isBoolean();
             case TEXTS -> value.isArray() && value.valueStream().allMatch(JsonNode::isString);
             case TEXT_MAP -> value.isObject() && value.valueStream().allMatch(JsonNode::isString);
-            case OWNERS -> list(value, OWNER, "OwnerReference", dropped, path, wrongType);
-            case MANAGERS -> list(value, MANAGER, "ManagedFieldsEntry", dropped, path, wrongType);
+            case OWNERS -> list(value, OWNER, "OwnerReference", dropped, path, onTypeError);
+            case MANAGERS -> list(value, MANAGER, "ManagedFieldsEntry", dropped, path, onTypeError);
             case ANY -> true;
         };
     }
@@ -172,7 +174,7 @@ final class ObjectMetaShape {
             String type,
             List<String> dropped,
             String path,
-            Consumer<String> wrongType) {
+            Consumer<String> onTypeError) {
         if (!value.isArray()) {
             return false;
         }
@@ -180,12 +182,12 @@ final class ObjectMetaShape {
             if (!(value.get(i) instanceof ObjectNode element)) {
                 return false;
             }
-            map(element, fields, type, dropped, path + "[" + i + "]", wrongType);
+            map(element, fields, type, dropped, path + "[" + i + "]", onTypeError);
         }
         return true;
     }
 
-    static String word(JsonNode value) {
+    static String typeName(JsonNode value) {
         return switch (value.getNodeType()) {
             case ARRAY -> "array";
             case OBJECT -> "object";

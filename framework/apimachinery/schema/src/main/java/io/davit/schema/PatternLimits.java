@@ -10,18 +10,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PatternLimits {
 
-    private static final int MOST_REPETITIONS = 1000;
-    private static final int DEEPEST = 1000;
+    private static final int MAX_REPETITIONS = 1000;
+    private static final int MAX_DEPTH = 1000;
 
     /** The approximate maximum number of instructions in a compiled pattern. */
-    private static final long LARGEST = 300_000;
+    private static final long MAX_PROGRAM_SIZE = 300_000;
 
     private final String pattern;
     private final Deque<Integer> groups = new ArrayDeque<>();
     /** The maximum repeat count of the last element, and the highest of all elements in the group so far. */
-    private int last = 1;
+    private int lastRepeat = 1;
 
-    private int most = 1;
+    private int max = 1;
 
     /** The compiled size of this group's elements except the last, and that of the enclosing groups. */
     private long size;
@@ -37,10 +37,10 @@ public final class PatternLimits {
      * Returns Go's error message if the pattern exceeds a limit; otherwise null. Syntax errors are not reported here.
      */
     public static @Nullable String exceeded(String pattern) {
-        return new PatternLimits(pattern).exceeded();
+        return new PatternLimits(pattern).findExceededLimit();
     }
 
-    private @Nullable String exceeded() {
+    private @Nullable String findExceededLimit() {
         for (int i = 0; i < pattern.length(); i++) {
             switch (pattern.charAt(i)) {
                 case '\\' -> {
@@ -52,12 +52,12 @@ public final class PatternLimits {
                     part();
                 }
                 case '(' -> {
-                    groups.push(most);
-                    if (groups.size() > DEEPEST) {
+                    groups.push(max);
+                    if (groups.size() > MAX_DEPTH) {
                         return "error parsing regexp: expression nests too deeply: `" + pattern + "`";
                     }
-                    last = 1;
-                    most = 1;
+                    lastRepeat = 1;
+                    max = 1;
                     sizes.push(size + lastSize);
                     size = 0;
                     lastSize = 0;
@@ -65,8 +65,8 @@ public final class PatternLimits {
                 case ')' -> {
                     lastSize += size + 2;
                     size = sizes.isEmpty() ? 0 : sizes.pop();
-                    last = most;
-                    most = groups.isEmpty() ? most : Math.max(groups.pop(), last);
+                    lastRepeat = max;
+                    max = groups.isEmpty() ? max : Math.max(groups.pop(), lastRepeat);
                 }
                 case '{' -> {
                     int end = pattern.indexOf('}', i);
@@ -74,13 +74,13 @@ public final class PatternLimits {
                     if (times < 0) {
                         part();
                     } else {
-                        if ((long) last * times > MOST_REPETITIONS) {
+                        if ((long) lastRepeat * times > MAX_REPETITIONS) {
                             return "error parsing regexp: invalid repeat count: `" + pattern.substring(i, end + 1)
                                     + "`";
                         }
                         lastSize *= Math.max(1, times);
-                        last = Math.max(1, last * times);
-                        most = Math.max(most, last);
+                        lastRepeat = Math.max(1, lastRepeat * times);
+                        max = Math.max(max, lastRepeat);
                         i = end;
                     }
                 }
@@ -89,7 +89,7 @@ public final class PatternLimits {
                 }
                 default -> part();
             }
-            if (size + lastSize > LARGEST) {
+            if (size + lastSize > MAX_PROGRAM_SIZE) {
                 return "error parsing regexp: expression too large";
             }
         }
@@ -97,7 +97,7 @@ public final class PatternLimits {
     }
 
     private void part() {
-        last = 1;
+        lastRepeat = 1;
         size += lastSize;
         lastSize = 1;
     }
@@ -127,12 +127,12 @@ public final class PatternLimits {
     /** Returns the larger number of a repetition range; negative if the braces are literals. */
     private static int times(String range) {
         int comma = range.indexOf(',');
-        String least = comma < 0 ? range : range.substring(0, comma);
-        String largest = comma < 0 || comma == range.length() - 1 ? least : range.substring(comma + 1);
-        if (least.isEmpty() || !digits(least) || !digits(largest)) {
+        String min = comma < 0 ? range : range.substring(0, comma);
+        String upperBound = comma < 0 || comma == range.length() - 1 ? min : range.substring(comma + 1);
+        if (min.isEmpty() || !digits(min) || !digits(upperBound)) {
             return -1;
         }
-        return largest.length() > 4 ? MOST_REPETITIONS + 1 : Integer.parseInt(largest);
+        return upperBound.length() > 4 ? MAX_REPETITIONS + 1 : Integer.parseInt(upperBound);
     }
 
     private static boolean digits(String text) {

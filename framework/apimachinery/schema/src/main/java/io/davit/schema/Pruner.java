@@ -25,7 +25,7 @@ public final class Pruner {
 
     private static final Set<String> META = Set.of("apiVersion", "kind", "metadata");
 
-    private final Set<String> pruned = new TreeSet<>();
+    private final Set<String> prunedPaths = new TreeSet<>();
 
     private Pruner() {}
 
@@ -37,26 +37,26 @@ public final class Pruner {
         EmbeddedResources embedded = new EmbeddedResources();
         embedded.coerce(object, schema);
         Pruner pruner = new Pruner();
-        pruner.pruned.addAll(embedded.dropped());
-        pruner.map(object, schema, "", true, false);
-        return new ArrayList<>(pruner.pruned);
+        pruner.prunedPaths.addAll(embedded.dropped());
+        pruner.pruneMap(object, schema, "", true, false);
+        return new ArrayList<>(pruner.prunedPaths);
     }
 
     /** Prunes a value that is not a resource, such as a default. */
     static List<String> pruneValue(JsonNode value, Schema schema) {
         Pruner pruner = new Pruner();
         pruner.value(value, schema, "", false);
-        return new ArrayList<>(pruner.pruned);
+        return new ArrayList<>(pruner.prunedPaths);
     }
 
     /**
-     * @param kept whether an enclosing list preserves unknown fields, which applies to its elements but not to their
+     * @param retained whether an enclosing list preserves unknown fields, which applies to its elements but not to their
      *     nested values
      */
-    private void value(JsonNode value, @Nullable Schema schema, String path, boolean kept) {
-        boolean keeps = kept || (schema != null && schema.preservesUnknownFields());
+    private void value(JsonNode value, @Nullable Schema schema, String path, boolean retained) {
+        boolean keeps = retained || (schema != null && schema.preservesUnknownFields());
         if (value instanceof ObjectNode map) {
-            map(map, schema, path, schema != null && schema.embeddedResource(), keeps);
+            pruneMap(map, schema, path, schema != null && schema.embeddedResource(), keeps);
         } else if (value instanceof ArrayNode list) {
             for (int i = 0; i < list.size(); i++) {
                 value(list.get(i), schema == null ? null : schema.items(), path + "[" + i + "]", keeps);
@@ -64,8 +64,8 @@ public final class Pruner {
         }
     }
 
-    private void map(ObjectNode map, @Nullable Schema schema, String path, boolean embedded, boolean kept) {
-        List<String> gone = new ArrayList<>();
+    private void pruneMap(ObjectNode map, @Nullable Schema schema, String path, boolean embedded, boolean retained) {
+        List<String> removed = new ArrayList<>();
         for (Map.Entry<String, JsonNode> member : map.properties()) {
             String name = member.getKey();
             String below = path.isEmpty() ? name : path + "." + name;
@@ -78,11 +78,11 @@ public final class Pruner {
             } else if (schema != null
                     && (schema.additionalProperties() != null || schema.additionalPropertiesAllowed() != null)) {
                 value(member.getValue(), schema.additionalProperties(), below, false);
-            } else if (!kept && (schema == null || !schema.preservesUnknownFields())) {
-                gone.add(name);
-                pruned.add(below);
+            } else if (!retained && (schema == null || !schema.preservesUnknownFields())) {
+                removed.add(name);
+                prunedPaths.add(below);
             }
         }
-        gone.forEach(map::remove);
+        removed.forEach(map::remove);
     }
 }

@@ -28,8 +28,8 @@ public final class TextPattern {
             compile(text);
             return null;
         } catch (PatternSyntaxException e) {
-            String where = e.getPattern();
-            return "error parsing regexp: " + e.getDescription() + (where == null ? "" : ": `" + where + "`");
+            String location = e.getPattern();
+            return "error parsing regexp: " + e.getDescription() + (location == null ? "" : ": `" + location + "`");
         }
     }
 
@@ -40,7 +40,7 @@ public final class TextPattern {
      */
     public static Pattern compile(String text) {
         try {
-            return Pattern.compile(CaseFolding.writtenOut(UnicodeClasses.writtenOut(text)));
+            return Pattern.compile(CaseFolding.expand(UnicodeClasses.expand(text)));
         } catch (PatternSyntaxException e) {
             // report the error for the original pattern
             Pattern.compile(text);

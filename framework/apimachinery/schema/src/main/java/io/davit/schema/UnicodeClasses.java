@@ -23,7 +23,7 @@ final class UnicodeClasses {
     }
 
     /** Returns the pattern with its classes expanded. Unknown class names are left for the compiler to reject. */
-    static String writtenOut(String pattern) {
+    static String expand(String pattern) {
         return pattern.contains("\\p") || pattern.contains("\\P") ? new UnicodeClasses(pattern).write() : pattern;
     }
 
@@ -59,13 +59,13 @@ final class UnicodeClasses {
             int end = pattern.indexOf("\\E", at);
             copy(end < 0 ? pattern.length() : end + 2);
         } else if (kind == 'p' || kind == 'P') {
-            named(kind == 'P');
+            expandNamedClass(kind == 'P');
         } else {
             copy(at + 2);
         }
     }
 
-    private void named(boolean negative) {
+    private void expandNamedClass(boolean negative) {
         int start = at + 2;
         boolean braces = pattern.startsWith("{", start);
         int end = braces ? pattern.indexOf('}', start) : start + 1;

@@ -69,7 +69,7 @@ final class UnicodeTable {
                 yield ascii;
             }
             case "Lc" -> union(List.of("Lu", "Ll", "Lt"));
-            case "L", "M", "N", "P", "S", "Z" -> union(inside(name));
+            case "L", "M", "N", "P", "S", "Z" -> union(subcategories(name));
             case "C" -> without(List.of("L", "M", "N", "P", "S", "Z"));
             case "Cn" -> without(List.of("L", "M", "N", "P", "S", "Z", "Cc", "Cf", "Co", "Cs"));
             case "Assigned" -> {
@@ -77,11 +77,11 @@ final class UnicodeTable {
                 assigned.andNot(Objects.requireNonNull(characters("Cn")));
                 yield assigned;
             }
-            default -> listed(name);
+            default -> codePoints(name);
         };
     }
 
-    private static List<String> inside(String group) {
+    private static List<String> subcategories(String group) {
         return Lines.ALL.keySet().stream()
                 .filter(name -> name.length() == 2 && name.startsWith(group))
                 .toList();
@@ -99,7 +99,7 @@ final class UnicodeTable {
         return rest;
     }
 
-    private static @Nullable BitSet listed(String name) {
+    private static @Nullable BitSet codePoints(String name) {
         String line = Lines.ALL.get(name);
         if (line == null) {
             return null;

@@ -51,9 +51,9 @@ public final class Validator {
     public static List<Cause> validateStatusUpdate(JsonNode object, JsonNode old, Correlation change, Schema schema) {
         FieldErrors errors = new FieldErrors();
         JsonNode status = object.get("status");
-        Schema known = schema.property("status");
-        if (status != null && known != null) {
-            errors.addAll(ValueValidator.check(FieldPath.of("status"), status, change.key("status"), known));
+        Schema statusSchema = schema.property("status");
+        if (status != null && statusSchema != null) {
+            errors.addAll(ValueValidator.check(FieldPath.of("status"), status, change.key("status"), statusSchema));
         }
         lists(object, old, schema, errors);
         return errors.causes();

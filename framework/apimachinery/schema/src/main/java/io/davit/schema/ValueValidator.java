@@ -29,16 +29,16 @@ import tools.jackson.databind.node.ObjectNode;
 final class ValueValidator {
 
     /** The maximum number of value checks, which take seconds. A typical object needs thousands. */
-    private static final long MOST_VALUES = 5_000_000;
+    private static final long MAX_VALUES = 5_000_000;
 
     /** No integer format holds a larger value. Checked first, to avoid counting digits. */
-    private static final BigDecimal MOST_WHOLE =
+    private static final BigDecimal MAX_WHOLE =
             BigDecimal.valueOf(Long.MAX_VALUE).multiply(BigDecimal.TWO);
 
-    private static final int MOST_CAUSES = 1_000;
+    private static final int MAX_CAUSES = 1_000;
 
     /** The total number of characters of long enums that are printed in full. Later ones are truncated. */
-    private static final int MOST_TEXT = 4_000_000;
+    private static final int MAX_TEXT = 4_000_000;
 
     private static final int LONG_TEXT = 10_000;
 
@@ -46,7 +46,7 @@ final class ValueValidator {
     private final boolean typesIntOrString;
     private final Map<Schema, String> enumerations = new IdentityHashMap<>();
     private long values;
-    private long told;
+    private long reportedCount;
 
     private ValueValidator(FieldPath at, boolean typesIntOrString) {
         this.at = at;
@@ -54,12 +54,12 @@ final class ValueValidator {
     }
 
     static List<Cause> check(FieldPath at, JsonNode value, @Nullable Correlation old, Schema schema) {
-        return new ValueValidator(at, true).value("", value, old, schema).told();
+        return new ValueValidator(at, true).value("", value, old, schema).reportedCauses();
     }
 
     /** Validates a default value. As in Kubernetes, int-or-string accepts any type here. */
     static List<Cause> checkDefault(FieldPath at, JsonNode value, Schema schema) {
-        return new ValueValidator(at, false).value("", value, null, schema).told();
+        return new ValueValidator(at, false).value("", value, null, schema).reportedCauses();
     }
 
     /** The errors found, without duplicates and limited in number, and how many checks were made. */
@@ -69,21 +69,21 @@ final class ValueValidator {
         private int checks;
         private long more;
 
-        boolean fine() {
+        boolean isValid() {
             return causes.isEmpty();
         }
 
-        List<Cause> told() {
+        List<Cause> reportedCauses() {
             if (more == 0) {
                 return List.copyOf(causes);
             }
-            List<Cause> told = new ArrayList<>(causes);
-            told.add(new Cause("FieldValueInvalid", more + " more errors were omitted", ""));
-            return told;
+            List<Cause> reported = new ArrayList<>(causes);
+            reported.add(new Cause("FieldValueInvalid", more + " more errors were omitted", ""));
+            return reported;
         }
 
         void add(Cause cause) {
-            if (causes.size() < MOST_CAUSES) {
+            if (causes.size() < MAX_CAUSES) {
                 causes.add(cause);
             } else if (!causes.contains(cause)) {
                 more++;
@@ -106,11 +106,11 @@ final class ValueValidator {
 
     private void spend(long work) {
         values += work;
-        if (values > MOST_VALUES) {
+        if (values > MAX_VALUES) {
             throw new ApiException(
                     Reason.REQUEST_ENTITY_TOO_LARGE,
                     "the object is too large to be validated: the number of its values and their schema alternatives exceeds "
-                            + MOST_VALUES);
+                            + MAX_VALUES);
         }
     }
 
@@ -120,41 +120,41 @@ final class ValueValidator {
         if (value.isNull()) {
             outcome.checks++;
             if (hasType(schema) && !schema.nullable()) {
-                wrongType(outcome, name, types(schema), "null");
+                reportTypeError(outcome, name, types(schema), "null");
             }
             enumeration(outcome, name, value, schema);
         } else {
             if (hasType(schema) || !schema.format().isEmpty()) {
-                type(outcome, name, value, schema);
+                validateType(outcome, name, value, schema);
                 outcome.checks += 2;
             }
             logic(outcome, name, value, schema);
             outcome.checks += 2;
             if (value.isString()) {
-                text(outcome, name, value.stringValue(), schema.constraints());
+                validateText(outcome, name, value.stringValue(), schema.constraints());
                 outcome.checks++;
-                if (Formats.known(schema.format())) {
-                    format(outcome, name, value, schema);
+                if (Formats.isSupported(schema.format())) {
+                    validateFormat(outcome, name, value, schema);
                     outcome.checks++;
                 }
             }
             if (value.isNumber()) {
-                number(outcome, name, value, schema);
+                validateNumber(outcome, name, value, schema);
                 outcome.checks += 2;
             }
             if (value instanceof ArrayNode list) {
-                list(outcome, name, list, old, schema);
+                validateList(outcome, name, list, old, schema);
                 outcome.checks += 2;
             }
             enumeration(outcome, name, value, schema);
             outcome.checks++;
             if (value instanceof ObjectNode map) {
-                map(outcome, name, map, old, schema);
+                validateMap(outcome, name, map, old, schema);
                 outcome.checks += 2;
             }
             outcome.checks++;
         }
-        if (old != null && !outcome.fine() && old.isUnchanged()) {
+        if (old != null && !outcome.isValid() && old.isUnchanged()) {
             outcome.clear();
         }
         return outcome;
@@ -172,29 +172,30 @@ final class ValueValidator {
         return isIntOrString(schema) ? "integer,string" : schema.type();
     }
 
-    private void type(Outcome outcome, String name, JsonNode value, Schema schema) {
+    private void validateType(Outcome outcome, String name, JsonNode value, Schema schema) {
         String actual = typeWord(value);
         String format = formatWord(value);
-        String wanted = Formats.supported(schema.format(), schema.type()) ? schema.format() : "";
-        boolean wantsInteger = isIntOrString(schema) || schema.type().equals("integer");
-        boolean wantsNumber = schema.type().equals("number");
+        String expected = Formats.supported(schema.format(), schema.type()) ? schema.format() : "";
+        boolean expectsInteger = isIntOrString(schema) || schema.type().equals("integer");
+        boolean expectsNumber = schema.type().equals("number");
         boolean is = isIntOrString(schema)
                 ? actual.equals("integer") || actual.equals("string")
                 : schema.type().equals(actual);
-        boolean wholeFraction = actual.equals("number") && GoNumber.isWhole(value.doubleValue()) && wantsInteger;
-        boolean integerForNumber = actual.equals("integer") && wantsNumber;
+        boolean isIntegralFloat =
+                actual.equals("number") && GoNumber.isSafeInteger(value.doubleValue()) && expectsInteger;
+        boolean integerForNumber = actual.equals("integer") && expectsNumber;
         boolean list = value.isArray();
-        if (!value.isString() && !list && !wanted.isEmpty()) {
-            if (!is && !format.equals(wanted) && !wholeFraction && !integerForNumber) {
-                wrongType(outcome, name, wanted, format);
+        if (!value.isString() && !list && !expected.isEmpty()) {
+            if (!is && !format.equals(expected) && !isIntegralFloat && !integerForNumber) {
+                reportTypeError(outcome, name, expected, format);
                 return;
             }
         }
-        if (!wantsInteger && !wantsNumber && !wanted.isEmpty() && (value.isString() || list)) {
+        if (!expectsInteger && !expectsNumber && !expected.isEmpty() && (value.isString() || list)) {
             return;
         }
-        if (hasType(schema) && !is && !wholeFraction && !integerForNumber) {
-            wrongType(outcome, name, types(schema), actual);
+        if (hasType(schema) && !is && !isIntegralFloat && !integerForNumber) {
+            reportTypeError(outcome, name, types(schema), actual);
         }
     }
 
@@ -219,25 +220,25 @@ final class ValueValidator {
      */
     private void logic(Outcome outcome, String name, JsonNode value, Schema schema) {
         if (!schema.anyOf().isEmpty()) {
-            anyOf(outcome, name, value, schema.anyOf());
+            validateAnyOf(outcome, name, value, schema.anyOf());
         }
         if (!schema.oneOf().isEmpty()) {
-            oneOf(outcome, name, value, schema.oneOf());
+            validateOneOf(outcome, name, value, schema.oneOf());
         }
         if (!schema.allOf().isEmpty()) {
-            allOf(outcome, name, value, schema.allOf());
+            validateAllOf(outcome, name, value, schema.allOf());
         }
         Schema not = schema.not();
-        if (not != null && value(name, value, null, not).fine()) {
+        if (not != null && value(name, value, null, not).isValid()) {
             composite(outcome, Json.quote(name) + " must not validate the schema (not)");
         }
     }
 
-    private void anyOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
+    private void validateAnyOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
         Outcome best = null;
         for (Schema each : schemas) {
             Outcome result = value(name, value, null, each);
-            if (result.fine()) {
+            if (result.isValid()) {
                 join(outcome, result);
                 return;
             }
@@ -251,47 +252,47 @@ final class ValueValidator {
         }
     }
 
-    private void oneOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
+    private void validateOneOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
         Outcome best = null;
         Outcome success = null;
-        int fine = 0;
+        int validCount = 0;
         for (Schema each : schemas) {
             Outcome result = value(name, value, null, each);
-            if (result.fine()) {
-                fine++;
+            if (result.isValid()) {
+                validCount++;
                 best = null;
                 success = success == null ? result : success;
-            } else if (fine == 0 && (best == null || result.checks > best.checks)) {
+            } else if (validCount == 0 && (best == null || result.checks > best.checks)) {
                 best = result;
             }
         }
-        if (fine == 1 && success != null) {
+        if (validCount == 1 && success != null) {
             join(outcome, success);
             return;
         }
-        String found = fine == 0 ? "Found none valid" : "Found " + fine + " valid alternatives";
+        String found = validCount == 0 ? "Found none valid" : "Found " + validCount + " valid alternatives";
         composite(outcome, Json.quote(name) + " must validate one and only one schema (oneOf). " + found);
         if (best != null) {
             join(outcome, best);
         }
     }
 
-    private void allOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
-        int fine = 0;
+    private void validateAllOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
+        int validCount = 0;
         for (Schema each : schemas) {
             Outcome result = value(name, value, null, each);
-            fine += result.fine() ? 1 : 0;
+            validCount += result.isValid() ? 1 : 0;
             join(outcome, result);
         }
-        if (fine < schemas.size()) {
+        if (validCount < schemas.size()) {
             composite(
                     outcome,
                     Json.quote(name) + " must validate all the schemas (allOf)"
-                            + (fine == 0 ? ". None validated" : ""));
+                            + (validCount == 0 ? ". None validated" : ""));
         }
     }
 
-    private void text(Outcome outcome, String name, String value, Constraints limits) {
+    private void validateText(Outcome outcome, String name, String value, Constraints limits) {
         int length = value.codePointCount(0, value.length());
         if (limits.maxLength() != null && length > limits.maxLength()) {
             add(
@@ -302,26 +303,26 @@ final class ValueValidator {
                             + (limits.maxLength() == 1 ? " byte" : " bytes"));
         } else if (limits.minLength() != null && length < limits.minLength()) {
             invalid(outcome, name, Quoted.of(value), "should be at least " + limits.minLength() + " chars long");
-        } else if (limits.pattern() != null && !found(limits.pattern(), value)) {
+        } else if (limits.pattern() != null && !findsMatch(limits.pattern(), value)) {
             invalid(outcome, name, Quoted.of(value), "should match '" + limits.pattern() + "'");
         }
     }
 
     /** Searches for the pattern, at a cost proportional to the string's length. */
-    private boolean found(TextPattern pattern, String value) {
+    private boolean findsMatch(TextPattern pattern, String value) {
         spend(value.length() / 16);
         return pattern.foundIn(value);
     }
 
-    private void format(Outcome outcome, String name, JsonNode value, Schema schema) {
+    private void validateFormat(Outcome outcome, String name, JsonNode value, Schema schema) {
         if (!Formats.matches(schema.format(), value.stringValue())) {
-            String shown = Quoted.of(value.stringValue());
+            String quoted = Quoted.of(value.stringValue());
             add(
                     outcome,
                     "FieldValueTypeInvalid",
                     name,
-                    "Invalid value: " + shown + ": " + name + " in body must be of type " + schema.format() + ": "
-                            + shown);
+                    "Invalid value: " + quoted + ": " + name + " in body must be of type " + schema.format() + ": "
+                            + quoted);
         }
     }
 
@@ -329,14 +330,14 @@ final class ValueValidator {
      * A bound outside the range of the type or format is an error for every value, and is still compared, as a
      * floating-point number.
      */
-    private void number(Outcome outcome, String name, JsonNode value, Schema schema) {
+    private void validateNumber(Outcome outcome, String name, JsonNode value, Schema schema) {
         requireFit(outcome, name, value.decimalValue(), schema, "Checked");
         Constraints limits = schema.constraints();
         Double factor = limits.multipleOf();
         if (factor != null) {
             boolean fits = requireFit(outcome, name, limit(factor), schema, "MultipleOf");
             boolean integer = fits && areIntegers(value, factor);
-            multipleOf(outcome, name, value, factor, integer);
+            validateMultipleOf(outcome, name, value, factor, integer);
         }
         Double minimum = limits.minimum();
         if (minimum != null) {
@@ -346,7 +347,7 @@ final class ValueValidator {
             if (limits.exclusiveMinimum() ? order <= 0 : order < 0) {
                 String words =
                         limits.exclusiveMinimum() ? "should be greater than " : "should be greater than or equal to ";
-                invalid(outcome, name, shown(value, integer), words + text(minimum, integer));
+                invalid(outcome, name, formatNumber(value, integer), words + text(minimum, integer));
             }
         }
         Double maximum = limits.maximum();
@@ -356,36 +357,37 @@ final class ValueValidator {
             int order = compare(value, maximum, integer);
             if (limits.exclusiveMaximum() ? order >= 0 : order > 0) {
                 String words = limits.exclusiveMaximum() ? "should be less than " : "should be less than or equal to ";
-                invalid(outcome, name, shown(value, integer), words + text(maximum, integer));
+                invalid(outcome, name, formatNumber(value, integer), words + text(maximum, integer));
             }
         }
     }
 
-    private void multipleOf(Outcome outcome, String name, JsonNode value, double factor, boolean integer) {
-        String shown = text(factor, integer);
+    private void validateMultipleOf(Outcome outcome, String name, JsonNode value, double factor, boolean integer) {
+        String quoted = text(factor, integer);
         if (integer ? (long) factor <= 0 : factor <= 0) {
-            String words = "factor MultipleOf declared for " + name + " must be positive: " + shown;
-            add(outcome, "FieldValueInvalid", name, "Invalid value: " + shown + ": " + words);
+            String words = "factor MultipleOf declared for " + name + " must be positive: " + quoted;
+            add(outcome, "FieldValueInvalid", name, "Invalid value: " + quoted + ": " + words);
         } else if (!isMultiple(value, factor, integer)) {
-            invalid(outcome, name, shown(value, integer), "should be a multiple of " + shown);
+            invalid(outcome, name, formatNumber(value, integer), "should be a multiple of " + quoted);
         }
     }
 
     /** Returns whether the type and format can represent a number exactly, and reports an error if not. */
-    private boolean requireFit(Outcome outcome, String name, BigDecimal number, Schema schema, String what) {
+    private boolean requireFit(Outcome outcome, String name, BigDecimal number, Schema schema, String description) {
         boolean fits = fits(number, schema);
         if (!fits) {
             String format = schema.format().isEmpty() ? " (default format)" : " with format " + schema.format();
-            composite(outcome, what + " value must be of type " + schema.type() + format + " in " + name);
+            composite(outcome, description + " value must be of type " + schema.type() + format + " in " + name);
         }
         return fits;
     }
 
     private static boolean fits(BigDecimal number, Schema schema) {
         if (schema.type().equals("integer")) {
-            boolean whole = number.signum() == 0 || number.stripTrailingZeros().scale() <= 0;
-            return whole
-                    && number.abs().compareTo(MOST_WHOLE) <= 0
+            boolean isIntegral =
+                    number.signum() == 0 || number.stripTrailingZeros().scale() <= 0;
+            return isIntegral
+                    && number.abs().compareTo(MAX_WHOLE) <= 0
                     && number.toBigInteger().bitLength() < (schema.format().equals("int32") ? 32 : 64);
         }
         return !schema.format().startsWith("float") || Math.abs(number.doubleValue()) <= Float.MAX_VALUE;
@@ -393,11 +395,11 @@ final class ValueValidator {
 
     private static boolean isMultiple(JsonNode value, double factor, boolean integer) {
         if (integer) {
-            BigInteger whole = value.bigIntegerValue();
-            return whole.mod(BigInteger.valueOf((long) factor)).signum() == 0;
+            BigInteger integerValue = value.bigIntegerValue();
+            return integerValue.mod(BigInteger.valueOf((long) factor)).signum() == 0;
         }
         double number = value.doubleValue();
-        return GoNumber.isWhole(factor < 1 ? 1 / factor * number : number / factor);
+        return GoNumber.isSafeInteger(factor < 1 ? 1 / factor * number : number / factor);
     }
 
     private static int compare(JsonNode value, double limit, boolean integer) {
@@ -419,11 +421,11 @@ final class ValueValidator {
         return integer ? Long.toString((long) limit) : GoNumber.text(limit);
     }
 
-    private static String shown(JsonNode value, boolean integer) {
+    private static String formatNumber(JsonNode value, boolean integer) {
         return integer ? GoNumber.text(value) : GoNumber.text(value.doubleValue());
     }
 
-    private void list(Outcome outcome, String name, ArrayNode list, @Nullable Correlation old, Schema schema) {
+    private void validateList(Outcome outcome, String name, ArrayNode list, @Nullable Correlation old, Schema schema) {
         Schema items = schema.items();
         if (items != null) {
             for (int i = 0; i < list.size(); i++) {
@@ -436,17 +438,17 @@ final class ValueValidator {
             invalid(outcome, name, list.size(), "should have at least " + limits.minItems() + " items");
         }
         if (limits.maxItems() != null && list.size() > limits.maxItems()) {
-            tooMany(outcome, name, list.size(), limits.maxItems());
+            reportTooMany(outcome, name, list.size(), limits.maxItems());
         }
     }
 
-    private void map(Outcome outcome, String name, ObjectNode map, @Nullable Correlation old, Schema schema) {
+    private void validateMap(Outcome outcome, String name, ObjectNode map, @Nullable Correlation old, Schema schema) {
         Constraints limits = schema.constraints();
         if (limits.minProperties() != null && map.size() < limits.minProperties()) {
             invalid(outcome, name, map.size(), "should have at least " + limits.minProperties() + " properties");
         }
         if (limits.maxProperties() != null && map.size() > limits.maxProperties()) {
-            tooMany(outcome, name, map.size(), limits.maxProperties());
+            reportTooMany(outcome, name, map.size(), limits.maxProperties());
         }
         Schema others = schema.additionalProperties();
         boolean closed = Boolean.FALSE.equals(schema.additionalPropertiesAllowed());
@@ -490,12 +492,12 @@ final class ValueValidator {
             return;
         }
         spend(schema.enumeration().size() / 16);
-        String shown = value.isNumber() ? GoNumber.text(value) : Quoted.value(Json.sorted(value));
+        String quoted = value.isNumber() ? GoNumber.text(value) : Quoted.value(Json.sorted(value));
         add(
                 outcome,
                 "FieldValueNotSupported",
                 name,
-                "Unsupported value: " + shown + ": supported values: " + enumerationText(schema));
+                "Unsupported value: " + quoted + ": supported values: " + enumerationText(schema));
     }
 
     /** Formats an enum for an error, truncating it once the total output is too long. */
@@ -508,8 +510,8 @@ final class ValueValidator {
         if (all.length() <= LONG_TEXT) {
             return all;
         }
-        told += all.length();
-        return told > MOST_TEXT && told > all.length() ? all.substring(0, LONG_TEXT) + "..." : all;
+        reportedCount += all.length();
+        return reportedCount > MAX_TEXT && reportedCount > all.length() ? all.substring(0, LONG_TEXT) + "..." : all;
     }
 
     private static String allowed(JsonNode value) {
@@ -520,20 +522,20 @@ final class ValueValidator {
         return value.isNumber() ? text.toLowerCase(Locale.ROOT) : text;
     }
 
-    private void wrongType(Outcome outcome, String name, String wanted, String actual) {
-        String shown = Json.quote(actual);
+    private void reportTypeError(Outcome outcome, String name, String expected, String actual) {
+        String quoted = Json.quote(actual);
         add(
                 outcome,
                 "FieldValueTypeInvalid",
                 name,
-                "Invalid value: " + shown + ": " + name + " in body must be of type " + wanted + ": " + shown);
+                "Invalid value: " + quoted + ": " + name + " in body must be of type " + expected + ": " + quoted);
     }
 
-    private void invalid(Outcome outcome, String name, Object shown, String words) {
-        add(outcome, "FieldValueInvalid", name, "Invalid value: " + shown + ": " + name + " in body " + words);
+    private void invalid(Outcome outcome, String name, Object badValue, String words) {
+        add(outcome, "FieldValueInvalid", name, "Invalid value: " + badValue + ": " + name + " in body " + words);
     }
 
-    private void tooMany(Outcome outcome, String name, int actual, long max) {
+    private void reportTooMany(Outcome outcome, String name, int actual, long max) {
         String items = max == 1 ? " item" : " items";
         add(outcome, "FieldValueTooMany", name, "Too many: " + actual + ": must have at most " + max + items);
     }

@@ -36,15 +36,15 @@ class CaseFoldingTest {
                 "(?i)^\\p{Lu}$ 𞤢 true",
                 "(?i)^é$ É true"
             })
-    void areOne(String pattern, String text, boolean found) {
+    void caseVariantsMatchEachOther(String pattern, String text, boolean found) {
         assertThat(TextPattern.problem(pattern)).isNull();
         assertThat(new TextPattern(pattern).foundIn(text)).isEqualTo(found);
     }
 
     @Test
     void leavesOtherPatternsAlone() {
-        assertThat(CaseFolding.writtenOut("(?i)^[a-z[:digit:]]\\x{41}(?P<name>é)$"))
+        assertThat(CaseFolding.expand("(?i)^[a-z[:digit:]]\\x{41}(?P<name>é)$"))
                 .isEqualTo("(?i)^[a-z[:digit:]]\\x{41}(?P<name>é)$");
-        assertThat(CaseFolding.writtenOut("(?i")).isEqualTo("(?i");
+        assertThat(CaseFolding.expand("(?i")).isEqualTo("(?i");
     }
 }

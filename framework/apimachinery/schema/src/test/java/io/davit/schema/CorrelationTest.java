@@ -52,7 +52,7 @@ class CorrelationTest {
     }
 
     @Test
-    void takesWhatNoSchemaNamesForChanged() {
+    void treatsSchemalessValuesAsChanged() {
         assertThat(change("{\"open\":{\"x\":1}}", "{\"open\":{\"x\":1}}").isUnchanged())
                 .isFalse();
         assertThat(change("{\"open\":{}}", "{\"open\":{}}").isUnchanged()).isTrue();

@@ -56,7 +56,7 @@ class CustomObjectsTest {
                 "{'type':'array','items':{'type':'object','properties':{'p':{'type':'integer'},'n':{'type':'string'}}},'x-kubernetes-list-type':'map','x-kubernetes-list-map-keys':['p','n']}|[{'p':1,'n':'x'},{'p':1,'n':'x'}]|v[1]|FieldValueDuplicate|Duplicate value: {'n':'x','p':1}",
                 "{'type':'object','minProperties':1}|{}|v|FieldValueInvalid|Invalid value: 0: v in body should have at least 1 properties",
             })
-    void tellsWhatIsWrong(String schema, String value, String field, String reason, String message) {
+    void reportsInvalidValues(String schema, String value, String field, String reason, String message) {
         assertThat(validate(schema, value))
                 .containsExactly(new Cause(reason, message.replace('\'', '"').replace('`', '\''), field));
     }
@@ -83,12 +83,12 @@ class CustomObjectsTest {
                 "{'type':'string','anyOf':[{'pattern':'^a'},{'pattern':'b$'}]}|'xb'",
                 "{'type':'string','not':{'pattern':'^a'}}|'b'",
             })
-    void acceptsWhatIsRight(String schema, String value) {
+    void acceptsValidValues(String schema, String value) {
         assertThat(validate(schema, value)).isEmpty();
     }
 
     @Test
-    void tooManyMembersDoNotHideWhatIsWrongWithThem() {
+    void maxPropertiesDoesNotHideNestedErrors() {
         assertThat(validate(
                         "{'type':'object','maxProperties':1,'properties':{'a':{'type':'string'},'b':{'type':'string'}}}",
                         "{'a':'x','b':1}"))
@@ -97,7 +97,7 @@ class CustomObjectsTest {
     }
 
     @Test
-    void tellsNumbersOutOfRangeAtTheRoot() {
+    void reportsNumbersOutOfRangeAtTheRoot() {
         assertThat(validate("{'type':'integer'}", "1.5"))
                 .containsExactly(
                         new Cause(
@@ -117,7 +117,7 @@ class CustomObjectsTest {
     }
 
     @Test
-    void tellsWhichAlternativeCameClosest() {
+    void reportsWhichAlternativeCameClosest() {
         assertThat(validate("{'type':'string','oneOf':[{'pattern':'^a'},{'pattern':'^b'}]}", "'c'"))
                 .containsExactly(
                         new Cause(
@@ -143,7 +143,7 @@ class CustomObjectsTest {
                 "{'a':[{'k':'1','v':'bad'}]}|{'a':[{'k':'0','v':'x'},{'k':'1','v':'bad'}]}|1",
                 "{'a':[{'k':'1','v':'bad'}]}|{'a':[{'k':'1','v':'bad'}],'n':2}|0",
             })
-    void anUpdateMayKeepWhatWasWrong(String old, String updated, int causes) {
+    void ratchetsUnchangedInvalidValues(String old, String updated, int causes) {
         String element = "{'type':'object','properties':{'k':{'type':'string'},'v':{'type':'string','pattern':'^x'}}}";
         Schema schema =
                 schema("{'type':'object','properties':{'s':{'type':'string','maxLength':3},'n':{'type':'integer'},"
@@ -221,7 +221,7 @@ class CustomObjectsTest {
     }
 
     @Test
-    void embeddedMetadataIsCutDownToWhatMetadataHolds() {
+    void prunesUnknownEmbeddedMetadata() {
         Schema schema =
                 schema("{'type':'object','properties':{'v':{'type':'object','x-kubernetes-embedded-resource':true}}}");
         ObjectNode object =
@@ -239,9 +239,8 @@ class CustomObjectsTest {
     void survivesAnyObjectAndSchema() {
         Random random = new Random(17);
         for (int i = 0; i < 5_000; i++) {
-            Schema schema = Schema.read(generated(random, 4, SCHEMA_NAMES));
-            ObjectNode object =
-                    generated(random, 4, new String[] {"a", "b", "kind", "apiVersion", "metadata", "items"});
+            Schema schema = Schema.read(generate(random, 4, SCHEMA_NAMES));
+            ObjectNode object = generate(random, 4, new String[] {"a", "b", "kind", "apiVersion", "metadata", "items"});
             ObjectNode old = object.deepCopy();
             try {
                 Pruner.prune(object, schema);
@@ -280,7 +279,7 @@ class CustomObjectsTest {
         "multipleOf",
     };
 
-    private static ObjectNode generated(Random random, int depth, String[] names) {
+    private static ObjectNode generate(Random random, int depth, String[] names) {
         ObjectNode map = Json.object();
         for (int n = random.nextInt(6); n > 0; n--) {
             map.set(names[random.nextInt(names.length)], value(random, depth, names));
@@ -295,7 +294,7 @@ class CustomObjectsTest {
                 json(new String[] {"null", "0", "-1.5", "true", "9223372036854775808", "1e300"}[random.nextInt(6)]);
             case 1, 2 -> json("'" + words[random.nextInt(words.length)] + "'");
             case 3 -> Json.array().add(value(random, depth - 1, names)).add(value(random, depth - 1, names));
-            default -> generated(random, depth - 1, names);
+            default -> generate(random, depth - 1, names);
         };
     }
 

@@ -22,7 +22,7 @@ class FieldOrderTest {
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "apiVersion", "kind", "metadata");
 
     @RepeatedTest(300)
-    void prunesDefaultsAndJudgesTheSameInAnyOrder(RepetitionInfo repetition) {
+    void resultsDoNotDependOnFieldOrder(RepetitionInfo repetition) {
         Random random = new Random(repetition.getCurrentRepetition());
         ObjectNode schema = object(random, 4);
         ObjectNode object = Json.object();

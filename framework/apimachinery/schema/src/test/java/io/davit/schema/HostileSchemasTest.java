@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 class HostileSchemasTest {
 
     @Test
-    void refusesPatternsThatMultiply() {
+    void rejectsExplosivePatterns() {
         assertThat(TextPattern.problem("((a{100}){100}){100}"))
                 .isEqualTo("error parsing regexp: invalid repeat count: `{100}`");
         assertThat(TextPattern.problem("a{1001}")).isEqualTo("error parsing regexp: invalid repeat count: `{1001}`");
@@ -29,7 +29,7 @@ class HostileSchemasTest {
     }
 
     @Test
-    void acceptsPatternsThatPeopleWrite() {
+    void acceptsRealisticPatterns() {
         assertThat(TextPattern.problem("^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*$"))
                 .isNull();
         assertThat(TextPattern.problem("^([0-9]{1,3}\\.){3}[0-9]{1,3}(/[0-9]{1,2})?$"))
@@ -44,7 +44,7 @@ class HostileSchemasTest {
     }
 
     @Test
-    void givesUpWhereAlternativesMeetManyValues() {
+    void abortsOnTooManyAlternativesAndValues() {
         StringBuilder alternatives = new StringBuilder();
         for (int i = 0; i < 2_000; i++) {
             alternatives
@@ -61,14 +61,14 @@ class HostileSchemasTest {
             list.add(i);
         }
         assertThatThrownBy(() -> Validator.validate(object, schema))
-                .isInstanceOfSatisfying(ApiException.class, refusal -> {
-                    assertThat(refusal.code()).isEqualTo(413);
-                    assertThat(refusal.message()).startsWith("the object is too large to be validated");
+                .isInstanceOfSatisfying(ApiException.class, rejection -> {
+                    assertThat(rejection.code()).isEqualTo(413);
+                    assertThat(rejection.message()).startsWith("the object is too large to be validated");
                 });
     }
 
     @Test
-    void tellsOfAThousandProblemsAndHowManyMoreThereAre() {
+    void capsErrorsAtAThousandAndCountsTheRest() {
         Schema schema = read(
                 "{\"type\":\"object\",\"properties\":{\"a\":{\"type\":\"array\",\"items\":{\"type\":\"integer\"}}}}");
         ObjectNode object = Json.object();

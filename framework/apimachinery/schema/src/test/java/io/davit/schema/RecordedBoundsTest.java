@@ -17,14 +17,14 @@ import tools.jackson.databind.node.ObjectNode;
 class RecordedBoundsTest {
 
     @Test
-    void refusesWhatUpstreamRefuses() throws IOException {
+    void rejectsWhatUpstreamRejects() throws IOException {
         List<String> differing = new ArrayList<>();
         for (String line : recorded()) {
             String[] parts = line.split("\t");
             List<String> found = problems(parts[0], parts[1]);
-            List<String> wanted = new ArrayList<>();
-            Json.parse(parts[2]).forEach(each -> wanted.add(each.stringValue()));
-            if (!found.equals(wanted)) {
+            List<String> desired = new ArrayList<>();
+            Json.parse(parts[2]).forEach(each -> desired.add(each.stringValue()));
+            if (!found.equals(desired)) {
                 differing.add(line + "\n  but: " + found);
             }
         }

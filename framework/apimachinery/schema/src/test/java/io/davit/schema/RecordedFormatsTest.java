@@ -16,7 +16,7 @@ import org.junit.jupiter.api.TestFactory;
 class RecordedFormatsTest {
 
     @TestFactory
-    List<DynamicTest> takesWhatKubernetesTakes() throws IOException {
+    List<DynamicTest> acceptsTheSameValuesAsKubernetes() throws IOException {
         List<String> lines = recorded();
         List<String> texts = texts(lines.getLast().split("\t")[1]);
         return lines.stream()

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestFactory;
 class RecordedPatternsTest {
 
     @TestFactory
-    List<DynamicTest> findsWhatGoFinds() throws IOException {
+    List<DynamicTest> matchesLikeGo() throws IOException {
         List<String[]> lines = recorded();
         List<String> characters = Json.parse(lines.getLast()[2])
                 .stringValue()
@@ -28,19 +28,19 @@ class RecordedPatternsTest {
                 .limit(lines.size() - 1L)
                 .map(parts -> DynamicTest.dynamicTest(
                         parts[0],
-                        () -> assertThat(answer(Json.parse(parts[0]).stringValue(), characters))
+                        () -> assertThat(evaluate(Json.parse(parts[0]).stringValue(), characters))
                                 .isEqualTo(Json.parse(parts[2]).stringValue())))
                 .toList();
     }
 
     @Test
-    void knowsNamesOfSeveralWords() {
+    void supportsMultiWordClassNames() {
         assertThat(new TextPattern("^\\p{Old_Italic}$").foundIn("𐌀")).isTrue();
         assertThat(new TextPattern("^\\p{old italic}$").foundIn("𐌀")).isTrue();
     }
 
     /** What is wrong with a pattern, or the characters in which it is found. */
-    private static String answer(String pattern, List<String> characters) {
+    private static String evaluate(String pattern, List<String> characters) {
         String problem = TextPattern.problem(pattern);
         TextPattern compiled = new TextPattern(pattern);
         return problem != null

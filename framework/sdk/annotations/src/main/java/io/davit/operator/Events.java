@@ -21,17 +21,17 @@ public interface Events {
     /**
      * Records an Event.
      *
-     * @param about an object as it was read from the API server
+     * @param object an object as it was read from the API server
      * @param reason a single CamelCase word
      */
-    void record(HasMetadata about, Type type, String reason, String message);
+    void record(HasMetadata object, Type type, String reason, String message);
 
-    default void normal(HasMetadata about, String reason, String message) {
-        record(about, Type.NORMAL, reason, message);
+    default void normal(HasMetadata object, String reason, String message) {
+        record(object, Type.NORMAL, reason, message);
     }
 
-    default void warning(HasMetadata about, String reason, String message) {
-        record(about, Type.WARNING, reason, message);
+    default void warning(HasMetadata object, String reason, String message) {
+        record(object, Type.WARNING, reason, message);
     }
 
     /**

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 final class Names {
 
     private static final int LIMIT = 63;
-    private static final int HASH = 10;
+    private static final int HASH_LENGTH = 10;
 
     /** The controllers of StatefulSets and CronJobs append up to 11 characters, and use the result as a label value. */
     private static final int SUFFIXED_LIMIT = 52;
@@ -21,40 +21,43 @@ final class Names {
     private Names() {}
 
     /** Returns the string unchanged if it fits, otherwise a prefix followed by a hash of the full string. */
-    static String shortened(String text) {
-        return text.length() <= LIMIT ? text : hashed(text, text, LIMIT);
+    static String truncate(String text) {
+        return text.length() <= LIMIT ? text : withHashSuffix(text, text, LIMIT);
     }
 
     /**
      * Returns the name unchanged if it is valid for the kind, otherwise a prefix without dots followed by a hash of the
      * full name.
      */
-    static String fitted(String name, Class<? extends HasMetadata> kind) {
+    static String toValidName(String name, Class<? extends HasMetadata> kind) {
         return switch (HasMetadata.getFullResourceName(kind)) {
             case "services", "namespaces" -> label(name, LIMIT);
             case "statefulsets.apps" -> label(name, SUFFIXED_LIMIT);
-            case "cronjobs.batch" -> name.length() <= SUFFIXED_LIMIT ? name : hashed(name, name, SUFFIXED_LIMIT);
-            case "jobs.batch" -> shortened(name);
+            case "cronjobs.batch" ->
+                name.length() <= SUFFIXED_LIMIT ? name : withHashSuffix(name, name, SUFFIXED_LIMIT);
+            case "jobs.batch" -> truncate(name);
             default -> name;
         };
     }
 
     private static String label(String name, int limit) {
-        return name.length() <= limit && name.indexOf('.') < 0 ? name : hashed(name.replace('.', '-'), name, limit);
+        return name.length() <= limit && name.indexOf('.') < 0
+                ? name
+                : withHashSuffix(name.replace('.', '-'), name, limit);
     }
 
-    private static String hashed(String readable, String whole, int limit) {
-        String start = readable.substring(0, Math.min(readable.length(), limit - HASH - 1));
+    private static String withHashSuffix(String readable, String fullName, int limit) {
+        String start = readable.substring(0, Math.min(readable.length(), limit - HASH_LENGTH - 1));
         while (!Character.isLetterOrDigit(start.charAt(start.length() - 1))) {
             start = start.substring(0, start.length() - 1);
         }
-        return start + "-" + hash(whole);
+        return start + "-" + hash(fullName);
     }
 
     private static String hash(String text) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest).substring(0, HASH);
+            return HexFormat.of().formatHex(digest).substring(0, HASH_LENGTH);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }

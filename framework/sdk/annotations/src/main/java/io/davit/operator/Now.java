@@ -26,12 +26,12 @@ public final class Now {
         return new Now(instant);
     }
 
-    public boolean reached(Instant moment) {
-        if (!moment.isAfter(instant)) {
+    public boolean reached(Instant time) {
+        if (!time.isAfter(instant)) {
             return true;
         }
-        if (next == null || moment.isBefore(next)) {
-            next = moment;
+        if (next == null || time.isBefore(next)) {
+            next = time;
         }
         return false;
     }

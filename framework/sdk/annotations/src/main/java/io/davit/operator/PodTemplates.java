@@ -48,10 +48,10 @@ public final class PodTemplates {
         if (overrides != null) {
             JsonNode labels = merged.at("/metadata/labels").deepCopy();
             merge(merged, JSON.convertValue(overrides, ObjectNode.class));
-            if (labels instanceof ObjectNode own) {
+            if (labels instanceof ObjectNode existing) {
                 merged.withObjectProperty("metadata")
                         .withObjectProperty("labels")
-                        .setAll(own);
+                        .setAll(existing);
             }
         }
         return JSON.convertValue(merged, PodTemplateSpec.class);
@@ -63,10 +63,10 @@ public final class PodTemplates {
         }
         for (Map.Entry<String, JsonNode> field : overrides.properties()) {
             String name = field.getKey();
-            JsonNode present = target.path(name);
-            if (present instanceof ObjectNode object && field.getValue() instanceof ObjectNode other) {
+            JsonNode existing = target.path(name);
+            if (existing instanceof ObjectNode object && field.getValue() instanceof ObjectNode other) {
                 merge(object, other);
-            } else if (present instanceof ArrayNode items && MERGE_KEYS.get(name) instanceof String key) {
+            } else if (existing instanceof ArrayNode items && MERGE_KEYS.get(name) instanceof String key) {
                 field.getValue().forEach(item -> merge(items, item, key, ATOMIC_ITEMS.contains(name)));
             } else {
                 target.set(name, field.getValue());
@@ -77,8 +77,8 @@ public final class PodTemplates {
     private static void merge(ArrayNode items, JsonNode item, String key, boolean atomic) {
         for (int i = 0; i < items.size(); i++) {
             if (items.get(i).path(key).equals(item.path(key))) {
-                if (!atomic && items.get(i) instanceof ObjectNode present && item instanceof ObjectNode overrides) {
-                    merge(present, overrides);
+                if (!atomic && items.get(i) instanceof ObjectNode existing && item instanceof ObjectNode overrides) {
+                    merge(existing, overrides);
                 } else {
                     items.set(i, item);
                 }

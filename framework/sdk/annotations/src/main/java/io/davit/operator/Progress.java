@@ -14,5 +14,5 @@ package io.davit.operator;
 public interface Progress<T> {
 
     /** Reports an intermediate result. May be called frequently: reports within one second are coalesced. */
-    void report(T soFar);
+    void report(T partialResult);
 }

@@ -21,7 +21,7 @@ public final class Resources {
      * 63 characters is truncated and ends with a hash.
      */
     public static String name(HasMetadata object, String part) {
-        return Names.shortened(name(object) + "-" + part);
+        return Names.truncate(name(object) + "-" + part);
     }
 
     /**
@@ -31,7 +31,7 @@ public final class Resources {
      * @param part the component name, or empty for none
      */
     public static String name(HasMetadata object, String part, Class<? extends HasMetadata> kind) {
-        return Names.fitted(part.isEmpty() ? name(object) : name(object, part), kind);
+        return Names.toValidName(part.isEmpty() ? name(object) : name(object, part), kind);
     }
 
     /** Formats a reference to the object for messages, such as {@code Deployment default/web}. */
@@ -48,9 +48,9 @@ public final class Resources {
     public static Map<String, String> labels(HasMetadata object) {
         return Map.of(
                 "app.kubernetes.io/name",
-                Names.shortened(object.getKind().toLowerCase(Locale.ROOT)),
+                Names.truncate(object.getKind().toLowerCase(Locale.ROOT)),
                 "app.kubernetes.io/instance",
-                Names.shortened(name(object)));
+                Names.truncate(name(object)));
     }
 
     /**

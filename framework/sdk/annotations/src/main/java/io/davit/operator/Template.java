@@ -57,7 +57,7 @@ public final class Template {
             throw new IllegalArgumentException(
                     "the template has %d documents instead of one; use objects()".formatted(documents.size()));
         }
-        return JSON.convertValue(rendered(documents.getFirst()), type);
+        return JSON.convertValue(render(documents.getFirst()), type);
     }
 
     /** Renders all documents. A kind without a model class becomes a {@code GenericKubernetesResource}. */
@@ -66,7 +66,7 @@ public final class Template {
     }
 
     private HasMetadata object(Object document) {
-        if (rendered(document) instanceof Map<?, ?> fields
+        if (render(document) instanceof Map<?, ?> fields
                 && fields.containsKey("apiVersion")
                 && fields.containsKey("kind")) {
             return JSON.convertValue(fields, HasMetadata.class);
@@ -75,12 +75,12 @@ public final class Template {
                 .formatted(documents.indexOf(document) + 1));
     }
 
-    private @Nullable Object rendered(@Nullable Object node) {
+    private @Nullable Object render(@Nullable Object node) {
         return switch (node) {
             case Map<?, ?> fields -> {
                 Map<String, Object> result = new LinkedHashMap<>();
                 fields.forEach((name, field) -> {
-                    Object value = rendered(field);
+                    Object value = render(field);
                     if (value != null) {
                         result.put(String.valueOf(name), value);
                     }
@@ -90,25 +90,25 @@ public final class Template {
             case List<?> items -> {
                 List<Object> result = new ArrayList<>();
                 for (Object item : items) {
-                    Object value = rendered(item);
+                    Object value = render(item);
                     if (value != null) {
                         result.add(value);
                     }
                 }
                 yield result;
             }
-            case String text -> substituted(text);
+            case String text -> substitute(text);
             case null, default -> node;
         };
     }
 
-    private @Nullable Object substituted(String text) {
+    private @Nullable Object substitute(String text) {
         Matcher matcher = PLACEHOLDER.matcher(text);
         if (matcher.matches() && matcher.group(1).isEmpty()) {
             return value(matcher.group(2));
         }
-        return matcher.replaceAll(found -> Matcher.quoteReplacement(
-                found.group(1).isEmpty() ? text(found.group(2)) : found.group().substring(1)));
+        return matcher.replaceAll(match -> Matcher.quoteReplacement(
+                match.group(1).isEmpty() ? text(match.group(2)) : match.group().substring(1)));
     }
 
     private String text(String name) {

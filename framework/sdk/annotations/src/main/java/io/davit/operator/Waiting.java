@@ -15,7 +15,7 @@ public final class Waiting extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final String reason;
-    private @Nullable Duration pause;
+    private @Nullable Duration delay;
 
     public Waiting(String reason, String message) {
         super(message);
@@ -23,8 +23,8 @@ public final class Waiting extends RuntimeException {
     }
 
     /** Retries after the given delay instead of using exponential backoff. */
-    public Waiting retryAfter(Duration given) {
-        pause = given;
+    public Waiting retryAfter(Duration newDelay) {
+        delay = newDelay;
         return this;
     }
 
@@ -33,6 +33,6 @@ public final class Waiting extends RuntimeException {
     }
 
     public Optional<Duration> retryAfter() {
-        return Optional.ofNullable(pause);
+        return Optional.ofNullable(delay);
     }
 }

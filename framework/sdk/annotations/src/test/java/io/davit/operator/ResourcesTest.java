@@ -21,7 +21,7 @@ class ResourcesTest {
 
     /** Selectors contain these: a change would orphan the pods of every operator's users. */
     @Test
-    void labelsHaveTheirPermanentForm() {
+    void labelFormatIsStable() {
         assertThat(Resources.labels(named("hello")))
                 .containsOnly(
                         entry("app.kubernetes.io/name", "configmap"), entry("app.kubernetes.io/instance", "hello"));
@@ -39,7 +39,7 @@ class ResourcesTest {
     }
 
     @Test
-    void readsTextsOfSecrets() {
+    void decodesSecretValues() {
         var secret = new SecretBuilder()
                 .withNewMetadata()
                 .withName("login")

@@ -26,7 +26,7 @@ class TemplateTest {
     }
 
     @Test
-    void anEntireValueKeepsItsType() {
+    void aWholeValuePlaceholderKeepsItsType() {
         Deployment server = Template.of("""
                 metadata:
                   labels: ${labels}
@@ -63,7 +63,7 @@ class TemplateTest {
     }
 
     @Test
-    void namesWhatIsMissing() {
+    void reportsMissingValues() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Template.of("data: {a: '${b}'}").as(ConfigMap.class))
                 .withMessageStartingWith("the template has no value for ${b}");

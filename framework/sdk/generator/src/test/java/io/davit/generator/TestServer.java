@@ -62,7 +62,7 @@ public final class TestServer implements AutoCloseable {
     private Config config() {
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl(server.url().toString())
-                .withCaCertData(authority())
+                .withCaCertData(caCertificate())
                 .withOauthToken("admin-token")
                 .withNamespace("default")
                 .withRequestRetryBackoffLimit(0)
@@ -81,10 +81,10 @@ public final class TestServer implements AutoCloseable {
                 contexts:
                 - {name: test, context: {cluster: test, user: test, namespace: default}}
                 current-context: test
-                """.formatted(server.url(), authority());
+                """.formatted(server.url(), caCertificate());
     }
 
-    private String authority() {
+    private String caCertificate() {
         try {
             String body = Base64.getMimeEncoder(64, new byte[] {'\n'})
                     .encodeToString(server.options().keyring().authority().getEncoded());

@@ -28,8 +28,8 @@ public record JavaBaseImage(SavedImage image, ImageFileSystem files, boolean mus
         boolean nativePlatform = System.getProperty("os.name").equals("Linux")
                 && image.platform().equals("linux/" + Architecture.ofThisMachine());
         Path home = builder.newDirectory();
-        String needed = aot && nativePlatform ? "" : "release";
-        files.copy(java + "/../../" + needed, home.resolve(needed));
+        String required = aot && nativePlatform ? "" : "release";
+        files.copy(java + "/../../" + required, home.resolve(required));
 
         Properties release = new Properties();
         try (InputStream in = Files.newInputStream(home.resolve("release"))) {

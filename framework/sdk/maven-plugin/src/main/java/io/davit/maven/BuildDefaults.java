@@ -52,8 +52,8 @@ public final class BuildDefaults extends AbstractMavenLifecycleParticipant {
         merge(defaults, declared);
         declared.getExecutions().forEach(execution -> merge(defaults, execution));
         defaults.getDependencies().stream()
-                .filter(needed -> declared.getDependencies().stream()
-                        .noneMatch(own -> own.getManagementKey().equals(needed.getManagementKey())))
+                .filter(required -> declared.getDependencies().stream()
+                        .noneMatch(dependency -> dependency.getManagementKey().equals(required.getManagementKey())))
                 .forEach(declared::addDependency);
     }
 

@@ -128,7 +128,7 @@ public final class GenerateMojo extends AbstractMojo {
             String.valueOf(e.getMessage()).lines().forEach(getLog()::error);
             throw new MojoFailureException("generation failed; see the errors above");
         }
-        tell(changes);
+        reportChanges(changes);
     }
 
     private Map<String, String> settings(File classes, ProjectClassPath classPath) {
@@ -170,7 +170,7 @@ public final class GenerateMojo extends AbstractMojo {
         return settings;
     }
 
-    private void tell(List<String> changes) throws MojoFailureException {
+    private void reportChanges(List<String> changes) throws MojoFailureException {
         boolean fails = strict && !updateBaseline;
         changes.forEach(fails ? getLog()::error : getLog()::warn);
         if (changes.isEmpty() || updateBaseline) {

@@ -44,7 +44,7 @@ final class Generator {
                     .getMethod("run", Map.class, Consumer.class)
                     .invoke(null, settings, warnings);
         } catch (InvocationTargetException e) {
-            throw unwrapped(e.getTargetException());
+            throw unwrap(e.getTargetException());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("no " + NAME + " of this plugin's release on the class path", e);
         } catch (IOException e) {
@@ -54,7 +54,7 @@ final class Generator {
         }
     }
 
-    private static RuntimeException unwrapped(Throwable problem) {
+    private static RuntimeException unwrap(Throwable problem) {
         return switch (problem) {
             case LinkageError e ->
                 new IllegalArgumentException("cannot read the classes because a dependency is missing: " + e, e);

@@ -138,7 +138,7 @@ class GenerateMojoTest {
     }
 
     @Test
-    void makesDefinitionsAndAChart() throws Exception {
+    void generatesCrdsAndAChart() throws Exception {
         goal.execute();
 
         assertThat(log).isEmpty();
@@ -182,7 +182,7 @@ class GenerateMojoTest {
     }
 
     @Test
-    void tellsMistakesByClassAndMethod() throws Exception {
+    void reportsErrorsByClassAndMethod() throws Exception {
         compile("Fleets", """
                 import io.davit.operator.*;
                 import io.fabric8.kubernetes.api.model.*;
@@ -198,7 +198,7 @@ class GenerateMojoTest {
     }
 
     @Test
-    void warnsOfChangesThatBreakStoredObjectsOrFails() throws Exception {
+    void warnsOrFailsOnBreakingChanges() throws Exception {
         goal.updateBaseline = true;
         goal.execute();
         goal.updateBaseline = false;
@@ -221,13 +221,13 @@ class GenerateMojoTest {
     }
 
     @Test
-    void projectsWithoutClassesHaveNothingToTell() throws Exception {
+    void skipsProjectsWithoutClasses() throws Exception {
         goal.project.getBuild().setOutputDirectory(folder.resolve("none").toString());
 
         goal.execute();
 
-        try (Stream<Path> made = Files.list(folder)) {
-            assertThat(made).doesNotContain(folder.resolve("definitions"), folder.resolve("chart"));
+        try (Stream<Path> created = Files.list(folder)) {
+            assertThat(created).doesNotContain(folder.resolve("definitions"), folder.resolve("chart"));
         }
     }
 

@@ -22,20 +22,20 @@ import org.slf4j.LoggerFactory;
 public final class WebhookDispatcher implements Function<WebhookRequest, WebhookResponse> {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookDispatcher.class);
-    private static final int BAD = 400;
-    private static final int UNKNOWN = 404;
-    private static final int FAILED = 500;
+    private static final int BAD_REQUEST = 400;
+    private static final int NOT_FOUND = 404;
+    private static final int INTERNAL_SERVER_ERROR = 500;
 
     private final Map<String, Webhook> all = new HashMap<>();
     private final WebhookMeters meters;
 
     private record Webhook(String name, Work work) {}
 
-    private record Answer(Verdict verdict, byte[] body) {}
+    private record HandlerResult(Verdict verdict, byte[] body) {}
 
     private interface Work {
 
-        Answer answer(byte[] body) throws Exception;
+        HandlerResult handle(byte[] body) throws Exception;
     }
 
     public WebhookDispatcher(
@@ -46,24 +46,24 @@ public final class WebhookDispatcher implements Function<WebhookRequest, Webhook
             MeterRegistry registry) {
         this.meters = new WebhookMeters(registry);
         webhooks.forEach(webhook -> {
-            add(WebhookPaths.CHECK + webhook.name(), webhook.name(), body -> answer(reviews.check(webhook, body)));
+            add(WebhookPaths.CHECK + webhook.name(), webhook.name(), body -> handle(reviews.check(webhook, body)));
             add(
                     WebhookPaths.DEFAULTS + webhook.name(),
                     webhook.name(),
-                    body -> answer(reviews.defaults(webhook, body)));
+                    body -> handle(reviews.defaults(webhook, body)));
         });
         endpoints.forEach(
-                endpoint -> add(WebhookPaths.of(endpoint), endpoint.name(), body -> answer(endpoint.answer(body))));
-        add(WebhookPaths.CONVERT, "convert", body -> new Answer(Verdict.CONVERTED, conversions.answer(body)));
-        add(WebhookPaths.TRIAL, "trial", body -> answer(reviews.refuse(body, Registration.TRIAL_ANSWER)));
+                endpoint -> add(WebhookPaths.of(endpoint), endpoint.name(), body -> handle(endpoint.answer(body))));
+        add(WebhookPaths.CONVERT, "convert", body -> new HandlerResult(Verdict.CONVERTED, conversions.handle(body)));
+        add(WebhookPaths.PROBE, "trial", body -> handle(reviews.reject(body, Registration.TRIAL_RESPONSE)));
     }
 
     private void add(String path, String name, Work work) {
         all.put(path, new Webhook(name, work));
     }
 
-    private static Answer answer(AdmissionReviews.Answer given) {
-        return new Answer(given.allowed() ? Verdict.ALLOWED : Verdict.REFUSED, given.body());
+    private static HandlerResult handle(AdmissionReviews.Answer result) {
+        return new HandlerResult(result.allowed() ? Verdict.ALLOWED : Verdict.REFUSED, result.body());
     }
 
     /** Returns an error response for any failure, so that the {@code failurePolicy} applies. */
@@ -71,29 +71,29 @@ public final class WebhookDispatcher implements Function<WebhookRequest, Webhook
     public WebhookResponse apply(WebhookRequest webhookRequest) {
         Webhook webhook = all.get(webhookRequest.path());
         if (webhook == null) {
-            return WebhookResponse.text(UNKNOWN, "there is no webhook at " + webhookRequest.path());
+            return WebhookResponse.text(NOT_FOUND, "there is no webhook at " + webhookRequest.path());
         }
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         Verdict verdict = Verdict.FAILED;
         try {
-            Answer answer = webhook.work().answer(webhookRequest.body());
-            verdict = answer.verdict();
-            return WebhookResponse.json(answer.body());
+            HandlerResult response = webhook.work().handle(webhookRequest.body());
+            verdict = response.verdict();
+            return WebhookResponse.json(response.body());
         } catch (MalformedReviewException e) {
-            return WebhookResponse.text(BAD, String.valueOf(e.getMessage()));
+            return WebhookResponse.text(BAD_REQUEST, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return WebhookResponse.text(FAILED, webhook.name() + " was interrupted");
+            return WebhookResponse.text(INTERNAL_SERVER_ERROR, webhook.name() + " was interrupted");
         } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
             LOG.error("The webhook {} failed", webhook.name(), e);
             return WebhookResponse.text(
-                    FAILED,
+                    INTERNAL_SERVER_ERROR,
                     "%s failed: %s"
                             .formatted(
                                     webhook.name(),
                                     e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage()));
         } finally {
-            meters.add(webhook.name(), verdict, System.nanoTime() - began);
+            meters.add(webhook.name(), verdict, System.nanoTime() - startTime);
         }
     }
 }

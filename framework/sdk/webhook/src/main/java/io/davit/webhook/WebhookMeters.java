@@ -19,7 +19,7 @@ final class WebhookMeters {
             .toArray(Duration[]::new);
 
     private final MeterRegistry registry;
-    private final Map<String, Timer> known = new ConcurrentHashMap<>();
+    private final Map<String, Timer> timers = new ConcurrentHashMap<>();
 
     /** The outcome of a request. */
     enum Verdict {
@@ -28,10 +28,10 @@ final class WebhookMeters {
         CONVERTED("converted"),
         FAILED("failed");
 
-        private final String word;
+        private final String label;
 
-        Verdict(String word) {
-            this.word = word;
+        Verdict(String label) {
+            this.label = label;
         }
     }
 
@@ -43,7 +43,7 @@ final class WebhookMeters {
      * @param webhook its name, {@code convert} for a conversion, or {@code trial} for the connectivity check at startup
      */
     void add(String webhook, Verdict verdict, long nanos) {
-        known.computeIfAbsent(webhook + " " + verdict.word, any -> timer(webhook, verdict))
+        timers.computeIfAbsent(webhook + " " + verdict.label, any -> timer(webhook, verdict))
                 .record(nanos, TimeUnit.NANOSECONDS);
     }
 
@@ -51,7 +51,7 @@ final class WebhookMeters {
         return Timer.builder("controller.runtime.webhook.latency")
                 .description("Latency of webhook requests")
                 .tag("webhook", webhook)
-                .tag("verdict", verdict.word)
+                .tag("verdict", verdict.label)
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
     }

@@ -35,8 +35,8 @@ import org.springframework.context.SmartLifecycle;
 public final class Webhooks implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(Webhooks.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-    private static final Duration LONG_PAUSE = Duration.ofSeconds(4);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(4);
 
     private final Settings settings;
     private final Supplier<Certificates> certificates;
@@ -70,8 +70,13 @@ public final class Webhooks implements SmartLifecycle {
             boolean unregisters) {
 
         public Settings(
-                boolean needed, String host, int port, Duration startTimeout, Duration interval, Duration silence) {
-            this(needed, host, port, startTimeout, interval, silence, true);
+                boolean required,
+                String host,
+                int port,
+                Duration startTimeout,
+                Duration interval,
+                Duration idleTimeout) {
+            this(required, host, port, startTimeout, interval, idleTimeout, true);
         }
     }
 
@@ -116,10 +121,10 @@ public final class Webhooks implements SmartLifecycle {
         try {
             if (!registered.await(settings.startTimeout().toNanos(), TimeUnit.NANOSECONDS)
                     && settings.startTimeout().isPositive()) {
-                String why = problem().orElse("registration is still in progress");
+                String reason = problem().orElse("registration is still in progress");
                 stop();
                 throw new IllegalStateException(
-                        "the webhooks were not registered within %s: %s".formatted(settings.startTimeout(), why));
+                        "the webhooks were not registered within %s: %s".formatted(settings.startTimeout(), reason));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -156,7 +161,7 @@ public final class Webhooks implements SmartLifecycle {
     }
 
     /** Returns whether the last periodic check confirmed or restored the registration. */
-    public boolean areAsked() {
+    public boolean hasConfirmedRegistration() {
         return areRegistered() && problem == null;
     }
 
@@ -171,9 +176,9 @@ public final class Webhooks implements SmartLifecycle {
     }
 
     private void run() {
-        Certificates shown = retry(certificates::get);
-        ReviewServer server = shown == null ? null : retry(() -> serve(shown));
-        if (shown == null || server == null) {
+        Certificates servingCertificates = retry(certificates::get);
+        ReviewServer server = servingCertificates == null ? null : retry(() -> serve(servingCertificates));
+        if (servingCertificates == null || server == null) {
             return;
         }
         Registration registry = registration.apply(server.port());
@@ -181,7 +186,7 @@ public final class Webhooks implements SmartLifecycle {
         try {
             while (isRunning()) {
                 retry(() -> {
-                    look(shown, registry);
+                    sync(servingCertificates, registry);
                     return true;
                 });
                 if (refreshes.tryAcquire(settings.interval().toNanos(), TimeUnit.NANOSECONDS)) {
@@ -192,40 +197,44 @@ public final class Webhooks implements SmartLifecycle {
             // The application is shutting down.
         } finally {
             Thread.interrupted();
-            end(server, settings.unregisters() ? registry : null);
+            shutDown(server, settings.unregisters() ? registry : null);
         }
     }
 
-    private ReviewServer serve(Certificates shown) {
+    private ReviewServer serve(Certificates servingCertificates) {
         ReviewServer server = ReviewServer.start(
-                settings.host(), settings.port(), new ServingKeyManager(shown::serving), ReviewLimits.USUAL, answers);
+                settings.host(),
+                settings.port(),
+                new ServingKeyManager(servingCertificates::servingCertificate),
+                ReviewLimits.DEFAULT,
+                answers);
         LOG.info("Webhook server is listening on port {}", server.port());
         return server;
     }
 
     /** Publishes a new CA bundle immediately, so that the next step of a rotation need not wait for the next check. */
-    private void look(Certificates shown, @Nullable Registration registry) throws InterruptedException {
+    private void sync(Certificates servingCertificates, @Nullable Registration registry) throws InterruptedException {
         if (registry == null) {
             registered.countDown();
-            shown.refresh();
+            servingCertificates.refresh();
             return;
         }
         List<X509Certificate> trusted;
         do {
-            trusted = shown.authorities();
+            trusted = servingCertificates.caBundle();
             try {
-                registry.keep(trusted);
+                registry.ensureRegistered(trusted);
             } catch (ConnectivityCheckException e) {
                 // The certificate may be the cause, such as one that expired while nothing ran.
-                shown.refresh();
+                servingCertificates.refresh();
                 throw e;
             }
             if (!areRegistered()) {
                 LOG.info("Registered the webhooks with the API server");
                 registered.countDown();
             }
-            shown.refresh();
-        } while (!shown.authorities().equals(trusted));
+            servingCertificates.refresh();
+        } while (!servingCertificates.caBundle().equals(trusted));
     }
 
     /** An operation that may fail temporarily, such as an API request. */
@@ -236,19 +245,19 @@ public final class Webhooks implements SmartLifecycle {
 
     /** Retries until the attempt succeeds, and returns null if the application stops first. */
     private <T> @Nullable T retry(Attempt<T> attempt) {
-        Duration pause = FIRST_PAUSE;
+        Duration delay = INITIAL_BACKOFF;
         try {
             while (isRunning()) {
                 try {
-                    T got = attempt.get();
+                    T actual = attempt.get();
                     problem = null;
                     told = null;
-                    return got;
+                    return actual;
                 } catch (RuntimeException e) {
-                    tell(e, pause);
+                    logFailure(e, delay);
                 }
-                Thread.sleep(pause);
-                pause = Collections.min(List.of(pause.multipliedBy(2), settings.interval()));
+                Thread.sleep(delay);
+                delay = Collections.min(List.of(delay.multipliedBy(2), settings.interval()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -257,11 +266,11 @@ public final class Webhooks implements SmartLifecycle {
     }
 
     /** Logs a failure, except for the first few: a new pod is not reachable immediately. */
-    private void tell(RuntimeException e, Duration pause) {
+    private void logFailure(RuntimeException e, Duration delay) {
         String message = Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
         problem = message;
-        boolean matters = areRegistered() || pause.compareTo(LONG_PAUSE) >= 0 || pause.equals(settings.interval());
-        if (isRunning() && matters && !message.equals(told)) {
+        boolean shouldLog = areRegistered() || delay.compareTo(MAX_BACKOFF) >= 0 || delay.equals(settings.interval());
+        if (isRunning() && shouldLog && !message.equals(told)) {
             told = message;
             LOG.warn("Webhooks {}: {}", areRegistered() ? "could not be refreshed" : "are not registered yet", message);
         }
@@ -272,9 +281,9 @@ public final class Webhooks implements SmartLifecycle {
      * Replicas that stop together still see each other at first, so one that left the webhooks registered checks again
      * after the endpoints have been updated.
      */
-    private void end(ReviewServer server, @Nullable Registration registry) {
+    private void shutDown(ReviewServer server, @Nullable Registration registry) {
         boolean withdrawn = withdraw(registry);
-        server.awaitSilence(settings.silence());
+        server.drain(settings.silence());
         if (!withdrawn && settings.silence().isPositive()) {
             withdraw(registry);
         }

@@ -45,7 +45,7 @@ class LockOutTest {
 
     private static ApiServer server;
     private static KubernetesClient client;
-    private static final HostNames HERE = HostNames.of(List.of("127.0.0.1"));
+    private static final HostNames LOOPBACK = HostNames.of(List.of("127.0.0.1"));
 
     /** A policy that refuses what it cannot look at: the dangerous kind. */
     @Webhook(name = "image-policy", failurePolicy = FailurePolicy.Fail)
@@ -77,7 +77,7 @@ class LockOutTest {
     }
 
     @AfterEach
-    void tidyUp() {
+    void cleanUp() {
         client.admissionRegistration().v1().validatingWebhookConfigurations().delete();
         client.admissionRegistration().v1().mutatingWebhookConfigurations().delete();
         client.pods().inAnyNamespace().delete();
@@ -114,8 +114,8 @@ class LockOutTest {
         return new Webhooks(
                 new Webhooks.Settings(true, "127.0.0.1", 0, startTimeout, Duration.ofMillis(50), Duration.ZERO),
                 () -> new InMemoryCertificates(
-                        ServerIdentity.create("policies", HERE, Clock.systemUTC()),
-                        HERE,
+                        ServerIdentity.create("policies", LOOPBACK, Clock.systemUTC()),
+                        LOOPBACK,
                         Duration.ofMinutes(1),
                         Clock.systemUTC()),
                 new WebhookDispatcher(
@@ -176,9 +176,9 @@ class LockOutTest {
 
     /** 1. Registered before anybody answers, and left when nobody does any more. */
     @Test
-    void theApiServerAsksOnlyWhileSomebodyAnswers() {
+    void staysRegisteredOnlyWhileAReplicaServes() {
         assertThatThrownBy(() -> registration(1)
-                        .keep(ServerIdentity.create("policies", HERE, Clock.systemUTC())
+                        .ensureRegistered(ServerIdentity.create("policies", LOOPBACK, Clock.systemUTC())
                                 .authorities()))
                 .hasMessageStartingWith("the connectivity check failed: ")
                 .hasMessageContaining("https://127.0.0.1:1/trial");
@@ -198,7 +198,7 @@ class LockOutTest {
 
     /** 1. Told of some webhooks, but never of all, since one definition is missing. */
     @Test
-    void nothingIsLeftOfAStartThatFailed() {
+    void aFailedStartLeavesNoRegistration() {
         Webhooks webhooks = webhooks(Duration.ZERO, port -> registration(port, Set.of("ships.example.com")));
         webhooks.start();
         var left = client.admissionRegistration().v1().validatingWebhookConfigurations();
@@ -218,7 +218,7 @@ class LockOutTest {
     }
 
     @Test
-    void aSecondStartWaitsAsTheFirstDid() {
+    void aRestartWaitsLikeTheFirstStart() {
         Webhooks webhooks = start();
         webhooks.stop();
         assertThat(run("shop", "nginx")).isNotNull();
@@ -229,7 +229,7 @@ class LockOutTest {
 
     /** 1. Namespaces that never go, since the finalizers of what is in them cannot be removed. */
     @Test
-    void whatIsDeletedGoesWhileNobodyAnswers() {
+    void deletionsCompleteWhileTheWebhookIsDown() {
         Pod pod = run("shop", "nginx:1.29");
         pod.getMetadata().setFinalizers(List.of("example.com/wait"));
         client.resource(pod).update();
@@ -247,7 +247,7 @@ class LockOutTest {
 
     /** 2. Nodes that are replaced over and over, since their heartbeats are refused. */
     @Test
-    void theSystemsOwnWritesGoOn() {
+    void systemWritesAreNotBlocked() {
         startAndKill();
         for (String namespace : List.of("kube-system", "kube-node-lease")) {
             assertThatCode(() -> run(namespace, "anything")).doesNotThrowAnyException();
@@ -256,7 +256,7 @@ class LockOutTest {
 
     /** 3. Reports that fill the store. */
     @Test
-    void refusalsLeaveNothingInTheStore() {
+    void rejectionsLeaveNothingInTheStore() {
         Webhooks webhooks = start();
         String before = revision();
         for (int i = 0; i < 20; i++) {
@@ -272,7 +272,7 @@ class LockOutTest {
 
     /** 4. A certificate that the API server does not trust, for a day. */
     @Test
-    void trustIsRepaired() {
+    void repairsTheCaBundle() {
         Webhooks webhooks = start();
         var configuration = client.admissionRegistration()
                 .v1()
@@ -295,7 +295,7 @@ class LockOutTest {
 
     /** 5. Webhooks that take as long as the request may, so that nobody learns which. */
     @Test
-    void aSlowCheckIsNamedBeforeTheApiServerGivesUp() {
+    void reportsASlowCheckBeforeTheApiServerTimesOut() {
         Webhooks webhooks = start();
         assertThatThrownBy(() -> run("shop", "slow"))
                 .hasMessageContaining("failed calling webhook \"image-policy.pods.core\"")
@@ -304,7 +304,7 @@ class LockOutTest {
     }
 
     @Test
-    void anErrorIsNamedAtOnce() {
+    void reportsAnErrorImmediately() {
         Webhooks webhooks = start();
         assertThatThrownBy(() -> run("shop", "deep"))
                 .hasMessageContaining("image-policy.pods.core failed: java.lang.StackOverflowError: too deep");

@@ -78,13 +78,13 @@ import reactor.netty.resources.LoopResources;
 public class ApiServerConfiguration {
 
     /** Generous, because handshakes queue up when all clients reconnect at once. */
-    private static final Duration HANDSHAKE = Duration.ofSeconds(30);
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(30);
 
     /** How long shutdown waits for clients to read pending responses. */
-    private static final Duration LAST_ANSWERS = Duration.ofSeconds(1);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(1);
 
     /** The maximum size of the request line and headers, which include selectors and continue tokens. */
-    private static final int HEAD = 64 * 1024;
+    private static final int MAX_HEADER_BYTES = 64 * 1024;
 
     @Bean
     HttpWebhooks webhooks(DavitServerOptions options) {
@@ -100,8 +100,8 @@ public class ApiServerConfiguration {
 
     @Bean
     Registry registry(DavitServerOptions options, HttpWebhooks webhooks, ObjectProvider<Encryption> encryption) {
-        Encryption given = encryption.getIfAvailable();
-        Store store = given == null ? options.store() : given.over(options.store());
+        Encryption configured = encryption.getIfAvailable();
+        Store store = configured == null ? options.store() : configured.over(options.store());
         Registry registry =
                 Registry.open(store, webhooks, options.extensions(), options.serviceClusterIpRange(), options.clock());
         try {
@@ -152,7 +152,7 @@ public class ApiServerConfiguration {
     @Bean
     LegacyTokenTracker tokenUse(DavitServerOptions options, Registry registry) {
         LegacyTokenTracker use = new LegacyTokenTracker(registry, options.clock());
-        use.begin();
+        use.startTracking();
         return use;
     }
 
@@ -194,15 +194,15 @@ public class ApiServerConfiguration {
     /** Created before the server, so that it is closed after the last request completes. */
     @Bean
     Audit audit(DavitServerOptions options) {
-        AuditOptions wanted = options.audit();
-        return wanted == null ? Audit.NONE : Audit.start(wanted, options.clock());
+        AuditOptions desired = options.audit();
+        return desired == null ? Audit.NONE : Audit.start(desired, options.clock());
     }
 
     /** Closed after the last request completes, like the audit backend. */
     @Bean
     Tracing tracing(DavitServerOptions options) {
-        TracingSettings wanted = options.tracing();
-        return wanted == null ? Tracing.NONE : Tracing.start(wanted);
+        TracingSettings desired = options.tracing();
+        return desired == null ? Tracing.NONE : Tracing.start(desired);
     }
 
     @Bean
@@ -317,24 +317,25 @@ public class ApiServerConfiguration {
     @Bean
     NettyReactiveWebServerFactory webServerFactory(DavitServerOptions options, LoopResources eventLoops) {
         NettyReactiveWebServerFactory factory = new NettyReactiveWebServerFactory();
-        factory.setLifecycleTimeout(LAST_ANSWERS);
+        factory.setLifecycleTimeout(SHUTDOWN_TIMEOUT);
         factory.addServerCustomizers(server -> ResponseCompression.of(server)
                 .runOn(eventLoops)
                 .bindAddress(() -> new InetSocketAddress(options.address(), options.port()))
                 .secure(tls -> tls.sslContext(
-                                ServerTls.context(options.keyring(), options::serving, otherAuthorities(options)))
-                        .handshakeTimeout(HANDSHAKE))
+                                ServerTls.context(options.keyring(), options::serving, additionalClientCas(options)))
+                        .handshakeTimeout(HANDSHAKE_TIMEOUT))
                 .protocol(HttpProtocol.H2, HttpProtocol.HTTP11)
                 .http2Settings(ApiServerConfiguration::http2)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .doOnChannelInit((observer, channel, remote) -> channel.pipeline()
-                        .addFirst("davit.idle", new IdleConnectionHandler(IdleConnectionHandler.USUAL))
+                        .addFirst("davit.idle", new IdleConnectionHandler(IdleConnectionHandler.DEFAULT_TIMEOUT))
                         .addBefore(NettyPipeline.H2OrHttp11Codec, "davit.protocol", new AlpnHandler()))
-                .httpRequestDecoder(decoder -> decoder.maxHeaderSize(HEAD).maxInitialLineLength(HEAD)));
+                .httpRequestDecoder(
+                        decoder -> decoder.maxHeaderSize(MAX_HEADER_BYTES).maxInitialLineLength(MAX_HEADER_BYTES)));
         return factory;
     }
 
-    private static List<X509Certificate> otherAuthorities(DavitServerOptions options) {
+    private static List<X509Certificate> additionalClientCas(DavitServerOptions options) {
         TrustedProxies proxies = options.proxies();
         return Stream.concat(
                         options.clientAuthorities().stream(),
@@ -344,6 +345,6 @@ public class ApiServerConfiguration {
 
     /** Clients multiplex all their watches on one connection and cancel many of them at once. */
     private static void http2(Http2SettingsSpec.Builder settings) {
-        settings.maxConcurrentStreams(1000).maxHeaderListSize(HEAD).maxDecodedRstFramesPerWindow(2000, 30);
+        settings.maxConcurrentStreams(1000).maxHeaderListSize(MAX_HEADER_BYTES).maxDecodedRstFramesPerWindow(2000, 30);
     }
 }

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 final class CertificateRenewal implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewal.class);
-    private static final Duration EVERY = Duration.ofMinutes(1);
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
 
     private final Keyring keyring;
     private final Thread thread;
@@ -36,7 +36,7 @@ final class CertificateRenewal implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                Thread.sleep(EVERY);
+                Thread.sleep(INTERVAL);
                 attempt(keyring::renew);
                 attempt(keyring.accountKeys()::takeOver);
             }

@@ -42,19 +42,19 @@ public final class DavitServer implements AutoCloseable {
     /** Starts a server with the given options. */
     public static DavitServer start(DavitServerOptions options) {
         DavitServer server = new DavitServer(options, ServerContext.start(options));
-        server.tellWhereItIs();
+        server.publishAddress();
         return server;
     }
 
-    private void tellWhereItIs() {
+    private void publishAddress() {
         Address address = new Address(options.advertised(), port());
         if (options.store().isShared()) {
             lease = ServerLease.hold(registry(), address, options.keyring().accountKeys(), options.clock());
         } else {
             KubernetesEndpoints.publish(registry(), address.ip().isEmpty() ? List.of() : List.of(address));
         }
-        ServerLease among = lease;
-        unused = registry().freeUnused(() -> among == null || among.isFirst());
+        ServerLease currentLease = lease;
+        unused = registry().freeUnused(() -> currentLease == null || currentLease.isFirst());
     }
 
     /** Publishes a relay as the endpoint of the {@code kubernetes} Service, if this is a single server on loopback. Internal API. */

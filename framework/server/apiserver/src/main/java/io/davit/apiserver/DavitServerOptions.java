@@ -379,10 +379,10 @@ public final class DavitServerOptions implements Cloneable {
 
     /** Configures the built-in admission plugins, including the image policy backend. */
     public DavitServerOptions withAdmissionSettings(AdmissionSettings settings) {
-        ImageReviews.Settings asked = settings.images();
+        ImageReviews.Settings imagePolicy = settings.images();
         return with(copy -> {
             copy.admission = settings;
-            copy.images = asked == null ? copy.images : new ImageReviews(asked, copy.clock);
+            copy.images = imagePolicy == null ? copy.images : new ImageReviews(imagePolicy, copy.clock);
         });
     }
 
@@ -405,7 +405,10 @@ public final class DavitServerOptions implements Cloneable {
     /** Returns the application's extensions to the registry. */
     Extensions extensions() {
         return new Extensions(
-                usual -> authorizer.apply(authorization.over(usual)), admissionSteps, images, admission.plugins());
+                delegate -> authorizer.apply(authorization.over(delegate)),
+                admissionSteps,
+                images,
+                admission.plugins());
     }
 
     private DavitServerOptions with(Consumer<DavitServerOptions> change) {

@@ -54,8 +54,8 @@ final class ServerContext {
 
         @Override
         public @Nullable String getMessage(
-                String code, Object @Nullable [] arguments, @Nullable String otherwise, @Nullable Locale locale) {
-            return otherwise;
+                String code, Object @Nullable [] arguments, @Nullable String fallback, @Nullable Locale locale) {
+            return fallback;
         }
 
         @Override

@@ -57,21 +57,21 @@ class AggregationTest {
 
     private static void weather(HttpExchange exchange) throws IOException {
         switch (exchange.getRequestURI().getPath()) {
-            case WEATHER -> answer(exchange, 200, RESOURCES);
+            case WEATHER -> respond(exchange, 200, RESOURCES);
             case "/openapi/v3" ->
-                answer(
+                respond(
                         exchange,
                         200,
                         "{\"paths\": {\"apis/weather.example.com/v1\": {\"serverRelativeURL\": \"/openapi/v3/apis/weather.example.com/v1?hash=1\"}}}");
-            case "/openapi/v2" -> answer(exchange, 200, """
+            case "/openapi/v2" -> respond(exchange, 200, """
                     {"paths": {"/apis/": {}, "/apis/weather.example.com/v1/winds": {"get": {}}},
                      "definitions": {"com.example.Wind": {"type": "object"}}}
                     """);
             case WEATHER + "/away" -> {
                 exchange.getResponseHeaders().set("Location", "https://elsewhere.example.com/");
-                answer(exchange, 302, "");
+                respond(exchange, 302, "");
             }
-            default -> answer(exchange, 200, seen(exchange));
+            default -> respond(exchange, 200, seen(exchange));
         }
     }
 
@@ -90,7 +90,7 @@ class AggregationTest {
         return Json.text(seen);
     }
 
-    private static void answer(HttpExchange exchange, int code, String body) throws IOException {
+    private static void respond(HttpExchange exchange, int code, String body) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(code, bytes.length == 0 ? -1 : bytes.length);
@@ -118,15 +118,14 @@ class AggregationTest {
 
     private String trusted() {
         return "'caBundle': '%s'"
-                .formatted(Base64.getEncoder()
-                        .encodeToString(extension.authorityPem().getBytes(StandardCharsets.UTF_8)));
+                .formatted(Base64.getEncoder().encodeToString(extension.caPem().getBytes(StandardCharsets.UTF_8)));
     }
 
-    private JsonNode await(String path, Predicate<JsonNode> wanted) {
+    private JsonNode await(String path, Predicate<JsonNode> desired) {
         return Await.atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(50))
                 .alias(path)
-                .until(() -> admin("GET", path, ""), wanted);
+                .until(() -> admin("GET", path, ""), desired);
     }
 
     private static JsonNode available(JsonNode apiService) {
@@ -140,7 +139,7 @@ class AggregationTest {
     }
 
     @Test
-    void handsRequestsOnInTheNameOfTheirUser() throws Exception {
+    void proxiesRequestsWithTheUsersIdentity() throws Exception {
         register(trusted());
         awaitAvailable();
 
@@ -162,14 +161,14 @@ class AggregationTest {
     }
 
     @Test
-    void asksNobodyWithoutRights() throws Exception {
+    void doesNotProxyUnauthorizedRequests() throws Exception {
         register(trusted());
         awaitAvailable();
 
-        HttpResponse<String> refused = server.send("GET", WEATHER + "/namespaces/sky/winds", "", LocalServer.ALICE);
+        HttpResponse<String> rejected = server.send("GET", WEATHER + "/namespaces/sky/winds", "", LocalServer.ALICE);
 
-        assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(refused.body())
+        assertThat(rejected.statusCode()).isEqualTo(403);
+        assertThat(rejected.body())
                 .contains("cannot list resource \\\"winds\\\" in API group \\\"weather.example.com\\\"");
     }
 
@@ -220,7 +219,7 @@ class AggregationTest {
     }
 
     @Test
-    void handsOnConnectionsThatChangeTheirProtocol() throws Exception {
+    void proxiesUpgradedConnections() throws Exception {
         try (EchoExtensionServer repeating =
                 new EchoExtensionServer(server.keyring().frontProxy().authority())) {
             register(repeating.port(), "'insecureSkipTLSVerify': true");
@@ -246,20 +245,20 @@ class AggregationTest {
     }
 
     @Test
-    void whatIsAwayHurtsOnlyItsOwnGroup() throws Exception {
+    void anUnavailableServerAffectsOnlyItsGroup() throws Exception {
         register(trusted());
         awaitAvailable();
         extension.close();
 
-        HttpResponse<String> refused = server.send("GET", WEATHER + "/winds", "", LocalServer.ADMIN);
-        assertThat(refused.statusCode()).isEqualTo(503);
-        assertThat(refused.body()).contains("the extension API server of v1.weather.example.com is not available");
+        HttpResponse<String> rejected = server.send("GET", WEATHER + "/winds", "", LocalServer.ADMIN);
+        assertThat(rejected.statusCode()).isEqualTo(503);
+        assertThat(rejected.body()).contains("the extension API server of v1.weather.example.com is not available");
         assertThat(server.send("GET", "/apis/apps/v1", "", LocalServer.ADMIN).statusCode())
                 .isEqualTo(200);
     }
 
     @Test
-    void tellsWhyItIsNotAvailable() throws Exception {
+    void reportsWhyItIsNotAvailable() throws Exception {
         register("'caBundle': '%s'"
                 .formatted(Base64.getEncoder()
                         .encodeToString(io.davit.pki.Pem.certificates(
@@ -290,9 +289,9 @@ class AggregationTest {
         register(trusted());
         awaitAvailable();
 
-        HttpResponse<String> refused = server.send("GET", WEATHER + "/away", "", LocalServer.ADMIN);
+        HttpResponse<String> rejected = server.send("GET", WEATHER + "/away", "", LocalServer.ADMIN);
 
-        assertThat(refused.statusCode()).isEqualTo(503);
-        assertThat(refused.body()).contains("attempted to redirect this request, which is not permitted");
+        assertThat(rejected.statusCode()).isEqualTo(503);
+        assertThat(rejected.body()).contains("attempted to redirect this request, which is not permitted");
     }
 }

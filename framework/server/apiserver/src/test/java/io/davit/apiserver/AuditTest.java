@@ -53,7 +53,7 @@ class AuditTest {
     }
 
     @Test
-    void tellsWhoHasDoneWhat() throws Exception {
+    void logsTheUserAndTheAction() throws Exception {
         HttpResponse<String> created = server.send(server.request(MAPS + "?note=a%0Ab", LocalServer.ADMIN)
                 .header("Audit-ID", "its-name")
                 .header("X-Forwarded-For", "192.0.2.7, nonsense")
@@ -126,14 +126,14 @@ class AuditTest {
     }
 
     @Test
-    void tellsWhyARequestWasRefused() throws Exception {
+    void reportsWhyARequestWasRejected() throws Exception {
         String forbidden = send("GET", MAPS, "", LocalServer.ALICE);
         String unknown = send("GET", MAPS, "", "nobody's");
 
-        JsonNode refused = events(forbidden, 2).getLast();
-        assertThat(refused.path("responseStatus").path("code").asInt()).isEqualTo(403);
-        assertThat(text(refused.path("responseStatus"), "reason")).isEqualTo("Forbidden");
-        assertThat(text(refused.path("annotations"), "authorization.k8s.io/decision"))
+        JsonNode rejected = events(forbidden, 2).getLast();
+        assertThat(rejected.path("responseStatus").path("code").asInt()).isEqualTo(403);
+        assertThat(text(rejected.path("responseStatus"), "reason")).isEqualTo("Forbidden");
+        assertThat(text(rejected.path("annotations"), "authorization.k8s.io/decision"))
                 .isEqualTo("forbid");
         JsonNode unauthorized = events(unknown, 1).getLast();
         assertThat(text(unauthorized, "stage")).isEqualTo("ResponseStarted");
@@ -163,7 +163,7 @@ class AuditTest {
     }
 
     @Test
-    void tellsWhenAWatchBeginsAndEnds() throws Exception {
+    void logsTheStartAndEndOfAWatch() throws Exception {
         HttpResponse<InputStream> watch = server.client()
                 .send(server.request(MAPS + "?watch=true", LocalServer.ADMIN).build(), BodyHandlers.ofInputStream());
         String id = watch.headers().firstValue("Audit-Id").orElseThrow();
@@ -176,13 +176,13 @@ class AuditTest {
     }
 
     @Test
-    void tellsAsWhomARequestWasMade() throws Exception {
-        HttpResponse<String> answer = server.send(server.request(MAPS, LocalServer.ADMIN)
+    void logsTheImpersonatedUser() throws Exception {
+        HttpResponse<String> response = server.send(server.request(MAPS, LocalServer.ADMIN)
                 .header("Impersonate-User", "jane")
                 .build());
 
-        JsonNode event =
-                events(answer.headers().firstValue("Audit-Id").orElseThrow(), 2).getLast();
+        JsonNode event = events(response.headers().firstValue("Audit-Id").orElseThrow(), 2)
+                .getLast();
         assertThat(text(event.path("user"), "username")).isEqualTo("admin");
         assertThat(text(event.path("impersonatedUser"), "username")).isEqualTo("jane");
     }

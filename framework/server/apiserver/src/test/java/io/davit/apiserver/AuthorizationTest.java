@@ -50,21 +50,21 @@ class AuthorizationTest {
                 - expression: request.?resourceAttributes.resource.orValue('') == 'secrets'
             """;
 
-    private final List<JsonNode> asked = new CopyOnWriteArrayList<>();
+    private final List<JsonNode> requests = new CopyOnWriteArrayList<>();
     private TlsServer office;
-    private TlsServer away;
+    private TlsServer unavailable;
     private LocalServer server;
 
     @BeforeAll
     void start() throws IOException {
         office = new TlsServer(this::review);
-        away = new TlsServer(exchange -> {
+        unavailable = new TlsServer(exchange -> {
             exchange.sendResponseHeaders(503, -1);
             exchange.close();
         });
         Authorization authorization = Authorization.follow(
                 () -> CONFIGURATION,
-                file -> file.equals(Path.of("/office")) ? office.target() : away.target(),
+                file -> file.equals(Path.of("/office")) ? office.target() : unavailable.target(),
                 Clock.systemUTC());
         server = LocalServer.start(options -> options.withAuthorization(authorization));
     }
@@ -73,39 +73,39 @@ class AuthorizationTest {
     void stop() {
         server.close();
         office.close();
-        away.close();
+        unavailable.close();
     }
 
     /** Alice may list ConfigMaps of the team blue; what is named hidden nobody may see. */
     private void review(HttpExchange exchange) throws IOException {
         try (exchange) {
             JsonNode review = Json.parse(exchange.getRequestBody().readAllBytes());
-            asked.add(review);
+            requests.add(review);
             JsonNode resource = review.path("spec").path("resourceAttributes");
             String selected =
                     resource.path("labelSelector").path("requirements").toString();
-            ObjectNode answer = Json.object();
-            answer.putObject("status")
+            ObjectNode response = Json.object();
+            response.putObject("status")
                     .put(
                             "allowed",
                             resource.path("resource").asString("").equals("configmaps") && selected.contains("blue"))
                     .put("denied", resource.path("name").asString("").equals("hidden"))
                     .put("reason", "as the office says");
-            byte[] body = Json.bytes(answer);
+            byte[] body = Json.bytes(response);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
         }
     }
 
     @Test
-    void aWebhookAllowsWhatNoRoleDoes() throws Exception {
+    void aWebhookCanAllowWithoutARole() throws Exception {
         assertThat(get("/api/v1/namespaces/default/configmaps?labelSelector=team%3Dblue"))
                 .startsWith("200");
-        int before = asked.size();
+        int before = requests.size();
         assertThat(get("/api/v1/namespaces/default/configmaps?labelSelector=team%3Dblue"))
                 .startsWith("200");
-        assertThat(asked).as("its answer is remembered").hasSize(before);
-        assertThat(Json.text(asked.getLast())).isEqualTo(Json.text(Json.parse("""
+        assertThat(requests).as("its answer is remembered").hasSize(before);
+        assertThat(Json.text(requests.getLast())).isEqualTo(Json.text(Json.parse("""
                 {"apiVersion": "authorization.k8s.io/v1", "kind": "SubjectAccessReview", "spec": {
                   "user": "alice", "groups": ["system:authenticated"], "resourceAttributes": {
                     "namespace": "default", "verb": "list", "version": "v1", "resource": "configmaps",
@@ -114,38 +114,38 @@ class AuthorizationTest {
     }
 
     @Test
-    void itsRefusalStandsWhateverTheRolesSay() throws Exception {
+    void aWebhookDenialOverridesRbac() throws Exception {
         assertThat(get("/api/v1/namespaces/default/configmaps/hidden"))
                 .startsWith("403")
                 .contains("in the namespace \\\"default\\\": as the office says");
     }
 
     @Test
-    void conditionsSayWhatItIsNotAskedAbout() throws Exception {
-        int before = asked.size();
+    void matchConditionsSkipTheWebhook() throws Exception {
+        int before = requests.size();
         assertThat(get("/api/v1/namespaces/kube-public/configmaps?labelSelector=team%3Dblue"))
                 .startsWith("403");
         assertThat(get("/livez")).as("the roles allow it").startsWith("200");
-        assertThat(asked).hasSize(before);
+        assertThat(requests).hasSize(before);
     }
 
     @Test
-    void whenSomebodyWhoMightAllowItIsAwayThatIsTold() throws Exception {
+    void reportsAnUnavailableWebhook() throws Exception {
         assertThat(get("/api/v1/namespaces/kube-public/secrets"))
                 .startsWith("500")
                 .contains("answered 503");
     }
 
     @Test
-    void administratorsNeedNobody() throws Exception {
-        int before = asked.size();
+    void administratorsBypassWebhooks() throws Exception {
+        int before = requests.size();
         assertThat(server.send("GET", "/api/v1/secrets", "", LocalServer.ADMIN).statusCode())
                 .isEqualTo(200);
-        assertThat(asked).hasSize(before);
+        assertThat(requests).hasSize(before);
     }
 
     @Test
-    void reviewsAskTheSame() throws Exception {
+    void accessReviewsUseTheSameAuthorizers() throws Exception {
         String rules = server.send(
                         "POST",
                         "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews",
@@ -159,7 +159,7 @@ class AuthorizationTest {
 
     /** Code and body. */
     private String get(String path) throws Exception {
-        var answer = server.send("GET", path, "", LocalServer.ALICE);
-        return answer.statusCode() + " " + answer.body();
+        var response = server.send("GET", path, "", LocalServer.ALICE);
+        return response.statusCode() + " " + response.body();
     }
 }

@@ -32,7 +32,7 @@ class CompressionTest {
     }
 
     @Test
-    void aLargeObjectComesAsGzipToWhoAcceptsIt() throws Exception {
+    void gzipsALargeObjectIfAccepted() throws Exception {
         HttpResponse<byte[]> plain = get(MAPS + "/large", "identity");
         HttpResponse<byte[]> small = get(MAPS + "/large", "gzip");
 
@@ -43,13 +43,13 @@ class CompressionTest {
     }
 
     @Test
-    void aLargeListComesAsGzipToWhoAcceptsIt() throws Exception {
+    void gzipsALargeListIfAccepted() throws Exception {
         assertThat(unzipped(get(MAPS, "deflate, gzip").body()))
                 .isEqualTo(get(MAPS, "identity").body());
     }
 
     @Test
-    void whatIsSmallOrNotAskedForIsSentAsItIs() throws Exception {
+    void skipsGzipIfSmallOrNotAccepted() throws Exception {
         assertThat(encoding(MAPS + "/small", "gzip")).isEmpty();
         assertThat(encoding(MAPS + "/large", "br")).isEmpty();
         assertThat(encoding("/openapi/v3/api/v1", "gzip")).isEmpty();

@@ -37,7 +37,7 @@ class DavitServerTest {
     }
 
     @Test
-    void refusesWhoMayNot() throws Exception {
+    void rejectsUnauthorizedUsers() throws Exception {
         assertThat(server.send("GET", "/api/v1/configmaps", "", LocalServer.ALICE)
                         .statusCode())
                 .isEqualTo(403);
@@ -50,17 +50,17 @@ class DavitServerTest {
     }
 
     @Test
-    void letsAnAdministratorActAsSomebodyElse() throws Exception {
+    void anAdministratorCanImpersonate() throws Exception {
         HttpRequest request = server.request("/api/v1/configmaps", LocalServer.ADMIN)
                 .header("Impersonate-User", "bob")
                 .build();
-        HttpResponse<String> refused = server.send(request);
-        assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(refused.body()).contains("User \\\"bob\\\" cannot list resource \\\"configmaps\\\"");
+        HttpResponse<String> rejected = server.send(request);
+        assertThat(rejected.statusCode()).isEqualTo(403);
+        assertThat(rejected.body()).contains("User \\\"bob\\\" cannot list resource \\\"configmaps\\\"");
     }
 
     @Test
-    void rightsHoldFromTheBindingOn() throws Exception {
+    void aBindingTakesEffectImmediately() throws Exception {
         String pods = "/api/v1/namespaces/default/pods";
         String rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/";
         assertThat(server.send("GET", pods, "", LocalServer.ALICE).statusCode()).isEqualTo(403);

@@ -34,7 +34,7 @@ class DeadlineTest {
 
     @BeforeAll
     void start() throws Exception {
-        webhook = new TlsServer(this::answerLate);
+        webhook = new TlsServer(this::respondLate);
         server = LocalServer.start(options -> options.withRequestTimeout(Duration.ofSeconds(1)));
         ObjectNode configuration = (ObjectNode) Json.parse("""
                 {"metadata": {"name": "slow"}, "webhooks": [{"name": "slow.davit.io", "sideEffects": "None",
@@ -47,14 +47,13 @@ class DeadlineTest {
                 .put("url", webhook.url())
                 .put(
                         "caBundle",
-                        Base64.getEncoder()
-                                .encodeToString(webhook.authorityPem().getBytes(StandardCharsets.US_ASCII)));
-        HttpResponse<String> made = server.send(
+                        Base64.getEncoder().encodeToString(webhook.caPem().getBytes(StandardCharsets.US_ASCII)));
+        HttpResponse<String> created = server.send(
                 "POST",
                 "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
                 Json.text(configuration),
                 LocalServer.ADMIN);
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(201);
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
     }
 
     @AfterAll
@@ -64,7 +63,7 @@ class DeadlineTest {
         webhook.close();
     }
 
-    private void answerLate(HttpExchange exchange) throws IOException {
+    private void respondLate(HttpExchange exchange) throws IOException {
         try (exchange) {
             end.await(20, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
@@ -88,11 +87,11 @@ class DeadlineTest {
     }
 
     @Test
-    void aBadTimeoutIsTold() throws Exception {
-        HttpResponse<String> refused = server.send("GET", MAPS + "?timeout=soon", "", LocalServer.ADMIN);
+    void rejectsAnInvalidTimeout() throws Exception {
+        HttpResponse<String> rejected = server.send("GET", MAPS + "?timeout=soon", "", LocalServer.ADMIN);
 
-        assertThat(refused.statusCode()).isEqualTo(400);
-        assertThat(refused.body())
+        assertThat(rejected.statusCode()).isEqualTo(400);
+        assertThat(rejected.body())
                 .contains("invalid timeout specified in the request URL - time: invalid duration \\\"soon\\\"");
         assertThat(server.send("GET", MAPS + "?watch=1&timeoutSeconds=1&timeout=soon", "", LocalServer.ADMIN)
                         .statusCode())
@@ -101,16 +100,16 @@ class DeadlineTest {
     }
 
     @Test
-    void aBodyThatDoesNotComeIsNotAwaited() throws Exception {
+    void timesOutOnAStalledBody() throws Exception {
         try (SSLSocket socket = (SSLSocket) server.tls().getSocketFactory().createSocket("127.0.0.1", server.port())) {
             socket.setSoTimeout(20_000);
             String head = "POST " + MAPS + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer " + LocalServer.ADMIN
                     + "\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{";
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
 
-            byte[] answer = socket.getInputStream().readNBytes(12);
+            byte[] response = socket.getInputStream().readNBytes(12);
 
-            assertThat(new String(answer, StandardCharsets.US_ASCII)).isEqualTo("HTTP/1.1 504");
+            assertThat(new String(response, StandardCharsets.US_ASCII)).isEqualTo("HTTP/1.1 504");
         }
     }
 }

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLServerSocket;
 /** An extension API server without resources. Connections that change their protocol get back what they send. */
 final class EchoExtensionServer implements AutoCloseable {
 
-    private static final String NOTHING =
+    private static final String EMPTY_DISCOVERY =
             "{\"kind\": \"APIResourceList\", \"groupVersion\": \"weather.example.com/v1\", \"resources\": []}";
 
     private final SSLServerSocket listening;
@@ -58,20 +58,20 @@ final class EchoExtensionServer implements AutoCloseable {
             String head = head(client.getInputStream());
             if (head.toLowerCase(Locale.ROOT).contains("upgrade: echo")) {
                 upgraded = head;
-                say(client, "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: echo\r\n\r\n");
+                send(client, "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: echo\r\n\r\n");
                 client.getInputStream().transferTo(client.getOutputStream());
             } else {
-                say(
+                send(
                         client,
                         "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s"
-                                .formatted(NOTHING.length(), NOTHING));
+                                .formatted(EMPTY_DISCOVERY.length(), EMPTY_DISCOVERY));
             }
         } catch (IOException e) {
             // the client is gone
         }
     }
 
-    private static void say(Socket client, String text) throws IOException {
+    private static void send(Socket client, String text) throws IOException {
         client.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
     }
 

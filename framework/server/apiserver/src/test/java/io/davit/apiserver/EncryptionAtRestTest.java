@@ -62,16 +62,16 @@ class EncryptionAtRestTest {
     }
 
     private ObjectNode send(int code, String method, String path, String body) throws Exception {
-        HttpResponse<String> answer = server.send(method, path, body, LocalServer.ADMIN);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(code);
-        return Json.parseObject(answer.body().getBytes(StandardCharsets.UTF_8));
+        HttpResponse<String> response = server.send(method, path, body, LocalServer.ADMIN);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(code);
+        return Json.parseObject(response.body().getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
-    void aWriteThatChangesNothingTakesTheNewKey() throws Exception {
-        ObjectNode made = send(201, "POST", SECRETS, secret("one"));
+    void aNoOpWriteReencryptsWithTheNewKey() throws Exception {
+        ObjectNode created = send(201, "POST", SECRETS, secret("one"));
         assertThat(stored("one")).startsWith("k8s:enc:aesgcm:v1:key1:");
-        assertThat(send(200, "PUT", SECRETS + "/one", made.toString())).isEqualTo(made);
+        assertThat(send(200, "PUT", SECRETS + "/one", created.toString())).isEqualTo(created);
 
         configure("{aesgcm: {keys: [" + key(2) + ", " + key(1) + "]}}");
         Await.atMost(Duration.ofSeconds(20)).alias("the new key is in use").until(() -> {
@@ -81,12 +81,12 @@ class EncryptionAtRestTest {
 
         assertThat(stored("one")).startsWith("k8s:enc:aesgcm:v1:key2:");
         String then = "?resourceVersionMatch=Exact&resourceVersion="
-                + made.at("/metadata/resourceVersion").asString();
-        assertThat(send(200, "GET", SECRETS + "/one" + then, "")).isEqualTo(made);
+                + created.at("/metadata/resourceVersion").asString();
+        assertThat(send(200, "GET", SECRETS + "/one" + then, "")).isEqualTo(created);
     }
 
     @Test
-    void anUnreadableObjectIsNamedAndCanBeDeleted() throws Exception {
+    void anUnreadableObjectIsReportedAndCanBeDeleted() throws Exception {
         send(201, "POST", SECRETS, secret("one"));
         send(201, "POST", SECRETS, secret("two"));
         long revision = server.store().get(STORED + "one").orElseThrow().modRevision();

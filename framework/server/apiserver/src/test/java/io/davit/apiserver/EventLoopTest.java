@@ -28,7 +28,7 @@ class EventLoopTest {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final int OBJECTS = 4_000;
-    private static final Duration LONGEST = Duration.ofMillis(100);
+    private static final Duration MAX_BLOCKING_TIME = Duration.ofMillis(100);
 
     private static final List<String> FORMS = List.of(
             "application/json",
@@ -58,7 +58,7 @@ class EventLoopTest {
             Await.atMost(Duration.ofMinutes(5))
                     .pollInterval(Duration.ofMillis(2))
                     .until(() -> {
-                        blocked.addAll(look());
+                        blocked.addAll(blockedEventLoops());
                         return asked.stream().allMatch(Future::isDone);
                     });
 
@@ -88,7 +88,7 @@ class EventLoopTest {
     }
 
     /** The event loops that have been in our code for long, other than to send what is ready; processor time counts, since a machine may stand still for other reasons. */
-    private List<String> look() {
+    private List<String> blockedEventLoops() {
         List<String> blocked = new ArrayList<>();
         for (ThreadInfo thread : threads.dumpAllThreads(false, false)) {
             if (!thread.getThreadName().startsWith("davit-http")) {
@@ -100,7 +100,7 @@ class EventLoopTest {
                     .anyMatch(name -> name.startsWith("io.davit") && !name.contains("BackpressuredBody"));
             if (!ours) {
                 since.put(thread.getThreadId(), used);
-            } else if (used - since.getOrDefault(thread.getThreadId(), used) > LONGEST.toNanos()) {
+            } else if (used - since.getOrDefault(thread.getThreadId(), used) > MAX_BLOCKING_TIME.toNanos()) {
                 blocked.add(thread.toString());
             }
         }

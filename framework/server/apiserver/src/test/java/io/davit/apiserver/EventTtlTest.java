@@ -18,7 +18,7 @@ class EventTtlTest {
             "{\"apiVersion\":\"v1\",\"kind\":\"Event\",\"metadata\":{\"name\":\"e\",\"namespace\":\"default\"}}";
 
     @Test
-    void eventsStayAsLongAsTheOptionSays() throws Exception {
+    void honorsTheConfiguredTtl() throws Exception {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         try (MemoryStore store = MemoryStore.create()) {
             store.compareAndSet("/registry/events/default/e", 0, EVENT.getBytes(StandardCharsets.UTF_8));
@@ -33,7 +33,7 @@ class EventTtlTest {
     }
 
     @Test
-    void eventsStayForAnHourUnlessSomebodyAsksForMore() {
+    void theDefaultTtlIsOneHour() {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         try (MemoryStore store = MemoryStore.create()) {
             assertThat(DavitServerOptions.of(store, keyring).eventTtl()).isEqualTo(Duration.ofHours(1));

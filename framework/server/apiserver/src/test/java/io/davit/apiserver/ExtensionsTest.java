@@ -95,24 +95,24 @@ class ExtensionsTest {
     }
 
     @Test
-    void stepsChangeAndValidateInTheirOrder() throws Exception {
-        HttpResponse<String> made = create("default", "changed");
+    void stepsMutateAndValidateInOrder() throws Exception {
+        HttpResponse<String> created = create("default", "changed");
 
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(201);
-        assertThat(made.body()).contains("\"author\":\"admin\"").contains("\"team\":\"of-admin\"");
-        assertThat(made.headers().firstValue("Warning")).hasValue("299 - \"validated CREATE of configmaps\"");
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
+        assertThat(created.body()).contains("\"author\":\"admin\"").contains("\"team\":\"of-admin\"");
+        assertThat(created.headers().firstValue("Warning")).hasValue("299 - \"validated CREATE of configmaps\"");
     }
 
     @Test
-    void aStepRefusesInAdmissionsWords() throws Exception {
-        HttpResponse<String> refused = create("kube-public", "refused");
+    void aStepDeniesWithTheStandardMessage() throws Exception {
+        HttpResponse<String> rejected = create("kube-public", "refused");
 
-        assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(refused.body()).contains("configmaps \\\"refused\\\" is forbidden: it needs the label team");
+        assertThat(rejected.statusCode()).isEqualTo(403);
+        assertThat(rejected.body()).contains("configmaps \\\"refused\\\" is forbidden: it needs the label team");
     }
 
     @Test
-    void stepsAreNotAskedAboutDeletions() throws Exception {
+    void stepsSkipDeletions() throws Exception {
         create("default", "brief");
 
         assertThat(server.send("DELETE", MAPS + "/brief", "", LocalServer.ADMIN)
@@ -122,7 +122,7 @@ class ExtensionsTest {
     }
 
     @Test
-    void anAuthorizerAllowsAndRefusesBesideTheRoles() throws Exception {
+    void aCustomAuthorizerComplementsRbac() throws Exception {
         assertThat(server.send("GET", MAPS, "", LocalServer.ALICE).statusCode()).isEqualTo(200);
         assertThat(server.send("GET", MAPS + "/any", "", LocalServer.ALICE).statusCode())
                 .isEqualTo(403);

@@ -35,7 +35,7 @@ class Http2Test {
     }
 
     @Test
-    void theClientChooses() throws Exception {
+    void negotiatesTheProtocol() throws Exception {
         HttpRequest request = server.request("/readyz", "").build();
         try (HttpClient old = HttpClient.newBuilder()
                 .sslContext(server.tls())
@@ -60,7 +60,7 @@ class Http2Test {
 
     @Test
     @Tag("e2e")
-    void aStoppedWatchDoesNotHoldUpOthersOfItsConnection() throws Exception {
+    void aStalledWatchDoesNotBlockItsConnection() throws Exception {
         write("POST", MAPS, 0);
         try (InputStream stopped = watch();
                 BufferedReader read = new BufferedReader(new InputStreamReader(watch(), StandardCharsets.UTF_8))) {

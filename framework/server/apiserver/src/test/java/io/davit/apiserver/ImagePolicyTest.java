@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImagePolicyTest {
 
-    private final List<JsonNode> asked = new CopyOnWriteArrayList<>();
+    private final List<JsonNode> requests = new CopyOnWriteArrayList<>();
     private TlsServer scanner;
     private LocalServer server;
 
@@ -43,45 +43,45 @@ class ImagePolicyTest {
     private void review(HttpExchange exchange) throws IOException {
         try (exchange) {
             JsonNode spec = Json.parse(exchange.getRequestBody().readAllBytes()).path("spec");
-            asked.add(spec);
+            requests.add(spec);
             String images = spec.path("containers").toString();
             if (images.contains("broken")) {
                 exchange.sendResponseHeaders(500, -1);
                 return;
             }
-            byte[] answer = Json.bytes(Json.parse(
+            byte[] response = Json.bytes(Json.parse(
                     images.contains("old")
                             ? "{\"status\": {\"allowed\": false, \"reason\": \"it is too old\"}}"
                             : "{\"status\": {\"allowed\": true}}"));
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
+            exchange.sendResponseHeaders(200, response.length);
+            exchange.getResponseBody().write(response);
         }
     }
 
     @Test
-    void imagesRunThatTheOtherServerAllows() throws Exception {
+    void admitsImagesThatTheWebhookAllows() throws Exception {
         assertThat(create("good", "shop:2").statusCode()).isEqualTo(201);
-        int before = asked.size();
+        int before = requests.size();
         assertThat(create("again", "shop:2").statusCode()).isEqualTo(201);
-        assertThat(asked).as("its answer is remembered").hasSize(before);
-        assertThat(Json.text(asked.getLast())).isEqualTo(Json.text(Json.parse("""
+        assertThat(requests).as("its answer is remembered").hasSize(before);
+        assertThat(Json.text(requests.getLast())).isEqualTo(Json.text(Json.parse("""
                 {"containers": [{"image": "shop:2"}, {"image": "first:1"}],
                  "annotations": {"shop.image-policy.k8s.io/ticket": "7"}, "namespace": "default"}
                 """)));
     }
 
     @Test
-    void othersAreRefusedWithItsReason() throws Exception {
-        HttpResponse<String> refused = create("aged", "shop:old");
+    void deniesOtherImagesWithTheWebhooksReason() throws Exception {
+        HttpResponse<String> rejected = create("aged", "shop:old");
 
-        assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(refused.body())
+        assertThat(rejected.statusCode()).isEqualTo(403);
+        assertThat(rejected.body())
                 .contains("pods \\\"aged\\\" is forbidden: image policy webhook backend denied one or more images:"
                         + " it is too old");
     }
 
     @Test
-    void whenItIsOutOfOrderTheSettingsDecide() throws Exception {
+    void appliesDefaultAllowWhenTheWebhookFails() throws Exception {
         assertThat(create("hopeful", "broken:1").statusCode()).isEqualTo(201);
     }
 

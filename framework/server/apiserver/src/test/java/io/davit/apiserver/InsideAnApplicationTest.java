@@ -19,7 +19,7 @@ class InsideAnApplicationTest {
     private static final String TYPE = "spring.main.web-application-type";
 
     @Test
-    void isNoReasonForTheApplicationToServeHttpItself() {
+    void doesNotStartTheApplicationsWebServer() {
         assertThat(new SpringApplication(Object.class).getWebApplicationType()).isEqualTo(WebApplicationType.NONE);
     }
 
@@ -34,7 +34,7 @@ class InsideAnApplicationTest {
     }
 
     @Test
-    void servesOnWhenTheApplicationDisposesOfItsEventLoops() throws Exception {
+    void survivesDisposalOfTheApplicationsEventLoops() throws Exception {
         try (LocalServer server = LocalServer.start()) {
             HttpResources.disposeLoopsAndConnectionsLater(Duration.ZERO, Duration.ofSeconds(5))
                     .block();

@@ -19,7 +19,7 @@ class LongListTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Table", "PartialObjectMetadataList"})
-    void saysTheSameAsTheIndentedList(String form) throws Exception {
+    void matchesThePrettyPrintedList(String form) throws Exception {
         try (LocalServer server = LocalServer.start()) {
             for (int i = 0; i < OBJECTS; i++) {
                 server.store().compareAndSet("/registry/configmaps/default/map-" + i, 0, configMap(i));
@@ -34,7 +34,7 @@ class LongListTest {
 
     /** With 25 MB, most objects are kept compressed, and the protobuf list is encoded twice. */
     @Test
-    void largeCollectionsAreWholeInJsonAndProtobuf() throws Exception {
+    void largeListsAreCompleteInJsonAndProtobuf() throws Exception {
         try (LocalServer server = LocalServer.start()) {
             for (int i = 0; i < OBJECTS; i++) {
                 ObjectNode map = Json.parseObject(configMap(i));
@@ -74,11 +74,11 @@ class LongListTest {
     }
 
     private static JsonNode elements(LocalServer server, String form, String query) throws Exception {
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 server.send(server.request("/api/v1/namespaces/default/configmaps" + query, LocalServer.ADMIN)
                         .header("Accept", "application/json;as=" + form + ";v=v1;g=meta.k8s.io")
                         .build());
-        assertThat(answer.headers().firstValue("Content-Length")).isEmpty();
-        return Json.parse(answer.body()).path(form.equals("Table") ? "rows" : "items");
+        assertThat(response.headers().firstValue("Content-Length")).isEmpty();
+        return Json.parse(response.body()).path(form.equals("Table") ? "rows" : "items");
     }
 }

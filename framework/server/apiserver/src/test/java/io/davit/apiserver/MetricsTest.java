@@ -31,7 +31,7 @@ class MetricsTest {
     }
 
     @Test
-    void countsRequestsByWhatTheyAreAbout() throws Exception {
+    void countsRequestsByResource() throws Exception {
         String posts = """
                 apiserver_request_total{code="201",component="apiserver",dry_run="",group="",resource="configmaps",\
                 scope="resource",subresource="",verb="POST",version="v1"}""";
@@ -42,7 +42,7 @@ class MetricsTest {
     }
 
     @Test
-    void countsRefusedRequests() throws Exception {
+    void countsRejectedRequests() throws Exception {
         String forbidden = """
                 apiserver_request_total{code="403",component="apiserver",dry_run="",group="",resource="secrets",\
                 scope="namespace",subresource="",verb="LIST",version="v1"}""";
@@ -60,7 +60,7 @@ class MetricsTest {
     }
 
     @Test
-    void countsRefusedRequestsTogetherWhereNothingIsServed() throws Exception {
+    void aggregatesRejectedRequestsForUnknownResources() throws Exception {
         String other = """
                 apiserver_request_total{code="403",component="apiserver",dry_run="",group="",resource="",scope="",\
                 subresource="",verb="GET",version=""}""";
@@ -88,7 +88,7 @@ class MetricsTest {
     }
 
     @Test
-    void showsWatchesWhileTheyAreOpen() throws Exception {
+    void countsOpenWatches() throws Exception {
         String watches = """
                 apiserver_longrunning_requests{component="apiserver",group="",resource="limitranges",\
                 scope="cluster",subresource="",verb="WATCH",version="v1"}""";
@@ -109,7 +109,7 @@ class MetricsTest {
     }
 
     @Test
-    void countsStoredObjectsAlsoWhereNobodyHasReadThem() throws Exception {
+    void countsStoredObjectsOfUnreadResources() throws Exception {
         assertThat(value("apiserver_resource_objects{group=\"\",resource=\"namespaces\"}"))
                 .isEqualTo(4);
         assertThat(value("apiserver_storage_objects{resource=\"deployments.apps\"}"))
@@ -117,13 +117,13 @@ class MetricsTest {
     }
 
     @Test
-    void showsHealthChecksAsNumbers() throws Exception {
+    void exportsHealthChecksAsMetrics() throws Exception {
         assertThat(server.send("GET", "/metrics/slis", "", LocalServer.ADMIN).body())
                 .contains("kubernetes_healthcheck{name=\"etcd\",type=\"readyz\"} 1.0\n");
     }
 
     @Test
-    void writesTheFormatThatIsAskedFor() throws Exception {
+    void negotiatesTheExpositionFormat() throws Exception {
         HttpResponse<String> open = server.send(server.request("/metrics", LocalServer.ADMIN)
                 .header("Accept", "application/openmetrics-text;version=1.0.0,text/plain;version=0.0.4;q=0.5")
                 .build());

@@ -53,7 +53,7 @@ class NodeLogsTest {
                 parameters.setSSLParameters(getSSLContext().getDefaultSSLParameters());
             }
         });
-        node.createContext("/containerLogs/default/there/c", NodeLogsTest::answer);
+        node.createContext("/containerLogs/default/there/c", NodeLogsTest::respond);
         node.start();
         int port = node.getAddress().getPort();
         node("known", port, PinnedCertificate.fingerprint(NODE.certificate()));
@@ -71,7 +71,7 @@ class NodeLogsTest {
         server.close();
     }
 
-    private static void answer(HttpExchange exchange) throws IOException {
+    private static void respond(HttpExchange exchange) throws IOException {
         assertThat(exchange).isInstanceOf(HttpsExchange.class);
         byte[] log = ("asked for " + exchange.getRequestURI() + "\n").getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(200, log.length);
@@ -104,7 +104,7 @@ class NodeLogsTest {
     }
 
     @Test
-    void handsOnWhatTheNodeKnows() throws IOException, InterruptedException {
+    void proxiesLogsFromTheNode() throws IOException, InterruptedException {
         HttpResponse<String> log = log("there", "?tailLines=5&timestamps=true&pretty=true");
 
         assertThat(log.statusCode()).isEqualTo(200);
@@ -155,12 +155,12 @@ class NodeLogsTest {
     }
 
     @Test
-    void asksNobodyWhoOnlyClaimsToBeTheNode() throws IOException, InterruptedException {
+    void rejectsAnUntrustedKubelet() throws IOException, InterruptedException {
         assertThat(log("elsewhere", "").body()).contains("does not match the pinned fingerprint");
     }
 
     @Test
-    void tellsWhyANodeIsNotReached() throws IOException, InterruptedException {
+    void reportsWhyANodeIsUnreachable() throws IOException, InterruptedException {
         HttpResponse<String> log = log("unreachable", "");
 
         assertThat(log.statusCode()).isEqualTo(500);

@@ -49,7 +49,7 @@ class PriorityAndFairnessTest {
     }
 
     @Test
-    void tellsWhereARequestBelongs() throws Exception {
+    void reportsTheFlowSchemaAndPriorityLevel() throws Exception {
         HttpResponse<String> admin = server.send("GET", MAPS, "", LocalServer.ADMIN);
         HttpResponse<String> alone = get("alone", MAPS).join();
 
@@ -60,7 +60,7 @@ class PriorityAndFairnessTest {
     }
 
     @Test
-    void refusesWhatFindsNoSeat() throws Exception {
+    void rejectsRequestsWhenNoSeatIsFree() throws Exception {
         try (SSLSocket ignored = keepSeat("alone")) {
             awaitExecuting("refusing", 1);
             HttpResponse<String> second = get("alone", MAPS).join();
@@ -76,17 +76,17 @@ class PriorityAndFairnessTest {
     }
 
     @Test
-    void aGreedyClientWaitsForItself() throws Exception {
+    void aGreedyClientDelaysOnlyItself() throws Exception {
         List<String> served = new CopyOnWriteArrayList<>();
         List<CompletableFuture<?>> all = new ArrayList<>();
         try (SSLSocket ignored = keepSeat("greedy")) {
             awaitExecuting("queuing", 1);
             for (int i = 0; i < 12; i++) {
-                all.add(get("greedy", MAPS).thenAccept(answer -> served.add("greedy")));
+                all.add(get("greedy", MAPS).thenAccept(response -> served.add("greedy")));
             }
             await(FlowMetrics.WAITING, "queuing", 12);
             assertThat(get("greedy", MAPS).join().statusCode()).isEqualTo(429);
-            all.add(get("polite", MAPS).thenAccept(answer -> served.add("polite")));
+            all.add(get("polite", MAPS).thenAccept(response -> served.add("polite")));
             await(FlowMetrics.WAITING, "queuing", 13);
         }
         all.forEach(CompletableFuture::join);
@@ -96,7 +96,7 @@ class PriorityAndFairnessTest {
     }
 
     @Test
-    void aWatchKeepsItsSeatOnlyUntilItHasBegun() throws Exception {
+    void aWatchReleasesItsSeatAfterInitialization() throws Exception {
         HttpResponse<InputStream> watch =
                 server.client().send(request("alone", MAPS + "?watch=true"), BodyHandlers.ofInputStream());
         awaitExecuting("refusing", 0);

@@ -30,29 +30,30 @@ class RenewalTest {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), clock.withZone(ZoneOffset.UTC));
         try (Store store = MemoryStore.create();
                 DavitServer server = DavitServer.start(DavitServerOptions.of(store, keyring))) {
-            assertThat(shown(server, keyring)).isEqualTo(keyring.serving().certificate());
+            assertThat(presentedCertificate(server, keyring))
+                    .isEqualTo(keyring.serving().certificate());
             X509Certificate first = keyring.serving().certificate();
 
             behind.set(Duration.ZERO);
             assertThat(keyring.renew()).isTrue();
 
-            assertThat(shown(server, keyring))
+            assertThat(presentedCertificate(server, keyring))
                     .isEqualTo(keyring.serving().certificate())
                     .isNotEqualTo(first);
         }
     }
 
     /** The certificate that a new client, known by its own, is shown. */
-    private static X509Certificate shown(DavitServer server, Keyring keyring) throws Exception {
+    private static X509Certificate presentedCertificate(DavitServer server, Keyring keyring) throws Exception {
         try (HttpClient client = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(keyring.authority()), keyring.administrator()))
                 .build()) {
-            HttpResponse<String> answer = client.send(
+            HttpResponse<String> response = client.send(
                     HttpRequest.newBuilder(server.url().resolve("/api/v1/configmaps"))
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
-            assertThat(answer.statusCode()).isEqualTo(200);
-            return (X509Certificate) answer.sslSession().orElseThrow().getPeerCertificates()[0];
+            assertThat(response.statusCode()).isEqualTo(200);
+            return (X509Certificate) response.sslSession().orElseThrow().getPeerCertificates()[0];
         }
     }
 }

@@ -10,7 +10,7 @@ class SnapshotTest {
     private static final String PATH = "/davit/snapshot";
 
     @Test
-    void isForAdministratorsWhateverRolesSay() throws Exception {
+    void requiresAnAdministratorRegardlessOfRoles() throws Exception {
         try (LocalServer server = LocalServer.start()) {
             assertThat(create(server, "clusterroles", """
                             {"metadata":{"name":"all-paths"},"rules":[{"nonResourceURLs":["*"],"verbs":["*"]}]}""")).isEqualTo(201);

@@ -15,12 +15,12 @@ class StopTest {
     void endsWatchesWithTheLastChunk() throws Exception {
         LocalServer server = LocalServer.start();
         try (SSLSocket watch = watch(server)) {
-            long began = System.nanoTime();
+            long startTime = System.nanoTime();
             server.close();
 
             String all = new String(watch.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(all).endsWith("\r\n0\r\n\r\n");
-            assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(3));
+            assertThat(Duration.ofNanos(System.nanoTime() - startTime)).isLessThan(Duration.ofSeconds(3));
         }
     }
 

@@ -42,11 +42,11 @@ class StoppedClientsTest {
     }
 
     @Test
-    void watchesHoldOneFrameAndNotAllThatCame() throws Exception {
+    void aStalledWatchBuffersOnlyOneFrame() throws Exception {
         assertThat(write("POST", MAPS, 0)).isEqualTo(201);
         long before = buffers();
         for (int i = 0; i < CLIENTS; i++) {
-            ask(MAPS + "?watch=true");
+            startRequest(MAPS + "?watch=true");
         }
 
         for (int i = 1; i < MEGABYTES; i++) {
@@ -57,14 +57,14 @@ class StoppedClientsTest {
     }
 
     @Test
-    void listsHoldOnePieceAndNotTheWhole() throws Exception {
+    void aStalledListBuffersOnlyOneChunk() throws Exception {
         for (int i = 0; i < MEGABYTES; i++) {
             assertThat(write("POST", MAPS, "big-" + i, i)).isEqualTo(201);
         }
         long before = buffers();
 
         for (int i = 0; i < CLIENTS; i++) {
-            ask(MAPS);
+            startRequest(MAPS);
         }
 
         assertThat(server.send("GET", MAPS + "/big-1", "", LocalServer.ADMIN).statusCode())
@@ -90,7 +90,7 @@ class StoppedClientsTest {
     }
 
     /** Sends a request and reads the first bytes of its answer, so that it has begun. */
-    private void ask(String path) throws IOException {
+    private void startRequest(String path) throws IOException {
         Socket plain = new Socket();
         plain.setReceiveBufferSize(4096);
         plain.connect(new java.net.InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));

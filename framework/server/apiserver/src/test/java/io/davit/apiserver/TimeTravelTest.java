@@ -39,7 +39,7 @@ class TimeTravelTest {
     }
 
     @Test
-    void anObjectIsShownAsItWasAtEachRevision() throws Exception {
+    void getsAnObjectAtEachRevision() throws Exception {
         long first = revision(write("POST", MAPS, map("a", "1")));
         long second = revision(write("PUT", MAPS + "/a", map("a", "2")));
 
@@ -49,7 +49,7 @@ class TimeTravelTest {
     }
 
     @Test
-    void betweenTwoRevisionsItIsAsTheFirstLeftIt() throws Exception {
+    void returnsTheEarlierStateBetweenRevisions() throws Exception {
         long first = revision(write("POST", MAPS, map("a", "1")));
         long between = revision(write("POST", MAPS, map("b", "1")));
         write("PUT", MAPS + "/a", map("a", "2"));
@@ -58,7 +58,7 @@ class TimeTravelTest {
     }
 
     @Test
-    void theRevisionBeforeAnObjectsOwnLeadsToItsPreviousState() throws Exception {
+    void thePrecedingRevisionHasThePreviousState() throws Exception {
         long first = revision(write("POST", MAPS, map("a", "1")));
         write("POST", MAPS, map("b", "1"));
         long second = revision(write("PUT", MAPS + "/a", map("a", "2")));
@@ -71,19 +71,19 @@ class TimeTravelTest {
     }
 
     @Test
-    void aDeletedObjectIsThereBeforeItsDeletionOnly() throws Exception {
-        long made = revision(write("POST", MAPS, map("a", "1")));
+    void aDeletedObjectExistsOnlyBeforeItsDeletion() throws Exception {
+        long created = revision(write("POST", MAPS, map("a", "1")));
         write("DELETE", MAPS + "/a", "");
         long after = revision(write("POST", MAPS, map("b", "1")));
 
-        assertThat(at(MAPS + "/a", made).at("/data/v").asString()).isEqualTo("1");
+        assertThat(at(MAPS + "/a", created).at("/data/v").asString()).isEqualTo("1");
         HttpResponse<String> gone = read(MAPS + "/a", after);
         assertThat(gone.statusCode()).isEqualTo(404);
         assertThat(gone.body()).contains("configmaps \\\"a\\\" not found");
     }
 
     @Test
-    void listsShowTheSameMoment() throws Exception {
+    void listsAtAPastRevision() throws Exception {
         write("POST", MAPS, map("a", "1"));
         long both = revision(write("POST", MAPS, map("b", "1")));
         write("PUT", MAPS + "/a", map("a", "2"));
@@ -95,33 +95,33 @@ class TimeTravelTest {
     }
 
     @Test
-    void pagesOfAListAreOfOneMoment() throws Exception {
+    void listPagesShareOneRevision() throws Exception {
         write("POST", MAPS, map("a", "1"));
         long both = revision(write("POST", MAPS, map("b", "1")));
         write("PUT", MAPS + "/b", map("b", "2"));
 
-        JsonNode first = parsed(read(MAPS + "?limit=1", both));
+        JsonNode first = parse(read(MAPS + "?limit=1", both));
         String token = first.at("/metadata/continue").asString();
-        JsonNode second = parsed(server.send("GET", MAPS + "?limit=1&continue=" + token, "", LocalServer.ADMIN));
+        JsonNode second = parse(server.send("GET", MAPS + "?limit=1&continue=" + token, "", LocalServer.ADMIN));
         assertThat(values(first)).containsExactly("1");
         assertThat(values(second)).containsExactly("1");
         assertThat(second.at("/metadata/continue").asString("")).isEmpty();
     }
 
     @Test
-    void tablesAndMetadataTravelToo() throws Exception {
+    void servesTablesAndMetadataAtPastRevisions() throws Exception {
         long first = revision(write("POST", MAPS, map("a", "1")));
         write("PUT", MAPS + "/a", map("a", "2").replace("\"v\"", "\"v\":\"1\",\"w\""));
 
         assertThat(read(MAPS + "/a", first, TABLE).body()).contains("\"cells\":[\"a\",1,");
         assertThat(read(MAPS, first, TABLE).body()).contains("\"cells\":[\"a\",1,");
-        JsonNode metadata = parsed(read(MAPS + "/a", first, METADATA));
+        JsonNode metadata = parse(read(MAPS + "/a", first, METADATA));
         assertThat(metadata.get("kind").asString()).isEqualTo("PartialObjectMetadata");
         assertThat(revision(metadata)).isEqualTo(first);
     }
 
     @Test
-    void theScaleOfThePastIsOfThePast() throws Exception {
+    void servesTheScaleAtPastRevisions() throws Exception {
         String sets = "/apis/apps/v1/namespaces/default/replicasets";
         String set = """
                 {"metadata":{"name":"r"},"spec":{"replicas":%d,"selector":{"matchLabels":{"a":"b"}},\
@@ -133,7 +133,7 @@ class TimeTravelTest {
     }
 
     @Test
-    void customResourcesTravelAsWell() throws Exception {
+    void servesCustomResourcesAtPastRevisions() throws Exception {
         write("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", """
                 {"metadata":{"name":"jars.example.com"},"spec":{"group":"example.com","scope":"Cluster",\
                 "names":{"plural":"jars","singular":"jar","kind":"Jar"},"versions":[{"name":"v1","served":true,"storage":true,\
@@ -149,22 +149,22 @@ class TimeTravelTest {
     }
 
     @Test
-    void whatIsCompactedHasExpired() throws Exception {
+    void compactedRevisionsAreExpired() throws Exception {
         long first = revision(write("POST", MAPS, map("a", "1")));
         long second = revision(write("PUT", MAPS + "/a", map("a", "2")));
         server.store().compact(first);
 
-        HttpResponse<String> refused = read(MAPS + "/a", first);
-        assertThat(refused.statusCode()).isEqualTo(410);
-        assertThat(parsed(refused).get("reason").asString()).isEqualTo("Expired");
-        assertThat(parsed(refused).get("message").asString())
+        HttpResponse<String> rejected = read(MAPS + "/a", first);
+        assertThat(rejected.statusCode()).isEqualTo(410);
+        assertThat(parse(rejected).get("reason").asString()).isEqualTo("Expired");
+        assertThat(parse(rejected).get("message").asString())
                 .isEqualTo("too old resource version: " + first + " (" + second + ")");
         assertThat(read(MAPS, first).statusCode()).isEqualTo(410);
         assertThat(at(MAPS + "/a", second).at("/data/v").asString()).isEqualTo("2");
     }
 
     @Test
-    void aPageThatComesTooLateSaysHowTheListGoesOn() throws Exception {
+    void anExpiredPageReturnsANewContinueToken() throws Exception {
         long first = revision(write("POST", MAPS, map("a", "1")));
         for (String name : List.of("b", "c", "d")) {
             write("POST", MAPS, map(name, name));
@@ -174,12 +174,12 @@ class TimeTravelTest {
 
         HttpResponse<String> late = server.send("GET", next + token(first, "a"), "", LocalServer.ADMIN);
         assertThat(late.statusCode()).isEqualTo(410);
-        assertThat(parsed(late).get("reason").asString()).isEqualTo("Expired");
+        assertThat(parse(late).get("reason").asString()).isEqualTo("Expired");
 
         List<String> rest = new ArrayList<>();
-        String token = parsed(late).at("/metadata/continue").asString();
+        String token = parse(late).at("/metadata/continue").asString();
         while (!token.isEmpty()) {
-            JsonNode page = parsed(server.send("GET", next + token, "", LocalServer.ADMIN));
+            JsonNode page = parse(server.send("GET", next + token, "", LocalServer.ADMIN));
             rest.addAll(values(page));
             token = page.at("/metadata/continue").asString("");
         }
@@ -192,11 +192,11 @@ class TimeTravelTest {
     }
 
     @Test
-    void theFutureIsNotWaitedForLong() throws Exception {
-        HttpResponse<String> refused = read(MAPS + "/a", 4_000_000_000L);
+    void aFutureRevisionTimesOutQuickly() throws Exception {
+        HttpResponse<String> rejected = read(MAPS + "/a", 4_000_000_000L);
 
-        assertThat(refused.statusCode()).isEqualTo(504);
-        assertThat(parsed(refused).at("/details/causes/0/reason").asString()).isEqualTo("ResourceVersionTooLarge");
+        assertThat(rejected.statusCode()).isEqualTo(504);
+        assertThat(parse(rejected).at("/details/causes/0/reason").asString()).isEqualTo("ResourceVersionTooLarge");
     }
 
     @ParameterizedTest
@@ -210,11 +210,11 @@ class TimeTravelTest {
                 "resourceVersion=1&resourceVersionMatch=exact | resourceVersionMatch: Unsupported value: \"exact\":"
                         + " supported values: \"Exact\", \"NotOlderThan\", \"\"",
             })
-    void optionsThatDoNotFitAreABadRequestWithItsCauses(String query, String text) throws Exception {
-        HttpResponse<String> refused = server.send("GET", MAPS + "/a?" + query, "", LocalServer.ADMIN);
+    void invalidOptionsAreABadRequestWithCauses(String query, String text) throws Exception {
+        HttpResponse<String> rejected = server.send("GET", MAPS + "/a?" + query, "", LocalServer.ADMIN);
 
-        JsonNode status = parsed(refused);
-        assertThat(refused.statusCode()).isEqualTo(400);
+        JsonNode status = parse(rejected);
+        assertThat(rejected.statusCode()).isEqualTo(400);
         assertThat(status.get("message").asString()).isEqualTo("GetOptions.meta.k8s.io \"\" is invalid: " + text);
         assertThat(status.at("/details/causes/0/field").asString()).isEqualTo("resourceVersionMatch");
     }
@@ -227,15 +227,15 @@ class TimeTravelTest {
     }
 
     private ObjectNode write(String method, String path, String body) throws Exception {
-        HttpResponse<String> answer = server.send(method, path, body, LocalServer.ADMIN);
-        assertThat(answer.statusCode()).as(answer.body()).isIn(200, 201);
-        return parsed(answer);
+        HttpResponse<String> response = server.send(method, path, body, LocalServer.ADMIN);
+        assertThat(response.statusCode()).as(response.body()).isIn(200, 201);
+        return parse(response);
     }
 
     private JsonNode at(String path, long revision) throws Exception {
-        HttpResponse<String> answer = read(path, revision);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return parsed(answer);
+        HttpResponse<String> response = read(path, revision);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return parse(response);
     }
 
     private HttpResponse<String> read(String path, long revision) throws Exception {
@@ -249,8 +249,8 @@ class TimeTravelTest {
                 .build());
     }
 
-    private static ObjectNode parsed(HttpResponse<String> answer) {
-        return Json.parseObject(answer.body().getBytes(StandardCharsets.UTF_8));
+    private static ObjectNode parse(HttpResponse<String> response) {
+        return Json.parseObject(response.body().getBytes(StandardCharsets.UTF_8));
     }
 
     private static String map(String name, String value) {

@@ -60,15 +60,15 @@ public final class TlsServer implements AutoCloseable {
 
     /** How it is called as a webhook. */
     public WebhookTarget target() {
-        return new WebhookTarget(URI.create(url()), ClientTls.trusting(List.of(authority()), null), "");
+        return new WebhookTarget(URI.create(url()), ClientTls.trusting(List.of(ca()), null), "");
     }
 
-    public X509Certificate authority() {
+    public X509Certificate ca() {
         return keyring.authority();
     }
 
-    public String authorityPem() {
-        return Pem.certificates(List.of(authority()));
+    public String caPem() {
+        return Pem.certificates(List.of(ca()));
     }
 
     @Override

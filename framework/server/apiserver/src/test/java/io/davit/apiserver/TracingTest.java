@@ -27,22 +27,22 @@ class TracingTest {
     private static final String OTHER = "aaaabbbbccccdddd1111222233334444";
 
     private final List<byte[]> collected = new CopyOnWriteArrayList<>();
-    private final List<String> handedOn = new CopyOnWriteArrayList<>();
+    private final List<String> propagated = new CopyOnWriteArrayList<>();
 
     @Test
-    void continuesTheTracesOfClientsAndHandsThemOn() throws Exception {
+    void continuesAndPropagatesClientTraces() throws Exception {
         DisposableServer collector = collector();
         try (TlsServer webhook = new TlsServer(this::admit)) {
             try (LocalServer server = LocalServer.start(
                     options -> options.withTracing(new TracingSettings("127.0.0.1:" + collector.port(), 0)))) {
                 register(server, webhook);
-                HttpResponse<String> made = server.send(server.request(
+                HttpResponse<String> created = server.send(server.request(
                                 "/api/v1/namespaces/default/configmaps", LocalServer.ADMIN)
                         .header("traceparent", "00-" + TRACE + "-00f067aa0ba902b7-01")
                         .header("Content-Type", "application/json")
                         .POST(java.net.http.HttpRequest.BodyPublishers.ofString("{\"metadata\":{\"name\":\"traced\"}}"))
                         .build());
-                assertThat(made.statusCode()).as(made.body()).isEqualTo(201);
+                assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
                 server.send(server.request("/version", LocalServer.ALICE)
                         .header("traceparent", "00-" + OTHER + "-00f067aa0ba902b7-01")
                         .build());
@@ -56,7 +56,7 @@ class TracingTest {
                     .contains(raw(TRACE))
                     .as("only administrators may have each of their requests told of")
                     .doesNotContain(raw(OTHER));
-            assertThat(handedOn)
+            assertThat(propagated)
                     .singleElement()
                     .asString()
                     .startsWith("00-" + TRACE)
@@ -90,15 +90,15 @@ class TracingTest {
 
     private void admit(HttpExchange exchange) throws IOException {
         try (exchange) {
-            handedOn.add(exchange.getRequestHeaders().getFirst("traceparent"));
+            propagated.add(exchange.getRequestHeaders().getFirst("traceparent"));
             String uid = Json.parse(exchange.getRequestBody().readAllBytes())
                     .path("request")
                     .path("uid")
                     .asString("");
-            ObjectNode answer =
+            ObjectNode response =
                     Json.object().put("apiVersion", "admission.k8s.io/v1").put("kind", "AdmissionReview");
-            answer.putObject("response").put("uid", uid).put("allowed", true);
-            byte[] body = Json.bytes(answer);
+            response.putObject("response").put("uid", uid).put("allowed", true);
+            byte[] body = Json.bytes(response);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
         }
@@ -115,13 +115,12 @@ class TracingTest {
                 .put("url", webhook.url())
                 .put(
                         "caBundle",
-                        Base64.getEncoder()
-                                .encodeToString(webhook.authorityPem().getBytes(StandardCharsets.US_ASCII)));
-        HttpResponse<String> made = server.send(
+                        Base64.getEncoder().encodeToString(webhook.caPem().getBytes(StandardCharsets.US_ASCII)));
+        HttpResponse<String> created = server.send(
                 "POST",
                 "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
                 Json.text(configuration),
                 LocalServer.ADMIN);
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(201);
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
     }
 }

@@ -28,16 +28,16 @@ import org.junit.jupiter.api.Test;
 
 class WebhookCallsTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int CALLS = 20;
 
     private final Keyring ofClients = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
     private final List<Integer> ports = new CopyOnWriteArrayList<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
-    private final List<String> shown = new CopyOnWriteArrayList<>();
+    private final List<String> presented = new CopyOnWriteArrayList<>();
 
     @Test
-    void showWhoTheServerIsAndShareAConnection() throws IOException {
+    void presentsCredentialsAndReusesTheConnection() throws IOException {
         WebhookUsers users = new WebhookUsers(
                 Map.of("*", new WebhookUsers.User(ofClients.client("davit", List.of()), "Bearer secret")));
         try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(ofClients.authority()), this::answer);
@@ -46,20 +46,20 @@ class WebhookCallsTest {
 
             for (int call = 0; call < CALLS; call++) {
                 assertThat(webhooks.client(new Catalog(), "ValidatingAdmissionWebhook")
-                                .call(endpoint, Json.object().put("a", "question"), PATIENCE))
+                                .call(endpoint, Json.object().put("a", "question"), TIMEOUT))
                         .hasToString("{\"a\":\"question\"}");
             }
 
-            assertThat(shown).containsOnly("Bearer secret");
+            assertThat(presented).containsOnly("Bearer secret");
             assertThat(ports.stream().distinct()).hasSize(1);
             assertThatExceptionOfType(WebhookCallException.class)
                     .as("other calls are nobody's")
-                    .isThrownBy(() -> webhooks.client(new Catalog(), "").call(endpoint, Json.object(), PATIENCE));
+                    .isThrownBy(() -> webhooks.client(new Catalog(), "").call(endpoint, Json.object(), TIMEOUT));
         }
     }
 
     @Test
-    void goOnWhenAKeptConnectionWasClosed() throws IOException {
+    void reconnectsWhenAPooledConnectionIsClosed() throws IOException {
         HttpHandler onlyOnce = exchange -> {
             if (ports.contains(exchange.getRemoteAddress().getPort())) {
                 exchange.close();
@@ -70,21 +70,21 @@ class WebhookCallsTest {
         try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(), onlyOnce);
                 HttpWebhooks webhooks = new HttpWebhooks(Map.of())) {
             for (int call = 0; call < 3; call++) {
-                assertThat(webhooks.client(new Catalog(), "").call(endpoint(webhook), Json.object(), PATIENCE))
+                assertThat(webhooks.client(new Catalog(), "").call(endpoint(webhook), Json.object(), TIMEOUT))
                         .hasToString("{}");
             }
         }
     }
 
     @Test
-    void endInTimeWithoutAHandshake() throws IOException {
+    void timesOutWithoutAHandshake() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertTimesOut(new WebhookEndpoint("https://127.0.0.1:" + silent.getLocalPort(), null, ""));
         }
     }
 
     @Test
-    void endInTimeWithHalfAnAnswer() throws IOException {
+    void timesOutOnAPartialResponse() throws IOException {
         HttpHandler half = exchange -> {
             exchange.sendResponseHeaders(200, 2);
             exchange.getResponseBody().write('{');
@@ -110,7 +110,7 @@ class WebhookCallsTest {
                                             null,
                                             endpoint(webhook).caBundle()),
                                     Json.object(),
-                                    PATIENCE);
+                                    TIMEOUT);
                 } catch (WebhookCallException e) {
                     requests.add(e.message());
                 }
@@ -166,17 +166,17 @@ class WebhookCallsTest {
     }
 
     private static WebhookEndpoint endpoint(TlsServer webhook) {
-        byte[] trusted = webhook.authorityPem().getBytes(StandardCharsets.US_ASCII);
+        byte[] trusted = webhook.caPem().getBytes(StandardCharsets.US_ASCII);
         return new WebhookEndpoint(webhook.url(), null, Base64.getEncoder().encodeToString(trusted));
     }
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            byte[] question = exchange.getRequestBody().readAllBytes();
+            byte[] request = exchange.getRequestBody().readAllBytes();
             ports.add(exchange.getRemoteAddress().getPort());
-            shown.add(exchange.getRequestHeaders().getFirst("Authorization"));
-            exchange.sendResponseHeaders(200, question.length);
-            exchange.getResponseBody().write(question);
+            presented.add(exchange.getRequestHeaders().getFirst("Authorization"));
+            exchange.sendResponseHeaders(200, request.length);
+            exchange.getResponseBody().write(request);
         }
     }
 }

@@ -35,7 +35,7 @@ class WireTest {
     }
 
     @Test
-    void servesPathsHoweverTheyAreSpelled() throws Exception {
+    void servesEquivalentPathEncodings() throws Exception {
         assertThat(get("/api/v1/namespaces/default/configmaps//", TOKEN)).startsWith("HTTP/1.1 200");
         assertThat(get("/api/v1/namespaces/default/%63onfigmaps", TOKEN)).startsWith("HTTP/1.1 200");
         assertThat(get("/api/v1/namespaces/default%2Fconfigmaps", TOKEN)).startsWith("HTTP/1.1 200");
@@ -48,7 +48,7 @@ class WireTest {
     }
 
     @Test
-    void letsNoSpellingGetAroundAuthorization() throws Exception {
+    void noPathEncodingBypassesAuthorization() throws Exception {
         for (String path : List.of(
                 "//api/v1/secrets",
                 "/version/../api/v1/secrets",
@@ -61,10 +61,10 @@ class WireTest {
     }
 
     @Test
-    void takesNobodysWordForTheRequestTarget() throws Exception {
-        String answer = get("/api/v1/secrets", "Bearer alice-token\r\ndavit-request-target: /version");
+    void ignoresASpoofedRequestTarget() throws Exception {
+        String response = get("/api/v1/secrets", "Bearer alice-token\r\ndavit-request-target: /version");
 
-        assertThat(answer).startsWith("HTTP/1.1 403");
+        assertThat(response).startsWith("HTTP/1.1 403");
     }
 
     @Test

@@ -20,8 +20,8 @@ import java.util.function.ToDoubleFunction;
 public final class AdmissionBench {
 
     private static final String REVIEWED = "reviewed";
-    private static final Duration TURN = Duration.ofMillis(150);
-    private static final int TURNS = 45;
+    private static final Duration ROUND_DURATION = Duration.ofMillis(150);
+    private static final int ROUNDS = 45;
 
     /** One client alone would take minutes to warm up the server. */
     private static final int FIRST_CLIENTS = 16;
@@ -29,65 +29,65 @@ public final class AdmissionBench {
     private AdmissionBench() {}
 
     /** Medians in milliseconds. */
-    private record Turn(double through, double without, double trip) {}
+    private record Round(double withWebhook, double withoutWebhook, double roundTrip) {}
 
     /** Runs the benchmark and returns the result table. Prints a progress line for each step. */
     public static String run(BenchOptions options, PrintStream progress) throws IOException {
         try (WorkDirectory directory = new WorkDirectory()) {
-            Path authority = directory.path().resolve("webhook.crt");
+            Path caFile = directory.path().resolve("webhook.crt");
             List<String> command = new ArrayList<>(options.rawServer());
-            command.add(authority.toString());
+            command.add(caFile.toString());
             try (SecuredServer server = SecuredServer.start(options, directory.path(), "server", 1, List.of());
                     ServerProcess webhook =
                             ServerProcess.start(command, directory.path().resolve("webhook.err"));
                     LoadTarget direct = new LoadTarget(webhook.address(), "", null, 1, new ProcessUsage(List.of()))) {
-                register(server, webhook, authority);
+                register(server, webhook, caFile);
                 progress.println("  warming up");
                 server.creates(options.slice().multipliedBy(4), REVIEWED, FIRST_CLIENTS);
                 progress.println("  measuring");
-                List<Turn> turns = new ArrayList<>();
-                for (int i = 0; i < 2 * TURNS; i++) {
-                    turns.add(turn(server, direct));
+                List<Round> rounds = new ArrayList<>();
+                for (int i = 0; i < 2 * ROUNDS; i++) {
+                    rounds.add(runRound(server, direct));
                 }
-                return table(turns.subList(TURNS, turns.size()));
+                return table(rounds.subList(ROUNDS, rounds.size()));
             }
         }
     }
 
-    private static void register(SecuredServer server, ServerProcess webhook, Path authority) throws IOException {
+    private static void register(SecuredServer server, ServerProcess webhook, Path caFile) throws IOException {
         server.send("/api/v1/namespaces", "{\"metadata\":{\"name\":\"" + REVIEWED + "\"}}")
-                .block(LoadTarget.PATIENCE);
+                .block(LoadTarget.TIMEOUT);
         server.send("/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations", """
                 {"metadata":{"name":"bench"},"webhooks":[{"name":"bench.davit.io","sideEffects":"None","admissionReviewVersions":["v1"],\
                 "namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"%s"}},"clientConfig":{"url":"%s","caBundle":"%s"},\
                 "rules":[{"apiGroups":[""],"apiVersions":["v1"],"operations":["CREATE"],"resources":["configmaps"]}]}]}""".formatted(
                                 REVIEWED,
                                 webhook.address() + "/review",
-                                Base64.getEncoder().encodeToString(Files.readAllBytes(authority))))
-                .block(LoadTarget.PATIENCE);
+                                Base64.getEncoder().encodeToString(Files.readAllBytes(caFile))))
+                .block(LoadTarget.TIMEOUT);
     }
 
-    private static Turn turn(SecuredServer server, LoadTarget webhook) {
+    private static Round runRound(SecuredServer server, LoadTarget webhook) {
         String object = new String(Payload.configMap("one"), StandardCharsets.UTF_8);
         byte[] review = ("{\"uid\":\"1\"," + object.substring(1)).getBytes(StandardCharsets.UTF_8);
-        return new Turn(
-                server.creates(TURN, REVIEWED, 1).percentile(0.5),
-                server.creates(TURN, "default", 1).percentile(0.5),
-                ClosedLoopLoad.run(webhook.usage(), 1, TURN, client -> webhook.create("/echo/review", review))
+        return new Round(
+                server.creates(ROUND_DURATION, REVIEWED, 1).percentile(0.5),
+                server.creates(ROUND_DURATION, "default", 1).percentile(0.5),
+                ClosedLoopLoad.run(webhook.usage(), 1, ROUND_DURATION, client -> webhook.create("/echo/review", review))
                         .percentile(0.5));
     }
 
-    private static String table(List<Turn> turns) {
+    private static String table(List<Round> rounds) {
         return String.format(
                 Locale.ROOT,
                 "create through a webhook, 1 client: %.2f ms; without it %.2f, a round trip %.2f: %.2f ms more%n",
-                median(turns, Turn::through),
-                median(turns, Turn::without),
-                median(turns, Turn::trip),
-                median(turns, turn -> turn.through() - turn.without() - turn.trip()));
+                median(rounds, Round::withWebhook),
+                median(rounds, Round::withoutWebhook),
+                median(rounds, Round::roundTrip),
+                median(rounds, round -> round.withWebhook() - round.withoutWebhook() - round.roundTrip()));
     }
 
-    private static double median(List<Turn> turns, ToDoubleFunction<Turn> figure) {
-        return SecurityBench.median(turns.stream().mapToDouble(figure).toArray());
+    private static double median(List<Round> rounds, ToDoubleFunction<Round> metric) {
+        return SecurityBench.median(rounds.stream().mapToDouble(metric).toArray());
     }
 }

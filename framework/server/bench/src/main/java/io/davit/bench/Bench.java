@@ -32,13 +32,13 @@ public final class Bench {
     private static final int LISTERS = 4;
     private static final int FEW_WATCHERS = 100;
 
-    private static final Duration LONG_PATIENCE = Duration.ofMinutes(5);
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(5);
 
     private final BenchOptions options;
     private final PrintStream progress;
     private final Path directory;
     private final Figures davit = new Figures();
-    private final Figures beside = new Figures();
+    private final Figures baseline = new Figures();
     private @Nullable Figures peer;
     private String peerProblem = "";
 
@@ -79,8 +79,8 @@ public final class Bench {
         try (ServerProcess raw = startRaw();
                 LoadTarget rawTarget = new LoadTarget(
                         raw.address(), "raw", read(directory.resolve("raw.crt")), CONNECTIONS, raw.usage())) {
-            firstAnswer(rawTarget, "/bytes/2", raw, beside, Figure.READY_NEW);
-            copy(beside, Figure.READY_NEW, Figure.READY);
+            firstResponse(rawTarget, "/bytes/2", raw, baseline, Figure.READY_NEW);
+            copy(baseline, Figure.READY_NEW, Figure.READY);
             warmUpClient(raw, rawTarget);
             if (cold) {
                 measureCold(custom);
@@ -90,7 +90,7 @@ public final class Bench {
         }
         String kinds =
                 custom ? "the peer has no ConfigMaps: both servers got custom resources, and ran no controllers\n" : "";
-        return machine + kinds + ResultTable.of(davit, beside, peer) + peerProblem;
+        return machine + kinds + ResultTable.of(davit, baseline, peer) + peerProblem;
     }
 
     /** Warms up the client, so that its JIT compilation does not penalize only the first server. */
@@ -135,7 +135,7 @@ public final class Bench {
         String token = createToken();
         try (ServerProcess server = startMeasured(custom);
                 LoadTarget target = target(server, token)) {
-            firstAnswer(target, "/api/v1/namespaces", server, davit, Figure.READY_NEW);
+            firstResponse(target, "/api/v1/namespaces", server, davit, Figure.READY_NEW);
             settle();
             Turns turns = new Turns(options.peer() == null ? 1 : 2);
             Suite suite = new Suite(target, samples, options, options.objects(), turns, progress, () -> 0);
@@ -154,32 +154,32 @@ public final class Bench {
         measureDefinitions(token);
         try (ServerProcess server = startMeasured(custom);
                 LoadTarget target = target(server, token)) {
-            firstAnswer(target, "/api/v1/namespaces", server, davit, Figure.READY_NEW);
+            firstResponse(target, "/api/v1/namespaces", server, davit, Figure.READY_NEW);
             settle();
-            davit.put(Figure.MEMORY_IDLE, server.usage().memory() / 1e6);
-            beside.put(Figure.MEMORY_IDLE, raw.usage().memory() / 1e6);
+            davit.put(Figure.MEMORY_IDLE, server.usage().residentBytes() / 1e6);
+            baseline.put(Figure.MEMORY_IDLE, raw.usage().residentBytes() / 1e6);
             Turns turns = new Turns(options.peer() == null ? 1 : 2);
             Suite suite = new Suite(
                     target, samples, options, options.objects(), turns, progress, () -> Heap.live(server.pid()));
             Figures measured = runWithPeer(suite, samples, turns, Suite::run);
             for (Figure figure : Figure.values()) {
                 measured.get(figure).ifPresent(value -> davit.put(figure, value));
-                suite.beforeFill().get(figure).ifPresent(value -> beside.put(figure, value));
+                suite.beforeFill().get(figure).ifPresent(value -> baseline.put(figure, value));
             }
             davit.put(
                     Figure.LONGEST_STOP,
-                    GcPauses.longest(read(directory.resolve("gc.log")).lines()));
+                    GcPauses.maxPauseMillis(read(directory.resolve("gc.log")).lines()));
             double bytesPerObject = davit.get(Figure.LIST_SIZE).orElseThrow() * 1e6 / suite.objects();
-            beside.put(Figure.MEMORY_OBJECT, bytesPerObject);
+            baseline.put(Figure.MEMORY_OBJECT, bytesPerObject);
         }
         progress.println("  restarting with all objects");
         try (ServerProcess server = startMeasured(custom);
                 LoadTarget target = target(server, token)) {
-            target.read(samples.collection()).block(LONG_PATIENCE);
+            target.read(samples.collection()).block(LONG_TIMEOUT);
             settle();
-            davit.put(Figure.MEMORY_RESTARTED, server.usage().memory() / 1e6);
+            davit.put(Figure.MEMORY_RESTARTED, server.usage().residentBytes() / 1e6);
         }
-        measureBeside(raw, rawTarget, (int) beside.get(Figure.MEMORY_OBJECT).orElseThrow());
+        measureBaseline(raw, rawTarget, (int) baseline.get(Figure.MEMORY_OBJECT).orElseThrow());
     }
 
     private Figures runWithPeer(Suite suite, SampleObjects samples, Turns turns, Consumer<Suite> load) {
@@ -205,7 +205,7 @@ public final class Bench {
             new LargeCrds().create(target, options.definitions());
             settle();
             settle(); // the garbage collector first waits for the process to be idle
-            davit.put(Figure.MEMORY_DEFINITIONS, server.usage().memory() / 1e6);
+            davit.put(Figure.MEMORY_DEFINITIONS, server.usage().residentBytes() / 1e6);
             davit.put(Figure.DEFINITIONS, options.definitions());
         }
     }
@@ -218,7 +218,7 @@ public final class Bench {
             try (ServerProcess server = startDavit(directory.resolve("restarted"));
                     LoadTarget target = target(server, token)) {
                 Figures once = new Figures();
-                firstAnswer(target, "/api/v1/namespaces", server, once, Figure.READY);
+                firstResponse(target, "/api/v1/namespaces", server, once, Figure.READY);
                 if (start >= 0) {
                     seconds[start] = once.get(Figure.READY).orElseThrow();
                 }
@@ -228,70 +228,70 @@ public final class Bench {
         davit.put(Figure.READY, seconds[seconds.length / 2]);
     }
 
-    private void measureBeside(ServerProcess raw, LoadTarget target, int objectBytes) {
+    private void measureBaseline(ServerProcess raw, LoadTarget target, int objectBytes) {
         progress.println("beside it");
         progress.println("  raw server");
         String object = "/bytes/" + objectBytes;
         ClosedLoopLoad.run(raw.usage(), CLIENTS, options.slice(), client -> target.get(object));
         LoadResult get = ClosedLoopLoad.run(raw.usage(), CLIENTS, options.slice(), client -> target.get(object));
-        beside.put(Figure.GET_RATE, get.perSecond());
-        beside.put(Figure.GET_CPU, get.perCpuSecond());
-        beside.put(Figure.GET_P50, get.percentile(0.5));
-        beside.put(Figure.GET_P99, get.percentile(0.99));
+        baseline.put(Figure.GET_RATE, get.perSecond());
+        baseline.put(Figure.GET_CPU, get.perCpuSecond());
+        baseline.put(Figure.GET_P50, get.percentile(0.5));
+        baseline.put(Figure.GET_P99, get.percentile(0.99));
         byte[] sent = Payload.configMap("object-0000000");
-        beside.put(
+        baseline.put(
                 Figure.CREATE_CPU,
                 ClosedLoopLoad.run(raw.usage(), CLIENTS, options.slice(), client -> target.create("/echo", sent))
                         .perCpuSecond());
         String page = "/bytes/" + 500L * objectBytes;
         LoadResult pages = ClosedLoopLoad.run(raw.usage(), LISTERS, options.slice(), client -> target.get(page));
-        beside.put(Figure.LIST_PAGES, pages.perSecond());
-        beside.put(Figure.LIST_PAGES_CPU, pages.perCpuSecond());
-        String everything = "/bytes/" + (long) (davit.get(Figure.LIST_SIZE).orElseThrow() * 1e6);
-        beside.put(
+        baseline.put(Figure.LIST_PAGES, pages.perSecond());
+        baseline.put(Figure.LIST_PAGES_CPU, pages.perCpuSecond());
+        String fullListPath = "/bytes/" + (long) (davit.get(Figure.LIST_SIZE).orElseThrow() * 1e6);
+        baseline.put(
                 Figure.LIST_ALL,
-                ClosedLoopLoad.run(raw.usage(), 1, options.slice(), client -> target.read(everything))
+                ClosedLoopLoad.run(raw.usage(), 1, options.slice(), client -> target.read(fullListPath))
                         .percentile(0));
         byte[] line = (new String(sent, StandardCharsets.UTF_8) + "\n").getBytes(StandardCharsets.UTF_8);
-        beside.put(
+        baseline.put(
                 Figure.WATCH_EMPTY_CPU,
                 fanout(target, FEW_WATCHERS, options.slice().dividedBy(2), line).cpuMicrosPerDelivery());
-        FanoutFigures.put(beside, fanout(target, options.watchers(), options.slice(), line));
-        beside.put(Figure.MEMORY_LOADED, raw.usage().memory() / 1e6);
+        FanoutFigures.put(baseline, fanout(target, options.watchers(), options.slice(), line));
+        baseline.put(Figure.MEMORY_LOADED, raw.usage().residentBytes() / 1e6);
         progress.println("  fsync baseline");
         byte[] entry = new byte[objectBytes];
-        beside.put(
+        baseline.put(
                 Figure.CREATE_1,
                 FsyncBaseline.run(directory, entry, 1, options.slice()).perSecond());
-        beside.put(
+        baseline.put(
                 Figure.CREATE_16,
                 FsyncBaseline.run(directory, entry, CLIENTS, options.slice()).perSecond());
-        beside.put(
+        baseline.put(
                 Figure.FILL,
                 FsyncBaseline.run(directory, entry, CONNECTIONS, options.slice())
                         .perSecond());
-        besideItself(Figure.GET_HTTP2_RATE, Figure.GET_RATE);
-        besideItself(Figure.GET_HTTP2_CPU, Figure.GET_CPU);
-        besideItself(Figure.GET_FULL_RATE, Figure.GET_RATE);
-        besideItself(Figure.GET_FULL_CPU, Figure.GET_CPU);
-        besideItself(Figure.CREATE_FULL_16, Figure.CREATE_16);
-        besideItself(Figure.CREATE_FULL_1, Figure.CREATE_1);
-        besideItself(Figure.CREATE_FULL_CPU, Figure.CREATE_CPU);
-        besideItself(Figure.WATCH_FULL_CPU, Figure.WATCH_EMPTY_CPU);
-        besideItself(Figure.APPLY_16, Figure.UPDATE_16);
-        besideItself(Figure.APPLY_CPU, Figure.UPDATE_CPU);
-        beside.get(Figure.CREATE_16).ifPresent(value -> beside.put(Figure.UPDATE_16, value));
-        beside.get(Figure.CREATE_CPU).ifPresent(value -> beside.put(Figure.UPDATE_CPU, value));
-        besideItself(Figure.CREATE_RULED, Figure.CREATE_UNRULED);
-        besideItself(Figure.LIST_TABLE, Figure.LIST_ALL);
-        besideItself(Figure.LIST_PROTOBUF, Figure.LIST_ALL);
-        besideItself(Figure.MEMORY_RESTARTED, Figure.MEMORY_LOADED);
-        besideItself(Figure.MEMORY_DEFINITIONS, Figure.MEMORY_IDLE);
+        useAsBaseline(Figure.GET_HTTP2_RATE, Figure.GET_RATE);
+        useAsBaseline(Figure.GET_HTTP2_CPU, Figure.GET_CPU);
+        useAsBaseline(Figure.GET_FULL_RATE, Figure.GET_RATE);
+        useAsBaseline(Figure.GET_FULL_CPU, Figure.GET_CPU);
+        useAsBaseline(Figure.CREATE_FULL_16, Figure.CREATE_16);
+        useAsBaseline(Figure.CREATE_FULL_1, Figure.CREATE_1);
+        useAsBaseline(Figure.CREATE_FULL_CPU, Figure.CREATE_CPU);
+        useAsBaseline(Figure.WATCH_FULL_CPU, Figure.WATCH_EMPTY_CPU);
+        useAsBaseline(Figure.APPLY_16, Figure.UPDATE_16);
+        useAsBaseline(Figure.APPLY_CPU, Figure.UPDATE_CPU);
+        baseline.get(Figure.CREATE_16).ifPresent(value -> baseline.put(Figure.UPDATE_16, value));
+        baseline.get(Figure.CREATE_CPU).ifPresent(value -> baseline.put(Figure.UPDATE_CPU, value));
+        useAsBaseline(Figure.CREATE_RULED, Figure.CREATE_UNRULED);
+        useAsBaseline(Figure.LIST_TABLE, Figure.LIST_ALL);
+        useAsBaseline(Figure.LIST_PROTOBUF, Figure.LIST_ALL);
+        useAsBaseline(Figure.MEMORY_RESTARTED, Figure.MEMORY_LOADED);
+        useAsBaseline(Figure.MEMORY_DEFINITIONS, Figure.MEMORY_IDLE);
     }
 
     /** Uses another of Davit's figures as the baseline. */
-    private void besideItself(Figure figure, Figure other) {
-        davit.get(other).ifPresent(value -> beside.put(figure, value));
+    private void useAsBaseline(Figure figure, Figure other) {
+        davit.get(other).ifPresent(value -> baseline.put(figure, value));
     }
 
     private static Fanout.Result fanout(LoadTarget target, int watchers, Duration time, byte[] line) {
@@ -340,17 +340,17 @@ public final class Bench {
 
     private LoadTarget target(ServerProcess server, String token) {
         return new LoadTarget(
-                server.address(), token, authority(directory.resolve("kubeconfig")), CONNECTIONS, server.usage());
+                server.address(), token, caData(directory.resolve("kubeconfig")), CONNECTIONS, server.usage());
     }
 
-    private static void firstAnswer(
+    private static void firstResponse(
             LoadTarget target, String path, ServerProcess server, Figures figures, Figure figure) {
-        target.get(path).block(LoadTarget.PATIENCE);
+        target.get(path).block(LoadTarget.TIMEOUT);
         figures.put(figure, (System.nanoTime() - server.startedAt()) / 1e9);
     }
 
     /** Returns the CA certificate in a kubeconfig. */
-    private static @Nullable String authority(Path kubeconfig) {
+    private static @Nullable String caData(Path kubeconfig) {
         String key = "certificate-authority-data:";
         return read(kubeconfig)
                 .lines()

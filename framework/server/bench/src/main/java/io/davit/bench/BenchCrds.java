@@ -18,10 +18,10 @@ final class BenchCrds {
                 {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition","metadata":{"name":"%1$s.%2$s"},\
                 "spec":{"group":"%2$s","scope":"Namespaced","names":{"plural":"%1$s","kind":"%3$s"},"versions":[{"name":"v1",\
                 "served":true,"storage":true,"schema":{"openAPIV3Schema":%4$s}}]}}""".formatted(plural(kind), group, kind, schema);
-        target.create(COLLECTION, definition.getBytes(StandardCharsets.UTF_8)).block(LoadTarget.PATIENCE);
+        target.create(COLLECTION, definition.getBytes(StandardCharsets.UTF_8)).block(LoadTarget.TIMEOUT);
         target.get(collection(group, kind, "default"))
                 .retryWhen(Retry.fixedDelay(1000, Duration.ofMillis(10)))
-                .block(LoadTarget.PATIENCE);
+                .block(LoadTarget.TIMEOUT);
     }
 
     static String path(String group, String kind) {

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 final class CelRuleLoad {
 
     private static final int RULES = 10;
-    private static final int TURNS = 5;
+    private static final int ROUNDS = 5;
     private static final List<String> KINDS = List.of("Plain", "Ruled");
     private static final String FILL = "0123456789abcdef".repeat(60);
 
     private final LoadTarget target;
     private final String namespace;
     private final String group;
-    private final AtomicInteger made = new AtomicInteger();
+    private final AtomicInteger created = new AtomicInteger();
 
     CelRuleLoad(LoadTarget target, SampleObjects samples) {
         this.target = target;
@@ -36,14 +36,14 @@ final class CelRuleLoad {
     void run(Figures figures, int clients, Duration slice) {
         define("Plain", 0);
         define("Ruled", RULES);
-        Duration turn = slice.dividedBy(TURNS);
+        Duration roundDuration = slice.dividedBy(ROUNDS);
         create("Plain", clients, slice.dividedBy(2));
         create("Ruled", clients, slice.dividedBy(2));
         List<Double> plain = new ArrayList<>();
         List<Double> ruled = new ArrayList<>();
-        for (int i = 0; i < TURNS; i++) {
-            plain.add(create("Plain", clients, turn));
-            ruled.add(create("Ruled", clients, turn));
+        for (int i = 0; i < ROUNDS; i++) {
+            plain.add(create("Plain", clients, roundDuration));
+            ruled.add(create("Ruled", clients, roundDuration));
         }
         figures.put(Figure.CREATE_UNRULED, median(plain));
         figures.put(Figure.CREATE_RULED, median(ruled));
@@ -70,7 +70,7 @@ final class CelRuleLoad {
     private byte[] object(String kind) {
         return """
                 {"apiVersion":"%s/v1","kind":"%s","metadata":{"name":"object-%d"},\
-                "spec":{"replicas":3,"image":"registry.example.com/app:1.0","ports":[80,443],"tags":{"tier":"a"},"text":"%s"}}""".formatted(group, kind, made.getAndIncrement(), FILL).getBytes(StandardCharsets.UTF_8);
+                "spec":{"replicas":3,"image":"registry.example.com/app:1.0","ports":[80,443],"tags":{"tier":"a"},"text":"%s"}}""".formatted(group, kind, created.getAndIncrement(), FILL).getBytes(StandardCharsets.UTF_8);
     }
 
     private void define(String kind, int rules) {

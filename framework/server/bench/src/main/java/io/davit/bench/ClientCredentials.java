@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param token a bearer token; empty for none
  * @param certificate the client certificate; null for none
- * @param authority the PEM certificates to trust; null trusts any server
+ * @param caData the PEM certificates to trust; null trusts any server
  */
 public record ClientCredentials(
         String token,
         @Nullable Credential certificate,
-        @Nullable String authority) {}
+        @Nullable String caData) {}

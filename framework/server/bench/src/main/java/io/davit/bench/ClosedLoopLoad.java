@@ -36,40 +36,40 @@ final class ClosedLoopLoad {
                                 latencies,
                                 failure),
                         clients)
-                .blockLast(time.plus(LoadTarget.PATIENCE));
+                .blockLast(time.plus(LoadTarget.TIMEOUT));
         rethrow(failure.get());
-        Duration taken = Duration.ofNanos(System.nanoTime() - start);
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
         Duration cpu = usage.cpu().minus(cpuBefore);
         long[] nanos = latencies.stream()
                 .flatMap(List::stream)
                 .mapToLong(Long::longValue)
                 .toArray();
-        return new LoadResult(nanos.length, taken, cpu, nanos);
+        return new LoadResult(nanos.length, elapsed, cpu, nanos);
     }
 
     private static Mono<Void> client(
-            BooleanSupplier goOn,
+            BooleanSupplier shouldContinue,
             Supplier<Mono<?>> request,
             ConcurrentLinkedQueue<List<Long>> latencies,
             AtomicReference<@Nullable Throwable> failure) {
-        List<Long> mine = new ArrayList<>();
-        latencies.add(mine);
+        List<Long> samples = new ArrayList<>();
+        latencies.add(samples);
         return Mono.defer(() -> {
-                    long asked = System.nanoTime();
-                    return request.get().then(Mono.<Void>fromRunnable(() -> mine.add(System.nanoTime() - asked)));
+                    long sentAt = System.nanoTime();
+                    return request.get().then(Mono.<Void>fromRunnable(() -> samples.add(System.nanoTime() - sentAt)));
                 })
                 .onErrorResume(thrown -> {
                     failure.compareAndSet(null, thrown);
                     return Mono.empty();
                 })
-                .repeat(goOn)
+                .repeat(shouldContinue)
                 .then();
     }
 
     private static void rethrow(@Nullable Throwable failure) {
         switch (failure) {
             case null -> {}
-            case BenchException said -> throw said;
+            case BenchException exception -> throw exception;
             default -> throw new BenchException("a request failed: " + failure, failure);
         }
     }

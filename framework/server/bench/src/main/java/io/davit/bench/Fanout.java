@@ -30,7 +30,7 @@ final class Fanout {
     private static final byte NEWLINE = '\n';
 
     /** The number of concurrent TLS handshakes. Thousands at once would time out. */
-    private static final int STEP = 50;
+    private static final int HANDSHAKE_CONCURRENCY = 50;
 
     private Fanout() {}
 
@@ -58,22 +58,22 @@ final class Fanout {
     static Result run(LoadTarget target, String watchPath, int watchers, Duration time, IntFunction<Mono<Void>> write) {
         int events = (int) Math.max(1, time.toMillis() * EVENTS_PER_SECOND / 1000);
         Arrivals arrivals = new Arrivals(events, watchers);
-        long memoryBefore = target.usage().memory();
+        long memoryBefore = target.usage().residentBytes();
         ConnectionProvider connections = LoadTarget.connections("watchers", watchers);
         Disposable.Composite streams = Disposables.composite();
         try {
             HttpClient client = target.client(connections);
             for (int watcher = 1; watcher <= watchers; watcher++) {
                 streams.add(watch(client, watchPath, arrivals));
-                if (watcher % STEP == 0 || watcher == watchers) {
+                if (watcher % HANDSHAKE_CONCURRENCY == 0 || watcher == watchers) {
                     arrivals.awaitOpen(watcher);
                 }
             }
-            long memory = Math.max(0, target.usage().memory() - memoryBefore) / watchers;
+            long memory = Math.max(0, target.usage().residentBytes() - memoryBefore) / watchers;
             return measure(target, arrivals, events, watchers, write, memory);
         } finally {
             streams.dispose();
-            connections.disposeLater().block(LoadTarget.PATIENCE);
+            connections.disposeLater().block(LoadTarget.TIMEOUT);
         }
     }
 
@@ -87,15 +87,15 @@ final class Fanout {
         Duration cpuBefore = target.usage().cpu();
         long start = System.nanoTime();
         for (int event = 0; event < events; event++) {
-            arrivals.sent(event);
-            write.apply(event).block(LoadTarget.PATIENCE);
-            pause(start + (event + 1) * TimeUnit.SECONDS.toNanos(1) / EVENTS_PER_SECOND);
+            arrivals.recordSend(event);
+            write.apply(event).block(LoadTarget.TIMEOUT);
+            sleepUntil(start + (event + 1) * TimeUnit.SECONDS.toNanos(1) / EVENTS_PER_SECOND);
         }
         arrivals.awaitAll();
-        Duration taken = Duration.ofNanos(System.nanoTime() - start);
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
         Duration cpu = target.usage().cpu().minus(cpuBefore);
         return new Result(
-                new LoadResult(events, taken, cpu, arrivals.toTheLast()),
+                new LoadResult(events, elapsed, cpu, arrivals.toTheLast()),
                 (long) events * watchers,
                 arrivals.delivered(),
                 memory);
@@ -113,7 +113,7 @@ final class Fanout {
                     arrivals.opened();
                     return body.doOnNext(part -> countLines(part, lines, arrivals));
                 })
-                .subscribe(part -> {}, arrivals::failed);
+                .subscribe(part -> {}, arrivals::recordFailure);
     }
 
     private static void countLines(ByteBuf part, AtomicInteger lines, Arrivals arrivals) {
@@ -122,12 +122,12 @@ final class Fanout {
         for (int at = part.indexOf(part.readerIndex(), end, NEWLINE);
                 at >= 0;
                 at = part.indexOf(at + 1, end, NEWLINE)) {
-            arrivals.arrived(lines.getAndIncrement(), now);
+            arrivals.recordArrival(lines.getAndIncrement(), now);
         }
     }
 
     /** Sleeps until the next write is due, to pace the load. */
-    private static void pause(long until) {
+    private static void sleepUntil(long until) {
         long left = until - System.nanoTime();
         if (left > 0) {
             LockSupport.parkNanos(left);
@@ -138,8 +138,8 @@ final class Fanout {
     private static final class Arrivals {
 
         private final int watchers;
-        private final long[] sent;
-        private final AtomicLongArray last;
+        private final long[] sendTimes;
+        private final AtomicLongArray lastArrivals;
         private final AtomicIntegerArray counts;
         private final AtomicLong delivered = new AtomicLong();
         private final Semaphore opened = new Semaphore(0);
@@ -148,8 +148,8 @@ final class Fanout {
 
         Arrivals(int events, int watchers) {
             this.watchers = watchers;
-            this.sent = new long[events];
-            this.last = new AtomicLongArray(events);
+            this.sendTimes = new long[events];
+            this.lastArrivals = new AtomicLongArray(events);
             this.counts = new AtomicIntegerArray(events);
             this.missing = new CountDownLatch(events);
         }
@@ -158,22 +158,22 @@ final class Fanout {
             opened.release();
         }
 
-        void sent(int event) {
-            sent[event] = System.nanoTime();
+        void recordSend(int event) {
+            sendTimes[event] = System.nanoTime();
         }
 
-        void arrived(int event, long when) {
-            if (event >= sent.length) {
+        void recordArrival(int event, long time) {
+            if (event >= sendTimes.length) {
                 return;
             }
             delivered.incrementAndGet();
-            last.accumulateAndGet(event, when, Math::max);
+            lastArrivals.accumulateAndGet(event, time, Math::max);
             if (counts.incrementAndGet(event) == watchers) {
                 missing.countDown();
             }
         }
 
-        void failed(Throwable thrown) {
+        void recordFailure(Throwable thrown) {
             failure.compareAndSet(null, thrown);
             opened.release(watchers);
         }
@@ -182,7 +182,7 @@ final class Fanout {
         void awaitOpen(int count) {
             boolean all;
             try {
-                all = opened.tryAcquire(count, LoadTarget.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                all = opened.tryAcquire(count, LoadTarget.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new BenchException("interrupted", e);
@@ -193,7 +193,7 @@ final class Fanout {
             }
             if (!all) {
                 throw new BenchException("only " + opened.availablePermits() + " of " + count
-                        + " watches opened within " + LoadTarget.PATIENCE.toSeconds() + " s");
+                        + " watches opened within " + LoadTarget.TIMEOUT.toSeconds() + " s");
             }
             opened.release(count);
         }
@@ -208,14 +208,14 @@ final class Fanout {
         }
 
         long[] toTheLast() {
-            long[] nanos = new long[sent.length];
-            Arrays.setAll(nanos, event -> Math.max(0, last.get(event) - sent[event]));
+            long[] nanos = new long[sendTimes.length];
+            Arrays.setAll(nanos, event -> Math.max(0, lastArrivals.get(event) - sendTimes[event]));
             return nanos;
         }
 
         private static void await(CountDownLatch latch) {
             try {
-                if (!latch.await(LoadTarget.PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+                if (!latch.await(LoadTarget.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                     return;
                 }
             } catch (InterruptedException e) {

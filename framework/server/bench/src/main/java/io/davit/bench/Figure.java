@@ -55,12 +55,12 @@ enum Figure {
 
     private final String title;
     private final String unit;
-    private final String beside;
+    private final String baseline;
 
-    Figure(String title, String unit, String beside) {
+    Figure(String title, String unit, String baseline) {
         this.title = title;
         this.unit = unit;
-        this.beside = beside;
+        this.baseline = baseline;
     }
 
     String title() {
@@ -72,7 +72,7 @@ enum Figure {
     }
 
     /** Returns the name of the figure's baseline from the same run. */
-    String beside() {
-        return beside;
+    String baseline() {
+        return baseline;
     }
 }

@@ -33,7 +33,7 @@ final class FsyncBaseline {
             start = System.nanoTime();
             long position = 0;
             while (System.nanoTime() - start < time.toNanos()) {
-                long asked = System.nanoTime();
+                long writeStart = System.nanoTime();
                 buffer.clear();
                 for (int i = 0; i < group; i++) {
                     buffer.put(entry);
@@ -43,13 +43,13 @@ final class FsyncBaseline {
                 position += channel.write(buffer, position);
                 channel.force(false);
                 for (int i = 0; i < group; i++) {
-                    nanos.add(System.nanoTime() - asked);
+                    nanos.add(System.nanoTime() - writeStart);
                 }
             }
         } catch (IOException e) {
             throw new BenchException("cannot write " + file + ": " + e.getMessage(), e);
         }
-        Duration taken = Duration.ofNanos(System.nanoTime() - start);
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
         try {
             Files.delete(file);
         } catch (IOException e) {
@@ -57,7 +57,7 @@ final class FsyncBaseline {
         }
         return new LoadResult(
                 nanos.size(),
-                taken,
+                elapsed,
                 Duration.ZERO,
                 nanos.stream().mapToLong(Long::longValue).toArray());
     }

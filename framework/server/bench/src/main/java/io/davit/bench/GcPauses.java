@@ -10,7 +10,7 @@ final class GcPauses {
     private GcPauses() {}
 
     /** Returns the longest pause in milliseconds, excluding full GCs that the benchmark triggered. */
-    static double longest(Stream<String> log) {
+    static double maxPauseMillis(Stream<String> log) {
         return log.filter(line -> line.contains(" Pause ") && line.endsWith(UNIT))
                 .filter(line -> !line.contains("Diagnostic Command"))
                 .mapToDouble(line ->

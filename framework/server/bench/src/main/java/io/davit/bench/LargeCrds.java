@@ -27,10 +27,10 @@ final class LargeCrds {
             String object = """
                     {"apiVersion":"%s/v1","kind":"%s","metadata":{"name":"one"},"spec":{"section0":{"part0":{"field0":"a"}}}}""".formatted(group, kind);
             target.create(BenchCrds.collection(group, kind, "default"), object.getBytes(StandardCharsets.UTF_8))
-                    .block(LoadTarget.PATIENCE);
+                    .block(LoadTarget.TIMEOUT);
         }
-        target.read("/apis").block(LoadTarget.PATIENCE);
-        target.read("/openapi/v3").block(LoadTarget.PATIENCE);
+        target.read("/apis").block(LoadTarget.TIMEOUT);
+        target.read("/openapi/v3").block(LoadTarget.TIMEOUT);
     }
 
     private String schema() {

@@ -28,7 +28,7 @@ import reactor.netty.resources.ConnectionProvider;
 /** A server under load: its address, the client's credentials and its resource usage. */
 final class LoadTarget implements AutoCloseable {
 
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final ApplicationProtocolConfig HTTP2 = new ApplicationProtocolConfig(
             Protocol.ALPN,
@@ -45,8 +45,8 @@ final class LoadTarget implements AutoCloseable {
     private final HttpClient http2;
     private final ProcessUsage usage;
 
-    LoadTarget(URI address, String token, @Nullable String authority, int clients, ProcessUsage usage) {
-        this(address, new ClientCredentials(token, null, authority), clients, usage);
+    LoadTarget(URI address, String token, @Nullable String caData, int clients, ProcessUsage usage) {
+        this(address, new ClientCredentials(token, null, caData), clients, usage);
     }
 
     /**
@@ -62,14 +62,14 @@ final class LoadTarget implements AutoCloseable {
         SslContext multiplexed = tls(tlsOf(credentials).applicationProtocolConfig(HTTP2));
         this.http2 = client(single)
                 .protocol(HttpProtocol.H2)
-                .secure(spec -> spec.sslContext(multiplexed).handshakeTimeout(PATIENCE));
+                .secure(spec -> spec.sslContext(multiplexed).handshakeTimeout(TIMEOUT));
     }
 
-    static ConnectionProvider connections(String name, int most) {
+    static ConnectionProvider connections(String name, int max) {
         return ConnectionProvider.builder(name)
-                .maxConnections(most)
+                .maxConnections(max)
                 .pendingAcquireMaxCount(-1)
-                .pendingAcquireTimeout(PATIENCE)
+                .pendingAcquireTimeout(TIMEOUT)
                 .build();
     }
 
@@ -84,7 +84,7 @@ final class LoadTarget implements AutoCloseable {
                         headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token);
                     }
                 })
-                .secure(spec -> spec.sslContext(tls).handshakeTimeout(PATIENCE));
+                .secure(spec -> spec.sslContext(tls).handshakeTimeout(TIMEOUT));
     }
 
     ProcessUsage usage() {
@@ -123,7 +123,7 @@ final class LoadTarget implements AutoCloseable {
                 .uri(path)
                 .responseSingle((response, body) ->
                         body.then(Mono.just(response.status().code())))
-                .block(PATIENCE);
+                .block(TIMEOUT);
         if (code == null || (code != 200 && code != 404)) {
             throw unexpected(code == null ? 0 : code, address + path, "");
         }
@@ -163,12 +163,13 @@ final class LoadTarget implements AutoCloseable {
         return send(yaml, HttpMethod.PATCH, path, object, List.of(200, 201));
     }
 
-    private static Mono<Void> send(HttpClient by, HttpMethod method, String path, byte[] object, List<Integer> wanted) {
+    private static Mono<Void> send(
+            HttpClient by, HttpMethod method, String path, byte[] object, List<Integer> desired) {
         return by.request(method)
                 .uri(path)
                 .send(Mono.fromSupplier(() -> Unpooled.wrappedBuffer(object)))
                 .responseSingle((response, body) ->
-                        wanted.contains(response.status().code())
+                        desired.contains(response.status().code())
                                 ? body.then()
                                 : body.asString()
                                         .defaultIfEmpty("")
@@ -187,12 +188,12 @@ final class LoadTarget implements AutoCloseable {
 
     @Override
     public void close() {
-        connections.disposeLater().block(PATIENCE);
-        single.disposeLater().block(PATIENCE);
+        connections.disposeLater().block(TIMEOUT);
+        single.disposeLater().block(TIMEOUT);
     }
 
-    private static Mono<Void> expect(int code, int wanted, String path) {
-        return code == wanted ? Mono.empty() : Mono.error(unexpected(code, path, ""));
+    private static Mono<Void> expect(int code, int desired, String path) {
+        return code == desired ? Mono.empty() : Mono.error(unexpected(code, path, ""));
     }
 
     private static BenchException unexpected(int code, String path, String text) {
@@ -201,14 +202,14 @@ final class LoadTarget implements AutoCloseable {
 
     private static SslContextBuilder tlsOf(ClientCredentials credentials) {
         SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
-        Credential own = credentials.certificate();
-        if (own != null) {
-            builder.keyManager(own.key(), own.chain());
+        Credential clientCertificate = credentials.certificate();
+        if (clientCertificate != null) {
+            builder.keyManager(clientCertificate.key(), clientCertificate.chain());
         }
-        String authority = credentials.authority();
-        return authority == null
+        String caData = credentials.caData();
+        return caData == null
                 ? builder.trustManager(InsecureTrustManagerFactory.INSTANCE).endpointIdentificationAlgorithm(null)
-                : builder.trustManager(new ByteArrayInputStream(authority.getBytes(StandardCharsets.US_ASCII)));
+                : builder.trustManager(new ByteArrayInputStream(caData.getBytes(StandardCharsets.US_ASCII)));
     }
 
     private static SslContext tls(SslContextBuilder builder) {

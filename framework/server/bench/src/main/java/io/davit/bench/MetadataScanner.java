@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 final class MetadataScanner {
 
     private static final String METADATA = "\"metadata\":{";
-    private static final int REACH = 4096;
+    private static final int MAX_SCAN_BYTES = 4096;
 
     private MetadataScanner() {}
 
@@ -25,7 +25,7 @@ final class MetadataScanner {
 
     /** kube-apiserver sorts the fields of custom resource lists, so their metadata follows the items. */
     private static String ofList(byte[] list) {
-        int length = Math.min(list.length, REACH);
+        int length = Math.min(list.length, MAX_SCAN_BYTES);
         String head = new String(list, 0, length, StandardCharsets.ISO_8859_1);
         int items = head.indexOf("\"items\":");
         int metadata = head.indexOf(METADATA);

@@ -30,15 +30,15 @@ final class PeerRun implements AutoCloseable {
         this.turns = turns;
         this.progress = progress;
         this.target = new LoadTarget(peer.address(), peer.login(), Suite.FILLERS, new ProcessUsage(peer.processes()));
-        PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        this.suite =
-                new Suite(target, samples, options, Math.min(options.objects(), MAX_OBJECTS), turns, silent, () -> 0);
+        PrintStream nullOutput = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        this.suite = new Suite(
+                target, samples, options, Math.min(options.objects(), MAX_OBJECTS), turns, nullOutput, () -> 0);
         this.measured = CompletableFuture.runAsync(
                 () -> measure(load), Thread.ofPlatform().name("peer")::start);
     }
 
     private void measure(Consumer<Suite> load) {
-        long idle = target.usage().memory();
+        long idle = target.usage().residentBytes();
         if (idle > 0) {
             suite.figures().put(Figure.MEMORY_IDLE, idle / 1e6);
         }

@@ -23,7 +23,7 @@ record ProcessUsage(List<Long> processes) {
     }
 
     /** Resident bytes. */
-    long memory() {
+    long residentBytes() {
         return processes.stream().mapToLong(ProcessUsage::resident).sum();
     }
 

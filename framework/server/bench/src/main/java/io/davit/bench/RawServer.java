@@ -38,9 +38,9 @@ import reactor.netty.http.server.HttpServerResponse;
 public final class RawServer {
 
     /** Longer responses are sent in chunks. */
-    private static final int PIECE = 256 * 1024;
+    private static final int CHUNK_SIZE = 256 * 1024;
 
-    private static final byte[] FULL_PIECE = text(PIECE);
+    private static final byte[] FULL_CHUNK = text(CHUNK_SIZE);
 
     private final Map<Integer, byte[]> bodies = new ConcurrentHashMap<>();
     private final Sinks.Many<byte[]> events = Sinks.many().multicast().directAllOrNothing();
@@ -83,17 +83,17 @@ public final class RawServer {
         long length = Long.parseLong(String.valueOf(request.param("size")));
         response.header(HttpHeaderNames.CONTENT_TYPE, "application/json")
                 .header(HttpHeaderNames.CONTENT_LENGTH, String.valueOf(length));
-        if (length > PIECE) {
-            return response.send(pieces(length)).then();
+        if (length > CHUNK_SIZE) {
+            return response.send(chunks(length)).then();
         }
         byte[] body = bodies.computeIfAbsent((int) length, RawServer::text);
         return response.sendObject(Unpooled.wrappedBuffer(body)).then();
     }
 
-    private static Flux<ByteBuf> pieces(long length) {
+    private static Flux<ByteBuf> chunks(long length) {
         return Flux.generate(() -> length, (left, sink) -> {
-            int next = (int) Math.min(left, PIECE);
-            sink.next(Unpooled.wrappedBuffer(FULL_PIECE, 0, next));
+            int next = (int) Math.min(left, CHUNK_SIZE);
+            sink.next(Unpooled.wrappedBuffer(FULL_CHUNK, 0, next));
             if (next == left) {
                 sink.complete();
             }

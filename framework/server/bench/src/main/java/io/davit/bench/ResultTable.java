@@ -9,7 +9,7 @@ final class ResultTable {
 
     private ResultTable() {}
 
-    static String of(Figures davit, Figures beside, @Nullable Figures peer) {
+    static String of(Figures davit, Figures baseline, @Nullable Figures peer) {
         StringBuilder text = new StringBuilder();
         line(text, "", "Davit", "", "beside it", "", "ratio", peer == null ? "" : "peer", peer == null ? "" : "ratio");
         for (Figure figure : Figure.values()) {
@@ -18,14 +18,14 @@ final class ResultTable {
             if (ours.isEmpty() && theirs.isEmpty()) {
                 continue;
             }
-            OptionalDouble other = beside.get(figure);
+            OptionalDouble other = baseline.get(figure);
             line(
                     text,
                     figure.title(),
                     number(ours),
                     figure.unit(),
                     number(other),
-                    other.isPresent() ? figure.beside() : "",
+                    other.isPresent() ? figure.baseline() : "",
                     ratio(ours, other),
                     number(theirs),
                     ratio(ours, theirs));

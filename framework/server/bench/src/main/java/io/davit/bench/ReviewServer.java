@@ -33,12 +33,12 @@ final class ReviewServer implements AutoCloseable {
     static Mono<Void> allow(HttpServerRequest request, HttpServerResponse response) {
         return response.status(request.uri().startsWith("/echo") ? 201 : 200)
                 .header("Content-Type", "application/json")
-                .sendByteArray(request.receive().aggregate().asByteArray().map(ReviewServer::answer))
+                .sendByteArray(request.receive().aggregate().asByteArray().map(ReviewServer::respond))
                 .then();
     }
 
     /** The uid of the request comes first in a review. */
-    private static byte[] answer(byte[] review) {
+    private static byte[] respond(byte[] review) {
         String text = new String(review, 0, Math.min(review.length, 500), StandardCharsets.UTF_8);
         int start = text.indexOf(UID) + UID.length();
         String uid = text.substring(start, text.indexOf('"', start));

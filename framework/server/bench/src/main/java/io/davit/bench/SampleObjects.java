@@ -35,13 +35,13 @@ record SampleObjects(String run, boolean custom) {
             BenchCrds.create(target, group(), "Sample", SCHEMA);
             BenchCrds.create(target, group(), "Signal", SCHEMA);
         } else {
-            target.create(NAMESPACES, Payload.namespace(run)).block(LoadTarget.PATIENCE);
-            target.create(NAMESPACES, Payload.namespace(run + "-watched")).block(LoadTarget.PATIENCE);
+            target.create(NAMESPACES, Payload.namespace(run)).block(LoadTarget.TIMEOUT);
+            target.create(NAMESPACES, Payload.namespace(run + "-watched")).block(LoadTarget.TIMEOUT);
         }
     }
 
     /** Returns the paths of the objects that {@link #prepare} creates. */
-    List<String> prepared() {
+    List<String> preparedPaths() {
         return custom
                 ? List.of(BenchCrds.path(group(), "Sample"), BenchCrds.path(group(), "Signal"))
                 : List.of(NAMESPACES + "/" + run, NAMESPACES + "/" + run + "-watched");
@@ -53,28 +53,28 @@ record SampleObjects(String run, boolean custom) {
     }
 
     /** The collection that is watched. */
-    String watched() {
+    String watchPath() {
         return custom
                 ? BenchCrds.collection(group(), "Signal", namespace())
                 : NAMESPACES + "/" + run + "-watched/configmaps";
     }
 
     byte[] object(String name) {
-        return typed(Payload.configMap(name), "Sample");
+        return withKind(Payload.configMap(name), "Sample");
     }
 
     /**
      * @param resourceVersion the version of the object to replace; empty for an unconditional write
      */
     byte[] object(String name, int edition, String resourceVersion) {
-        return typed(Payload.configMap(name, edition, resourceVersion), "Sample");
+        return withKind(Payload.configMap(name, edition, resourceVersion), "Sample");
     }
 
     byte[] watchedObject(String name) {
-        return typed(Payload.configMap(name), "Signal");
+        return withKind(Payload.configMap(name), "Signal");
     }
 
-    private byte[] typed(byte[] configMap, String kind) {
+    private byte[] withKind(byte[] configMap, String kind) {
         return !custom
                 ? configMap
                 : new String(configMap, StandardCharsets.UTF_8)

@@ -17,12 +17,12 @@ final class SecuredServer implements AutoCloseable {
     private static final int CONNECTIONS = 16;
     private static final String MAPS = "/configmaps";
     private static final String NAMESPACE = "/api/v1/namespaces/";
-    private static final String RIGHTS = "/apis/rbac.authorization.k8s.io/v1/namespaces/default";
+    private static final String PERMISSIONS = "/apis/rbac.authorization.k8s.io/v1/namespaces/default";
 
     private final ServerProcess process;
     private final LoadTarget administrator;
     private final LoadTarget reader;
-    private final AtomicInteger made = new AtomicInteger();
+    private final AtomicInteger created = new AtomicInteger();
 
     private SecuredServer(ServerProcess process) {
         this.process = process;
@@ -54,16 +54,16 @@ final class SecuredServer implements AutoCloseable {
         server.bind(bindings);
         server.administrator
                 .create(NAMESPACE + "default" + MAPS, Payload.configMap("one"))
-                .block(LoadTarget.PATIENCE);
+                .block(LoadTarget.TIMEOUT);
         return server;
     }
 
     private void bind(int bindings) {
-        send(RIGHTS + "/roles", """
-                {"metadata":{"name":"reader"},"rules":[{"apiGroups":[""],"resources":["configmaps"],"verbs":["get"]}]}""").block(LoadTarget.PATIENCE);
+        send(PERMISSIONS + "/roles", """
+                {"metadata":{"name":"reader"},"rules":[{"apiGroups":[""],"resources":["configmaps"],"verbs":["get"]}]}""").block(LoadTarget.TIMEOUT);
         Flux.range(0, bindings)
-                .flatMap(number -> send(RIGHTS + "/rolebindings", binding(number)), CONNECTIONS)
-                .blockLast(LoadTarget.PATIENCE.multipliedBy(5));
+                .flatMap(number -> send(PERMISSIONS + "/rolebindings", binding(number)), CONNECTIONS)
+                .blockLast(LoadTarget.TIMEOUT.multipliedBy(5));
     }
 
     private static String binding(int number) {
@@ -82,7 +82,7 @@ final class SecuredServer implements AutoCloseable {
         return ClosedLoopLoad.run(
                 process.usage(),
                 CONNECTIONS,
-                turn(options),
+                roundDuration(options),
                 client -> reader.get(NAMESPACE + "default" + MAPS + "/one"));
     }
 
@@ -93,11 +93,11 @@ final class SecuredServer implements AutoCloseable {
                 clients,
                 time,
                 client -> Mono.defer(() -> administrator.create(
-                        NAMESPACE + namespace + MAPS, Payload.configMap("made-" + made.getAndIncrement()))));
+                        NAMESPACE + namespace + MAPS, Payload.configMap("made-" + created.getAndIncrement()))));
     }
 
     /** Returns the duration of each round. */
-    static Duration turn(BenchOptions options) {
+    static Duration roundDuration(BenchOptions options) {
         return options.slice().dividedBy(10);
     }
 

@@ -17,13 +17,13 @@ import java.util.function.DoubleSupplier;
  */
 public final class SecurityBench {
 
-    private static final int TURNS = 7;
+    private static final int ROUNDS = 7;
 
     /**
      * The number of warm-up rounds. A new server is slow until JIT compilation is done, especially with encryption,
      * while the other server may have run for minutes.
      */
-    private static final int FIRST_TURNS = 20;
+    private static final int WARMUP_ROUNDS = 20;
 
     private static final int CLIENTS = 16;
     private static final int FEW = 10;
@@ -75,30 +75,31 @@ public final class SecurityBench {
     }
 
     private double creates(SecuredServer server) {
-        return server.creates(SecuredServer.turn(options), "default", CLIENTS).perCpuSecond();
+        return server.creates(SecuredServer.roundDuration(options), "default", CLIENTS)
+                .perCpuSecond();
     }
 
     /** Reports both rates per second of server CPU time, and their ratio. */
-    private void compare(String title, String beside, DoubleSupplier with, DoubleSupplier without) {
-        double[][] rates = turns(List.of(with, without));
+    private void compare(String title, String baseline, DoubleSupplier with, DoubleSupplier without) {
+        double[][] rates = runRounds(List.of(with, without));
         table.append(String.format(
                 Locale.ROOT,
                 "%-40s %,9.0f per CPU-second %,9.0f %-6s %6.2f×%n",
                 title,
                 median(rates[0]),
                 median(rates[1]),
-                beside,
+                baseline,
                 median(rates[0]) / median(rates[1])));
     }
 
     /** Runs the measurements in interleaved rounds and returns their results. */
-    private static double[][] turns(List<DoubleSupplier> measured) {
-        double[][] results = new double[measured.size()][TURNS];
-        for (int turn = -FIRST_TURNS; turn < TURNS; turn++) {
+    private static double[][] runRounds(List<DoubleSupplier> measured) {
+        double[][] results = new double[measured.size()][ROUNDS];
+        for (int round = -WARMUP_ROUNDS; round < ROUNDS; round++) {
             for (int i = 0; i < results.length; i++) {
                 double result = measured.get(i).getAsDouble();
-                if (turn >= 0) {
-                    results[i][turn] = result;
+                if (round >= 0) {
+                    results[i][round] = result;
                 }
             }
         }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeoutException;
 public final class ServerProcess implements AutoCloseable {
 
     private static final String READY = "ready at ";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Process process;
     private final URI address;
@@ -39,12 +39,12 @@ public final class ServerProcess implements AutoCloseable {
         long startedAt = System.nanoTime();
         Process process = launch(command, errors);
         CompletableFuture<URI> address = new CompletableFuture<>();
-        Thread.ofVirtual().name("output").start(() -> follow(process, address));
+        Thread.ofVirtual().name("output").start(() -> readOutput(process, address));
         try {
-            return new ServerProcess(process, address.get(PATIENCE.toSeconds(), TimeUnit.SECONDS), startedAt);
+            return new ServerProcess(process, address.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS), startedAt);
         } catch (ExecutionException | TimeoutException e) {
             process.destroyForcibly();
-            throw new BenchException("a server did not start: " + said(errors), e);
+            throw new BenchException("a server did not start: " + errorOutput(errors), e);
         } catch (InterruptedException e) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
@@ -101,7 +101,7 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    private static void follow(Process process, CompletableFuture<URI> address) {
+    private static void readOutput(Process process, CompletableFuture<URI> address) {
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -117,7 +117,7 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    private static String said(Path errors) {
+    private static String errorOutput(Path errors) {
         try {
             String text = Files.readString(errors).strip();
             return text.isEmpty() ? "it wrote nothing to standard error" : text;

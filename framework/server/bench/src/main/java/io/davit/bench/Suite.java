@@ -18,20 +18,20 @@ import reactor.core.publisher.Mono;
 /** The load that every API server gets: the same requests in the same order. */
 final class Suite {
 
-    private static final int SEEDED = 1000;
+    private static final int SEED_OBJECTS = 1000;
     private static final int CLIENTS = 16;
     static final int FILLERS = 64;
-    private static final int FILL_AT_LEAST = 2000;
+    private static final int MIN_FILL = 2000;
     private static final int LISTERS = 4;
-    private static final int PAGE = 500;
+    private static final int PAGE_SIZE = 500;
     private static final int FULL_LISTS = 3;
     private static final int FEW_WATCHERS = 100;
-    private static final Duration LONG_PATIENCE = Duration.ofMinutes(5);
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(5);
     private static final long SLOWEST_CREATE_MILLIS = 2;
-    private static final Duration AGAIN_AFTER = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
     private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
-    private static final Duration BYSTANDER_PACE = Duration.ofMillis(5);
+    private static final Duration BYSTANDER_INTERVAL = Duration.ofMillis(5);
 
     private final LoadTarget target;
     private final BenchOptions options;
@@ -41,14 +41,14 @@ final class Suite {
     private final LongSupplier liveHeap;
     private final SampleObjects samples;
     private final String collection;
-    private final String watched;
+    private final String watchPath;
     private final String[] versions = new String[CLIENTS];
-    private final AtomicInteger made = new AtomicInteger();
+    private final AtomicInteger created = new AtomicInteger();
     private final AtomicInteger editions = new AtomicInteger();
     private final AtomicInteger events = new AtomicInteger();
     private final Figures figures = new Figures();
     private final Figures beforeFill = new Figures();
-    private final CelRuleLoad ruled;
+    private final CelRuleLoad celLoad;
 
     /**
      * @param objects the number of objects to create before measuring lists
@@ -70,30 +70,30 @@ final class Suite {
         this.progress = progress;
         this.samples = samples;
         this.collection = samples.collection();
-        this.watched = samples.watched();
-        this.ruled = new CelRuleLoad(target, samples);
+        this.watchPath = samples.watchPath();
+        this.celLoad = new CelRuleLoad(target, samples);
     }
 
     void run() {
-        say("preparing");
+        logProgress("preparing");
         turns.run(() -> {
             samples.prepare(target);
-            fill(SEEDED);
+            fill(SEED_OBJECTS);
         });
-        reads();
-        writes();
+        measureReads();
+        measureWrites();
         watch(Figure.WATCH_EMPTY_CPU);
-        changes();
-        growth();
-        lists();
-        rules();
-        watches();
-        putKnown(Figure.MEMORY_LOADED, target.usage().memory() / 1e6);
+        measureChanges();
+        measureGrowth();
+        measureLists();
+        measureRules();
+        measureWatches();
+        putIfMeasured(Figure.MEMORY_LOADED, target.usage().residentBytes() / 1e6);
     }
 
     /** Measures a server's first load. It takes one turn, or the JIT compiler would catch up during the peer's. */
     void runCold() {
-        say("create, 1 client and then 16");
+        logProgress("create, 1 client and then 16");
         Duration time = options.slice().multipliedBy(4).dividedBy(5);
         turns.run(() -> {
             samples.prepare(target);
@@ -123,7 +123,7 @@ final class Suite {
 
     /** Returns the number of objects in the full list. */
     int objects() {
-        return made.get();
+        return created.get();
     }
 
     /**
@@ -133,60 +133,60 @@ final class Suite {
      * @return the objects that remain after the timeout; empty if there are none
      */
     String removeAll() {
-        Instant end = Instant.now().plus(LONG_PATIENCE);
+        Instant end = Instant.now().plus(LONG_TIMEOUT);
         List<String> left = new ArrayList<>();
-        for (String each : Stream.concat(Stream.of(collection, watched), ruled.collections())
+        for (String each : Stream.concat(Stream.of(collection, watchPath), celLoad.collections())
                 .toList()) {
-            if (!isGone(each, end)) {
+            if (!isDeleted(each, end)) {
                 left.add(each);
             }
         }
-        for (String object :
-                Stream.concat(ruled.definitions(), samples.prepared().stream()).toList()) {
-            if (!isGone(object, Instant.now().plus(LoadTarget.PATIENCE))) {
+        for (String object : Stream.concat(celLoad.definitions(), samples.preparedPaths().stream())
+                .toList()) {
+            if (!isDeleted(object, Instant.now().plus(LoadTarget.TIMEOUT))) {
                 left.add(object);
             }
         }
         return String.join(", ", left);
     }
 
-    private boolean isGone(String path, Instant end) {
+    private boolean isDeleted(String path, Instant end) {
         while (Instant.now().isBefore(end)) {
             try {
-                Integer code = target.delete(path).block(LONG_PATIENCE);
+                Integer code = target.delete(path).block(LONG_TIMEOUT);
                 if (code != null && (code < 300 || code == 404 || code == 409)) {
                     return true;
                 }
-                Mono.delay(AGAIN_AFTER).block();
+                Mono.delay(RETRY_DELAY).block();
             } catch (RuntimeException e) {
-                say("deleting " + path + " failed, retrying: " + e.getMessage());
+                logProgress("deleting " + path + " failed, retrying: " + e.getMessage());
             }
         }
         return false;
     }
 
-    private void reads() {
-        say("consistent GET");
-        turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEEDED));
-        LoadResult get = turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEEDED));
+    private void measureReads() {
+        logProgress("consistent GET");
+        turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEED_OBJECTS));
+        LoadResult get = turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEED_OBJECTS));
         figures.put(Figure.GET_RATE, get.perSecond());
-        putKnown(Figure.GET_CPU, get.perCpuSecond());
+        putIfMeasured(Figure.GET_CPU, get.perCpuSecond());
         figures.put(Figure.GET_P50, get.percentile(0.5));
         figures.put(Figure.GET_P99, get.percentile(0.99));
-        say("consistent GET over HTTP/2");
+        logProgress("consistent GET over HTTP/2");
         turns.load(target.usage(), CLIENTS, options.slice().dividedBy(2), client -> getOverHttp2());
         LoadResult http2 = turns.load(target.usage(), CLIENTS, options.slice(), client -> getOverHttp2());
         figures.put(Figure.GET_HTTP2_RATE, http2.perSecond());
-        putKnown(Figure.GET_HTTP2_CPU, http2.perCpuSecond());
+        putIfMeasured(Figure.GET_HTTP2_CPU, http2.perCpuSecond());
     }
 
-    private void writes() {
-        say("create, 16 clients");
+    private void measureWrites() {
+        logProgress("create, 16 clients");
         turns.load(target.usage(), CLIENTS, options.slice().dividedBy(2), client -> createNext());
         LoadResult many = turns.load(target.usage(), CLIENTS, options.slice(), client -> createNext());
         figures.put(Figure.CREATE_16, many.perSecond());
-        putKnown(Figure.CREATE_CPU, many.perCpuSecond());
-        say("create, 1 client");
+        putIfMeasured(Figure.CREATE_CPU, many.perCpuSecond());
+        logProgress("create, 1 client");
         figures.put(
                 Figure.CREATE_1,
                 turns.load(target.usage(), 1, options.slice(), client -> createNext())
@@ -194,22 +194,22 @@ final class Suite {
     }
 
     /** Measures both kinds of update, with each client repeatedly changing its own object. */
-    private void changes() {
+    private void measureChanges() {
         for (int client = 0; client < CLIENTS; client++) {
-            target.create(collection, samples.object("updated-" + client)).block(LoadTarget.PATIENCE);
-            byte[] stored = target.get(collection + "/updated-" + client).block(LoadTarget.PATIENCE);
+            target.create(collection, samples.object("updated-" + client)).block(LoadTarget.TIMEOUT);
+            byte[] stored = target.get(collection + "/updated-" + client).block(LoadTarget.TIMEOUT);
             versions[client] = stored == null ? "" : MetadataScanner.versionOfObject(stored);
         }
-        say("update, 16 clients");
+        logProgress("update, 16 clients");
         turns.load(target.usage(), CLIENTS, options.slice().dividedBy(2), this::updateOwn);
         LoadResult updates = turns.load(target.usage(), CLIENTS, options.slice(), this::updateOwn);
         figures.put(Figure.UPDATE_16, updates.perSecond());
-        putKnown(Figure.UPDATE_CPU, updates.perCpuSecond());
-        say("server-side apply, 16 clients");
+        putIfMeasured(Figure.UPDATE_CPU, updates.perCpuSecond());
+        logProgress("server-side apply, 16 clients");
         turns.load(target.usage(), CLIENTS, options.slice().dividedBy(2), this::applyOwn);
         LoadResult applies = turns.load(target.usage(), CLIENTS, options.slice(), this::applyOwn);
         figures.put(Figure.APPLY_16, applies.perSecond());
-        putKnown(Figure.APPLY_CPU, applies.perCpuSecond());
+        putIfMeasured(Figure.APPLY_CPU, applies.perCpuSecond());
     }
 
     private Mono<Void> updateOwn(int client) {
@@ -231,32 +231,32 @@ final class Suite {
         });
     }
 
-    private void growth() {
+    private void measureGrowth() {
         // one turn, because the condition differs between servers
         turns.run(() -> {
-            if (objects > 2 * made.get()) {
+            if (objects > 2 * created.get()) {
                 Turns alone = new Turns(1);
-                putCosts(beforeFill, made.get(), getAmongAll(alone), createForASlice(alone));
+                putCosts(beforeFill, created.get(), getAmongAll(alone), createForASlice(alone));
             }
         });
         // a fast server already has most objects, and a short fill would mostly measure warm-up
-        int missing = Math.max(Math.max(FILL_AT_LEAST, objects / 2), objects - made.get());
-        say("create, 64 clients, until there are " + (made.get() + missing) + " objects");
+        int missing = Math.max(Math.max(MIN_FILL, objects / 2), objects - created.get());
+        logProgress("create, 64 clients, until there are " + (created.get() + missing) + " objects");
         turns.run(() -> {
             long heapBefore = liveHeap.getAsLong();
             long filling = System.nanoTime();
             fill(missing);
             figures.put(Figure.FILL, missing * 1e9 / (System.nanoTime() - filling));
-            putKnown(Figure.MEMORY_OBJECT, (double) (liveHeap.getAsLong() - heapBefore) / missing);
+            putIfMeasured(Figure.MEMORY_OBJECT, (double) (liveHeap.getAsLong() - heapBefore) / missing);
         });
-        int all = made.get();
+        int all = created.get();
         LoadResult get = getAmongAll(turns);
         figures.put(Figure.GET_FULL_RATE, get.perSecond());
-        putKnown(Figure.GET_FULL_CPU, get.perCpuSecond());
+        putIfMeasured(Figure.GET_FULL_CPU, get.perCpuSecond());
         LoadResult create = createForASlice(turns);
         putCosts(figures, all, get, create);
         figures.put(Figure.CREATE_FULL_16, create.perSecond());
-        putKnown(Figure.CREATE_FULL_CPU, create.perCpuSecond());
+        putIfMeasured(Figure.CREATE_FULL_CPU, create.perCpuSecond());
         figures.put(
                 Figure.CREATE_FULL_1,
                 turns.load(target.usage(), 1, options.slice(), client -> createNext())
@@ -265,8 +265,8 @@ final class Suite {
     }
 
     private LoadResult getAmongAll(Turns turns) {
-        int all = made.get();
-        say("consistent GET and create among " + all + " objects");
+        int all = created.get();
+        logProgress("consistent GET and create among " + all + " objects");
         turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
         return turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
     }
@@ -281,18 +281,18 @@ final class Suite {
         into.put(Figure.COST_OBJECTS, stored);
     }
 
-    private void lists() {
-        say("LIST 500 per page");
+    private void measureLists() {
+        logProgress("LIST 500 per page");
         String[] next = new String[LISTERS];
         Arrays.fill(next, "");
         LoadResult pages = turns.load(target.usage(), LISTERS, options.slice(), client -> nextPage(next, client));
         figures.put(Figure.LIST_PAGES, pages.perSecond());
-        putKnown(Figure.LIST_PAGES_CPU, pages.perCpuSecond());
-        turns.run(this::fullLists);
+        putIfMeasured(Figure.LIST_PAGES_CPU, pages.perCpuSecond());
+        turns.run(this::measureFullLists);
     }
 
-    private void fullLists() {
-        say("LIST of " + made.get() + " objects");
+    private void measureFullLists() {
+        logProgress("LIST of " + created.get() + " objects");
         AtomicLong bytes = new AtomicLong();
         figures.put(Figure.LIST_ALL, quickest(target.read(collection).doOnNext(bytes::set)));
         figures.put(Figure.LIST_SIZE, bytes.get() / 1e6);
@@ -303,15 +303,15 @@ final class Suite {
     }
 
     /** Measures full lists in another encoding, while another client gets single objects. */
-    private void listAs(String mediaType, Figure time, Figure longestWait) {
-        say("LIST as " + mediaType);
-        AtomicLong longest = new AtomicLong();
+    private void listAs(String mediaType, Figure time, Figure maxWait) {
+        logProgress("LIST as " + mediaType);
+        AtomicLong maxLatency = new AtomicLong();
         Disposable bystander = Mono.defer(() -> {
-                    long asked = System.nanoTime();
-                    return getOneOf(SEEDED)
-                            .doFinally(end -> longest.accumulateAndGet(System.nanoTime() - asked, Math::max));
+                    long sentAt = System.nanoTime();
+                    return getOneOf(SEED_OBJECTS)
+                            .doFinally(end -> maxLatency.accumulateAndGet(System.nanoTime() - sentAt, Math::max));
                 })
-                .then(Mono.delay(BYSTANDER_PACE))
+                .then(Mono.delay(BYSTANDER_INTERVAL))
                 .repeat()
                 .subscribe();
         try {
@@ -319,7 +319,7 @@ final class Suite {
         } finally {
             bystander.dispose();
         }
-        figures.put(longestWait, longest.get() / 1e6);
+        figures.put(maxWait, maxLatency.get() / 1e6);
     }
 
     /** Returns the best time of a few attempts, in milliseconds. */
@@ -327,47 +327,47 @@ final class Suite {
         long best = Long.MAX_VALUE;
         for (int i = 0; i < FULL_LISTS; i++) {
             long start = System.nanoTime();
-            list.block(LONG_PATIENCE);
+            list.block(LONG_TIMEOUT);
             best = Math.min(best, System.nanoTime() - start);
         }
         return best / 1e6;
     }
 
-    private void rules() {
-        say("create with CEL rules");
-        turns.run(() -> ruled.run(figures, CLIENTS, options.slice()));
+    private void measureRules() {
+        logProgress("create with CEL rules");
+        turns.run(() -> celLoad.run(figures, CLIENTS, options.slice()));
     }
 
-    private void watches() {
-        say("watch, " + options.watchers() + " connections");
+    private void measureWatches() {
+        logProgress("watch, " + options.watchers() + " connections");
         FanoutFigures.put(figures, watch(options.watchers(), options.slice()));
     }
 
     /** Measures only the CPU cost of a small fan-out on a changing object. */
     private void watch(Figure cpuPerDelivery) {
         watch(FEW_WATCHERS, options.slice().dividedBy(4));
-        putKnown(
+        putIfMeasured(
                 cpuPerDelivery,
                 watch(FEW_WATCHERS, options.slice().dividedBy(2)).cpuMicrosPerDelivery());
     }
 
     /** Watches from the current resourceVersion, like a client after a list. */
     private Fanout.Result watch(int watchers, Duration time) {
-        byte[] list = target.get(watched + "?limit=1").block(LoadTarget.PATIENCE);
+        byte[] list = target.get(watchPath + "?limit=1").block(LoadTarget.TIMEOUT);
         String version = list == null ? "" : MetadataScanner.versionOfList(list);
-        return turns.take(() -> Fanout.run(
+        return turns.runInTurn(() -> Fanout.run(
                 target,
-                watched + "?watch=true&resourceVersion=" + version,
+                watchPath + "?watch=true&resourceVersion=" + version,
                 watchers,
                 time,
                 event -> Mono.defer(
-                        () -> target.create(watched, samples.watchedObject("event-" + events.getAndIncrement())))));
+                        () -> target.create(watchPath, samples.watchedObject("event-" + events.getAndIncrement())))));
     }
 
     private void fill(int count) {
         Flux.range(0, count)
                 .flatMap(i -> createNext(), FILLERS)
-                .blockLast(LONG_PATIENCE.plusMillis(count * SLOWEST_CREATE_MILLIS));
+                .blockLast(LONG_TIMEOUT.plusMillis(count * SLOWEST_CREATE_MILLIS));
     }
 
     private Mono<byte[]> getOneOf(int objects) {
@@ -376,28 +376,28 @@ final class Suite {
 
     private Mono<byte[]> getOverHttp2() {
         return target.getOverHttp2(
-                collection + "/" + name(ThreadLocalRandom.current().nextInt(SEEDED)));
+                collection + "/" + name(ThreadLocalRandom.current().nextInt(SEED_OBJECTS)));
     }
 
     private Mono<Void> createNext() {
-        return Mono.defer(() -> target.create(collection, samples.object(name(made.getAndIncrement()))));
+        return Mono.defer(() -> target.create(collection, samples.object(name(created.getAndIncrement()))));
     }
 
     private Mono<Void> nextPage(String[] next, int lister) {
-        return Mono.defer(() -> target.get(collection + "?limit=" + PAGE
+        return Mono.defer(() -> target.get(collection + "?limit=" + PAGE_SIZE
                                 + (next[lister].isEmpty() ? "" : "&continue=" + next[lister]))
                         .doOnNext(page -> next[lister] = MetadataScanner.continueToken(page)))
                 .then();
     }
 
-    private void putKnown(Figure figure, double value) {
+    private void putIfMeasured(Figure figure, double value) {
         if (value > 0) {
             figures.put(figure, value);
         }
     }
 
-    private void say(String what) {
-        progress.println("  " + what);
+    private void logProgress(String description) {
+        progress.println("  " + description);
     }
 
     private static String name(int number) {

@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
  */
 final class Turns {
 
-    private static final Duration TURN = Duration.ofSeconds(1);
+    private static final Duration ROUND_DURATION = Duration.ofSeconds(1);
 
     private final Phaser rounds;
     private final Lock machine = new ReentrantLock();
@@ -28,7 +28,7 @@ final class Turns {
     }
 
     /** Waits until all servers have finished the previous round, and runs the step while the others are idle. */
-    <T> T take(Supplier<T> step) {
+    <T> T runInTurn(Supplier<T> step) {
         if (rounds.arriveAndAwaitAdvance() < 0) {
             throw new BenchException("the benchmark was canceled");
         }
@@ -41,7 +41,7 @@ final class Turns {
     }
 
     void run(Runnable step) {
-        take(() -> {
+        runInTurn(() -> {
             step.run();
             return step;
         });
@@ -52,11 +52,11 @@ final class Turns {
      * garbage collection and JIT compilation.
      */
     LoadResult load(ProcessUsage usage, int clients, Duration time, IntFunction<Mono<?>> request) {
-        long count = servers == 1 ? 1 : Math.max(1, time.dividedBy(TURN));
+        long count = servers == 1 ? 1 : Math.max(1, time.dividedBy(ROUND_DURATION));
         List<LoadResult> results = new ArrayList<>();
-        Duration cpuBefore = take(usage::cpu);
+        Duration cpuBefore = runInTurn(usage::cpu);
         for (int turn = 0; turn < count; turn++) {
-            results.add(take(() -> ClosedLoopLoad.run(usage, clients, time.dividedBy(count), request)));
+            results.add(runInTurn(() -> ClosedLoopLoad.run(usage, clients, time.dividedBy(count), request)));
         }
         return LoadResult.sum(results, usage.cpu().minus(cpuBefore));
     }

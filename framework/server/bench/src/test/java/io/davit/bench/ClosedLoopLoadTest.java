@@ -18,7 +18,7 @@ import reactor.netty.DisposableServer;
 
 class ClosedLoopLoadTest {
 
-    private static final Duration MOMENT = Duration.ofMillis(300);
+    private static final Duration DURATION = Duration.ofMillis(300);
 
     private static DisposableServer server;
     private static LoadTarget target;
@@ -43,18 +43,18 @@ class ClosedLoopLoadTest {
     }
 
     @Test
-    void countsWhatWasAnswered() {
-        LoadResult loadResult = ClosedLoopLoad.run(target.usage(), 4, MOMENT, client -> target.get("/bytes/100"));
+    void countsCompletedRequests() {
+        LoadResult loadResult = ClosedLoopLoad.run(target.usage(), 4, DURATION, client -> target.get("/bytes/100"));
 
         assertThat(loadResult.count()).isPositive();
         assertThat(loadResult.nanos()).hasSize((int) loadResult.count());
-        assertThat(loadResult.time()).isBetween(MOMENT, MOMENT.plusSeconds(30));
+        assertThat(loadResult.time()).isBetween(DURATION, DURATION.plusSeconds(30));
         assertThat(loadResult.percentile(0.5)).isPositive().isLessThanOrEqualTo(loadResult.percentile(0.99));
     }
 
     @Test
-    void anUnexpectedAnswerEndsTheLoad() {
-        assertThatThrownBy(() -> ClosedLoopLoad.run(target.usage(), 2, MOMENT, client -> target.get("/nothing")))
+    void anUnexpectedResponseEndsTheLoad() {
+        assertThatThrownBy(() -> ClosedLoopLoad.run(target.usage(), 2, DURATION, client -> target.get("/nothing")))
                 .isInstanceOf(BenchException.class)
                 .hasMessageContaining("/nothing returned HTTP 404");
     }
@@ -63,7 +63,7 @@ class ClosedLoopLoadTest {
     void everyWatcherGetsEveryEvent() {
         byte[] event = "an event\n".getBytes(StandardCharsets.UTF_8);
 
-        Fanout.Result result = Fanout.run(target, "/watch", 5, MOMENT, number -> target.create("/events", event));
+        Fanout.Result result = Fanout.run(target, "/watch", 5, DURATION, number -> target.create("/events", event));
 
         assertThat(result.expected()).isEqualTo(30);
         assertThat(result.delivered()).isEqualTo(30);

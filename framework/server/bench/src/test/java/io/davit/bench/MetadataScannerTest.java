@@ -12,7 +12,7 @@ class MetadataScannerTest {
     private static final String OF_LIST = "\"metadata\":{\"continue\":\"abc-_1\",\"resourceVersion\":\"7\"}";
 
     @Test
-    void findsThatOfAListBeforeAndAfterItsItems() {
+    void findsListMetadataBeforeAndAfterItems() {
         for (String list : new String[] {"{" + OF_LIST + "," + ITEMS + "}", "{" + ITEMS + "," + OF_LIST + "}"}) {
             assertThat(MetadataScanner.continueToken(list.getBytes(UTF_8))).isEqualTo("abc-_1");
             assertThat(MetadataScanner.versionOfList(list.getBytes(UTF_8))).isEqualTo("7");

@@ -28,7 +28,7 @@ class ResultTableTest {
     }
 
     @Test
-    void showsTheDigitsThatMatter() {
+    void printsSignificantDigits() {
         assertThat(ResultTable.number(OptionalDouble.of(12345.6))).isEqualTo("12,346");
         assertThat(ResultTable.number(OptionalDouble.of(12.34))).isEqualTo("12.3");
         assertThat(ResultTable.number(OptionalDouble.of(0.123))).isEqualTo("0.12");
@@ -56,8 +56,8 @@ class ResultTableTest {
     }
 
     @Test
-    void leavesOutStopsThatItHasAskedFor() {
-        assertThat(GcPauses.longest("""
+    void excludesExplicitGcPauses() {
+        assertThat(GcPauses.maxPauseMillis("""
                 [0.1s][info][gc] Using G1
                 [1.0s][info][gc] GC(0) Pause Young (Normal) (G1 Evacuation Pause) 16M->3M(34M) 4.250ms
                 [2.0s][info][gc] GC(1) Concurrent Mark Cycle 800.000ms

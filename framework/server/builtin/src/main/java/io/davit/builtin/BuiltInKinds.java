@@ -102,15 +102,15 @@ public final class BuiltInKinds {
                         StorageKinds.all(),
                         WorkloadKinds.all())
                 .flatMap(Collection::stream)
-                .sorted(comparing(BuiltInKinds::place)
+                .sorted(comparing(BuiltInKinds::groupOrder)
                         .thenComparing(kind -> kind.definition().groupVersion().version(), VersionPriority.BEST_FIRST)
                         .thenComparing(kind -> kind.definition().plural()))
                 .toList());
     }
 
-    private static int place(BuiltInKind kind) {
-        int place = GROUPS.indexOf(kind.definition().groupVersion().group());
-        return place < 0 ? GROUPS.size() : place;
+    private static int groupOrder(BuiltInKind kind) {
+        int index = GROUPS.indexOf(kind.definition().groupVersion().group());
+        return index < 0 ? GROUPS.size() : index;
     }
 
     /** Returns all kinds, with groups in discovery order and each group's preferred version first. */

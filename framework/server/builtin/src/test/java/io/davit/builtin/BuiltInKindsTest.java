@@ -47,7 +47,7 @@ class BuiltInKindsTest {
     }
 
     @Test
-    void everyResourceAndItsListHaveASchemaThatCanBeWalkedToTheEnd() {
+    void everyResourceAndListHasATraversableSchema() {
         Set<String> seen = new HashSet<>();
         for (ResourceDefinition definition : kinds.resources()) {
             assertThat(definition.schema().properties()).as("%s", definition).containsKeys("apiVersion", "kind");
@@ -73,7 +73,7 @@ class BuiltInKindsTest {
     }
 
     @Test
-    void schemasCarryTypesFormatsAndMergeFacts() {
+    void schemasCarryTypesFormatsAndMergeStrategies() {
         Schema spec = property(definition(PODS).schema(), "spec");
         assertThat(spec.reference()).isEqualTo("io.k8s.api.core.v1.PodSpec");
         assertThat(spec.required()).containsExactly("containers");
@@ -111,7 +111,7 @@ class BuiltInKindsTest {
     }
 
     @Test
-    void selectableFieldsReadTheirPathOrStandInForAnAbsentValue() {
+    void selectableFieldsReadTheirPathOrADefault() {
         assertThat(definition(PODS).selectableFields())
                 .extracting(SelectableField::label, SelectableField::absent)
                 .contains(org.assertj.core.api.Assertions.tuple("spec.hostNetwork", "false"));

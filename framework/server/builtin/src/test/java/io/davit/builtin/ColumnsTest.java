@@ -56,7 +56,7 @@ class ColumnsTest {
     }
 
     @Test
-    void listsFlowSchemasAsTheyAreAsked() {
+    void sortsFlowSchemasByPrecedence() {
         TablePrinter printer = printer("flowcontrol.apiserver.k8s.io", "v1", "flowschemas");
         var order = Objects.requireNonNull(printer.order());
         assertThat(java.util.stream.Stream.of(schema("b", 9), schema("a", 10), schema("a", 9))
@@ -84,7 +84,7 @@ class ColumnsTest {
     }
 
     @Test
-    void printsWhatTheContainersAreAt() {
+    void printsContainerStates() {
         assertThat(
                         pod(
                                 "status: {phase: Running, containerStatuses: [{name: a, ready: true, restartCount: 2, state: {running: {}}}]}"))
@@ -114,7 +114,7 @@ class ColumnsTest {
     }
 
     @Test
-    void printsHowFarInitContainersAre() {
+    void printsInitContainerProgress() {
         String spec =
                 "spec: {initContainers: [{name: i}, {name: j}, {name: s, restartPolicy: Always}], containers: [{name: a}]}\n";
         assertThat(podOf(spec + """
@@ -150,7 +150,7 @@ class ColumnsTest {
     }
 
     @Test
-    void printsTheEndOfAPod() {
+    void printsPodTermination() {
         String deleted = "metadata: {name: x, deletionTimestamp: '2026-03-01T12:00:00Z'}\n";
         assertThat(podOf(deleted + "status: {phase: Running}")).isEqualTo("0/0 Terminating 0");
         assertThat(podOf(deleted + "status: {phase: Succeeded}")).isEqualTo("0/0 Succeeded 0");
@@ -159,7 +159,7 @@ class ColumnsTest {
     }
 
     @Test
-    void saysInTheRowThatAPodIsDone() {
+    void marksCompletedPodsInTheRow() {
         TablePrinter pods = printer("", "v1", "pods");
         assertThat(pods.conditions(object("status: {phase: Failed}")))
                 .containsExactly(new RowCondition("Completed", "True", "Failed", "The pod failed."));
@@ -167,7 +167,7 @@ class ColumnsTest {
     }
 
     @Test
-    void printsWhereServicesAreReached() {
+    void printsServiceAddresses() {
         assertThat(service(
                         "{type: ClusterIP, clusterIPs: [10.0.0.7], ports: [{port: 80, protocol: TCP}], selector: {b: c, a: b}}",
                         "{}"))
@@ -339,7 +339,8 @@ class ColumnsTest {
     }
 
     private static TablePrinter printer(String group, String version, String resource) {
-        GroupVersionResource wanted = new GroupVersionResource(group, version, resource);
-        return Objects.requireNonNull(KINDS.resource(wanted), wanted::toString).table();
+        GroupVersionResource desired = new GroupVersionResource(group, version, resource);
+        return Objects.requireNonNull(KINDS.resource(desired), desired::toString)
+                .table();
     }
 }

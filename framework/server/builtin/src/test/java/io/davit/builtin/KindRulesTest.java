@@ -42,7 +42,7 @@ class KindRulesTest {
         Strategy status =
                 Objects.requireNonNull(strategy("", "v1", "namespaces").subresource("status"));
         ObjectNode terminating = object("{'metadata':{'name':'a'},'status':{'phase':'Terminating'}}");
-        assertThat(wrongWithUpdate(status, terminating, object("{'metadata':{'name':'a'}}")))
+        assertThat(updateErrors(status, terminating, object("{'metadata':{'name':'a'}}")))
                 .containsExactly(
                         "status.Phase: Invalid value: \"Terminating\": may only be 'Active' if `deletionTimestamp` is empty");
     }
@@ -81,21 +81,20 @@ class KindRulesTest {
     }
 
     @Test
-    void sourcesOfPersistentVolumesAreJudgedLikeThoseOfPods() {
-        assertThat(wrongWithSource("'gcePersistentDisk':{'pdName':'a','partition':256}"))
+    void validatesPersistentVolumeSourcesLikePodVolumes() {
+        assertThat(sourceErrors("'gcePersistentDisk':{'pdName':'a','partition':256}"))
                 .containsExactly(
                         "spec.persistentDisk.partition: Invalid value: 256: must be between 1 and 255, inclusive");
-        assertThat(wrongWithSource("'flexVolume':{'driver':'a','options':{'x.k8s.io/a':'b'}}"))
+        assertThat(sourceErrors("'flexVolume':{'driver':'a','options':{'x.k8s.io/a':'b'}}"))
                 .containsExactly(
                         "spec.flexVolume.options[x.k8s.io/a]: Invalid value: \"x.k8s.io/a\": kubernetes.io and k8s.io namespaces are reserved");
-        assertThat(wrongWithSource("'azureDisk':{'diskName':'a','diskURI':'b'}"))
-                .isEmpty();
-        assertThat(wrongWithSource("'cinder':{'volumeID':'a','secretRef':{'name':'b'}}"))
+        assertThat(sourceErrors("'azureDisk':{'diskName':'a','diskURI':'b'}")).isEmpty();
+        assertThat(sourceErrors("'cinder':{'volumeID':'a','secretRef':{'name':'b'}}"))
                 .containsExactly("spec.cinder.secretRef.namespace: Required value");
     }
 
-    private static List<String> wrongWithSource(String source) {
-        return wrongWith(
+    private static List<String> sourceErrors(String source) {
+        return createErrors(
                 strategy("", "v1", "persistentvolumes"),
                 object("{'metadata':{'name':'a'},'spec':{'accessModes':['ReadWriteOnce'],'capacity':{'storage':'1Gi'},"
                         + source + "}}"));
@@ -104,13 +103,13 @@ class KindRulesTest {
     @Test
     void onlyNewEventsMustBeComplete() {
         ObjectNode loose = object("{'metadata':{'name':'a','namespace':'n'},'involvedObject':{'namespace':'n'}}");
-        assertThat(wrongWith(strategy("", "v1", "events"), loose)).isEmpty();
-        assertThat(wrongWith(strategy("events.k8s.io", "v1", "events"), loose))
+        assertThat(createErrors(strategy("", "v1", "events"), loose)).isEmpty();
+        assertThat(createErrors(strategy("events.k8s.io", "v1", "events"), loose))
                 .containsExactly("eventTime: Required value", "type: Invalid value: \"\": has invalid value: ");
     }
 
     @Test
-    void limitRangeFillsWhatFollows() {
+    void limitRangeDerivesDefaults() {
         Strategy ranges = strategy("", "v1", "limitranges");
         ObjectNode range =
                 object("{'spec':{'limits':[{'type':'Container','max':{'cpu':'1'},'min':{'memory':'1Mi'}}]}}");
@@ -121,8 +120,8 @@ class KindRulesTest {
     }
 
     @Test
-    void quotaScopeMustSaySomethingAboutItsResources() {
-        assertThat(wrongWith(
+    void quotaScopeMustApplyToItsResources() {
+        assertThat(createErrors(
                         strategy("", "v1", "resourcequotas"),
                         object("{'spec':{'hard':{'pods':'1','services':'1'},'scopes':['BestEffort']}}")))
                 .containsExactly("spec.scopes: Invalid value: [\"BestEffort\"]: unsupported scope applied to resource");
@@ -131,7 +130,7 @@ class KindRulesTest {
     @Test
     void nodeTaintsAreUniqueByKeyAndEffect() {
         assertThat(
-                        wrongWith(
+                        createErrors(
                                 strategy("", "v1", "nodes"),
                                 object(
                                         "{'spec':{'taints':[{'key':'a','effect':'NoSchedule'},{'key':'a','effect':'NoSchedule','value':'x'}]}}")))
@@ -141,9 +140,9 @@ class KindRulesTest {
     }
 
     @Test
-    void storageClassStaysAsItIs() {
+    void storageClassIsImmutable() {
         Strategy classes = strategy("storage.k8s.io", "v1", "storageclasses");
-        assertThat(wrongWithUpdate(
+        assertThat(updateErrors(
                         classes,
                         object("{'provisioner':'b','volumeBindingMode':'Immediate'}"),
                         object("{'provisioner':'a','volumeBindingMode':'Immediate'}")))
@@ -151,8 +150,8 @@ class KindRulesTest {
     }
 
     @Test
-    void budgetTakesOneOfItsLimits() {
-        assertThat(wrongWith(
+    void disruptionBudgetAllowsOnlyOneLimit() {
+        assertThat(createErrors(
                         strategy("policy", "v1", "poddisruptionbudgets"),
                         object("{'spec':{'minAvailable':1,'maxUnavailable':'200%'}}")))
                 .containsExactly(
@@ -163,7 +162,7 @@ class KindRulesTest {
 
     @Test
     void highestPrioritiesAreKeptForTheSystem() {
-        assertThat(wrongWith(
+        assertThat(createErrors(
                         strategy("scheduling.k8s.io", "v1", "priorityclasses"),
                         object("{'metadata':{'name':'mine'},'value':1000000001}")))
                 .containsExactly("value: Forbidden: maximum allowed value of a user defined priority is 1000000000");
@@ -175,7 +174,7 @@ class KindRulesTest {
         ObjectNode configuration = object(
                 "{'webhooks':[{'name':'a.example.com','sideEffects':'None','admissionReviewVersions':['v1'],'clientConfig':{'url':'http://x/y?z'}}]}");
         hooks.defaults(configuration);
-        assertThat(wrongWith(hooks, configuration))
+        assertThat(createErrors(hooks, configuration))
                 .containsExactly(
                         "webhooks[0].clientConfig.url: Invalid value: \"http\": 'https' is the only allowed URL scheme; desired format:"
                                 + " https://host[/path]",
@@ -183,8 +182,8 @@ class KindRulesTest {
     }
 
     @Test
-    void policyBindingActsOnceWithoutContradiction() {
-        assertThat(wrongWith(
+    void policyBindingRejectsDuplicateAndConflictingActions() {
+        assertThat(createErrors(
                         strategy("admissionregistration.k8s.io", "v1", "validatingadmissionpolicybindings"),
                         object("{'spec':{'policyName':'p','validationActions':['Warn','Warn']}}")))
                 .containsExactly("spec.validationActions[1]: Duplicate value: \"Warn\"");
@@ -194,7 +193,7 @@ class KindRulesTest {
     void handsOfQueuesHaveBoundedEntropy() {
         Strategy levels = strategy("flowcontrol.apiserver.k8s.io", "v1", "prioritylevelconfigurations");
         assertThat(
-                        wrongWith(
+                        createErrors(
                                 levels,
                                 object(
                                         "{'metadata':{'name':'a'},'spec':{'type':'Limited','limited':{'limitResponse':{'type':'Queue','queuing':{'queues':1000000,'handSize':10,'queueLengthLimit':1}}}}}")))
@@ -204,20 +203,20 @@ class KindRulesTest {
     }
 
     @Test
-    void decisionsAboutCertificatesStay() {
+    void csrDecisionsAreImmutable() {
         Strategy requests = strategy("certificates.k8s.io", "v1", "certificatesigningrequests");
         Strategy approval = Objects.requireNonNull(requests.subresource("approval"));
         ObjectNode approved = object("{'status':{'conditions':[{'type':'Approved','status':'True'}]}}");
         approval.prepareForUpdate(approved, object("{}"));
         assertThat(approved.path("status").path("conditions").path(0).has("lastTransitionTime"))
                 .isTrue();
-        assertThat(wrongWithUpdate(approval, object("{'status':{'conditions':[]}}"), approved))
+        assertThat(updateErrors(approval, object("{'status':{'conditions':[]}}"), approved))
                 .containsExactly(
                         "status.conditions: Forbidden: updates may not remove a condition of type \"Approved\"");
     }
 
     @Test
-    void claimAsksForOneDeviceUnlessItSaysMore() {
+    void resourceClaimDefaultsToOneDevice() {
         Strategy claims = strategy("resource.k8s.io", "v1", "resourceclaims");
         ObjectNode claim =
                 object("{'spec':{'devices':{'requests':[{'name':'r','exactly':{'deviceClassName':'gpu'}}]}}}");
@@ -230,7 +229,7 @@ class KindRulesTest {
                         .path("count")
                         .intValue())
                 .isEqualTo(1);
-        assertThat(wrongWith(claims, claim)).isEmpty();
+        assertThat(createErrors(claims, claim)).isEmpty();
     }
 
     private static BuiltInKind kind(String group, String version, String plural) {
@@ -248,13 +247,13 @@ class KindRulesTest {
         return object;
     }
 
-    private static List<String> wrongWith(Strategy strategy, ObjectNode object) {
+    private static List<String> createErrors(Strategy strategy, ObjectNode object) {
         FieldErrors errors = new FieldErrors();
         strategy.validate(object, errors);
         return texts(errors);
     }
 
-    private static List<String> wrongWithUpdate(Strategy strategy, ObjectNode object, ObjectNode old) {
+    private static List<String> updateErrors(Strategy strategy, ObjectNode object, ObjectNode old) {
         FieldErrors errors = new FieldErrors();
         strategy.validateUpdate(object, old, errors);
         return texts(errors);

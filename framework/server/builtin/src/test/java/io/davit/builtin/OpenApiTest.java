@@ -32,7 +32,7 @@ class OpenApiTest {
 
     /** What kubectl explain shows and what a client checks against must be the same values. */
     @Test
-    void descriptionsListTheValuesThatAFieldMayHaveAndNoOthers() {
+    void descriptionsListExactlyTheEnumValues() {
         int compared = 0;
         for (JsonNode definition : Json.parse(API.v2().json()).path("definitions")) {
             compared += listedValues(definition);
@@ -78,7 +78,7 @@ class OpenApiTest {
     }
 
     @Test
-    void everyReferenceOfEveryDocumentLeadsSomewhere() {
+    void everyReferenceResolves() {
         for (String path : Json.parse(API.v3Root()).path("paths").propertyNames()) {
             JsonNode json = Json.parse(document(path).json());
             Set<String> names =
@@ -90,7 +90,7 @@ class OpenApiTest {
     }
 
     @Test
-    void operationNamesAreNotGivenTwice() {
+    void operationIdsAreUnique() {
         Set<String> seen = new HashSet<>();
         JsonNode paths = Json.parse(API.v2().json()).path("paths");
         for (JsonNode path : paths) {
@@ -131,7 +131,7 @@ class OpenApiTest {
     }
 
     @Test
-    void parametersSayWhatTheFieldsOfOptionsSay() {
+    void parametersUseTheDescriptionsOfOptionFields() {
         JsonNode pods = v3("api/v1").path("paths").path("/api/v1/namespaces/{namespace}/pods");
         assertThat(parameter(pods.path("get"), "limit"))
                 .startsWith("limit is a maximum number of responses to return for a list call.");
@@ -145,7 +145,7 @@ class OpenApiTest {
     }
 
     @Test
-    void operationsTellWhatTheyDo() {
+    void operationsHaveDescriptions() {
         JsonNode paths = v3("api/v1").path("paths");
         assertThat(Map.of(
                         "/api/v1/componentstatuses", "list objects of kind ComponentStatus",
@@ -167,7 +167,7 @@ class OpenApiTest {
     }
 
     @Test
-    void v2TellsOnceWhatManyOperationsTake() {
+    void v2SharesCommonParameters() {
         JsonNode v2 = Json.parse(API.v2().json());
         JsonNode pods = v2.path("paths").path("/api/v1/namespaces/{namespace}/pods");
         assertThat(references(pods.path("parameters"), "#/parameters/"))
@@ -177,7 +177,7 @@ class OpenApiTest {
     }
 
     @Test
-    void fieldsThatATypeTakesInKeepTheirFacts() {
+    void inlinedFieldsKeepTheirAttributes() {
         JsonNode ephemeral =
                 v3("api/v1").path("components").path("schemas").path("io.k8s.api.core.v1.EphemeralContainer");
         assertThat(ephemeral.path("required")).isEqualTo(tree("['name']"));
@@ -187,7 +187,7 @@ class OpenApiTest {
     }
 
     @Test
-    void patchesMayBeAppliedByTheServer() {
+    void patchOperationsSupportServerSideApply() {
         JsonNode patch = v3("apis/apps/v1")
                 .path("paths")
                 .path("/apis/apps/v1/namespaces/{namespace}/deployments/{name}")
@@ -201,7 +201,7 @@ class OpenApiTest {
     }
 
     @Test
-    void schemasCarryDefaultsEnumsAndMergeFacts() {
+    void schemasCarryDefaultsEnumsAndMergeStrategies() {
         JsonNode schemas = v3("api/v1").path("components").path("schemas");
         assertThat(withoutTexts(schemas.path("io.k8s.api.core.v1.ServicePort")
                         .path("properties")
@@ -242,7 +242,7 @@ class OpenApiTest {
     }
 
     @Test
-    void v2RefersPlainlyAndHasNoDefaults() {
+    void v2UsesPlainReferencesAndNoDefaults() {
         JsonNode spec = Json.parse(API.v2().json())
                 .path("definitions")
                 .path("io.k8s.api.apps.v1.DeploymentSpec")
@@ -302,7 +302,7 @@ class OpenApiTest {
     }
 
     @Test
-    void aChangeRenewsTheDocumentsItTouchesAndNoOthers() {
+    void aChangeRegeneratesOnlyAffectedDocuments() {
         List<ResourceDefinition> served = new ArrayList<>(BUILT_IN);
         served.add(things("{'type':'object'}"));
         OpenApi before = OpenApi.of(served);
@@ -322,7 +322,7 @@ class OpenApiTest {
     }
 
     @Test
-    void protobufCarriesWhatJsonDoes() {
+    void protobufMatchesJson() {
         for (byte[] protobuf : List.of(API.v2().protobuf(), document("api/v1").protobuf())) {
             String text = new String(protobuf, StandardCharsets.ISO_8859_1);
             // readable by a person: names, texts and extensions are plain in the wire format

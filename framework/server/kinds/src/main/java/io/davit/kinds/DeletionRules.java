@@ -7,19 +7,19 @@ import tools.jackson.databind.node.ObjectNode;
 public interface DeletionRules {
 
     /** The default behavior. */
-    DeletionRules USUAL = new DeletionRules() {};
+    DeletionRules DEFAULT = new DeletionRules() {};
 
     /** Returns the strategy's own rules, or else the defaults. */
     static DeletionRules of(Strategy strategy) {
-        return strategy instanceof DeletionRules own ? own : USUAL;
+        return strategy instanceof DeletionRules rules ? rules : DEFAULT;
     }
 
     /**
      * Returns the grace period in seconds, or null if the kind does not support graceful deletion.
      *
-     * @param asked the grace period in the request; null if there is none
+     * @param requested the grace period in the request; null if there is none
      */
-    default @Nullable Long gracePeriod(ObjectNode object, @Nullable Long asked) {
+    default @Nullable Long gracePeriod(ObjectNode object, @Nullable Long requested) {
         return null;
     }
 

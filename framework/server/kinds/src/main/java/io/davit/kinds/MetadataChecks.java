@@ -4,15 +4,15 @@ package io.davit.kinds;
  * Specifies when and how many times a kind's metadata is validated, to reproduce kube-apiserver's errors. It validates
  * an update's metadata generically and again per kind, and reports the errors of each pass.
  *
- * @param turn when the metadata of a new object is validated
+ * @param timing when the metadata of a new object is validated
  * @param changes how many times an update is checked for changes to immutable metadata
  * @param wholes how many times an update's metadata is validated as on create, in addition to the generic pass
  * @param finalizers how many times an update is checked for unknown finalizers
  */
-public record MetadataChecks(Timing turn, int changes, int wholes, int finalizers) {
+public record MetadataChecks(Timing timing, int changes, int wholes, int finalizers) {
 
     /** The checks of most kinds. */
-    public static final MetadataChecks USUAL = new MetadataChecks(Timing.FIRST, 2, 0, 1);
+    public static final MetadataChecks DEFAULT = new MetadataChecks(Timing.FIRST, 2, 0, 1);
 
     /** When the metadata of a new object is validated. */
     public enum Timing {

@@ -98,12 +98,12 @@ public final class ResourceDefinition {
 
     /** Returns the printer for Table responses. */
     public TablePrinter table() {
-        TablePrinter known = table;
-        if (known == null) {
-            known = from.table.get();
-            table = known;
+        TablePrinter cached = table;
+        if (cached == null) {
+            cached = from.table.get();
+            table = cached;
         }
-        return known;
+        return cached;
     }
 
     /** Returns whether PUT creates an object that does not exist. */
@@ -118,7 +118,7 @@ public final class ResourceDefinition {
 
     /** Returns whether a DELETE that removes the object returns it instead of a Status. */
     public boolean returnsDeletedObject() {
-        return from.answersWithDeleted;
+        return from.returnsDeletedObject;
     }
 
     /** Returns whether OpenAPI declares the object as the DELETE response. */
@@ -176,9 +176,9 @@ public final class ResourceDefinition {
         private Supplier<TablePrinter> table = TablePrinters::createdAt;
         private boolean createdByPut;
         private boolean needsVersion;
-        private boolean answersWithDeleted;
+        private boolean returnsDeletedObject;
         private boolean documentsDeleted;
-        private MetadataChecks metadataChecks = MetadataChecks.USUAL;
+        private MetadataChecks metadataChecks = MetadataChecks.DEFAULT;
         private GroupVersionKind hashedAs;
         private Supplier<Schema> schema = () -> Schema.builder().build();
         private @Nullable Supplier<Schema> describedSchema;
@@ -249,7 +249,7 @@ public final class ResourceDefinition {
         }
 
         public Builder returnsDeletedObject(boolean value) {
-            answersWithDeleted = value;
+            returnsDeletedObject = value;
             return this;
         }
 

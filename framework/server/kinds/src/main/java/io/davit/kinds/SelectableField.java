@@ -26,10 +26,10 @@ public record SelectableField(String label, List<String> path, String absent) {
     public static SelectableField parse(String text) {
         int equals = text.indexOf('=');
         String absent = equals < 0 ? "" : text.substring(equals + 1);
-        String place = equals < 0 ? text : text.substring(0, equals);
-        int colon = place.indexOf(':');
-        String label = colon < 0 ? place : place.substring(0, colon);
-        return new SelectableField(label, List.of(place.substring(colon + 1).split("\\.")), absent);
+        String fieldPath = equals < 0 ? text : text.substring(0, equals);
+        int colon = fieldPath.indexOf(':');
+        String label = colon < 0 ? fieldPath : fieldPath.substring(0, colon);
+        return new SelectableField(label, List.of(fieldPath.substring(colon + 1).split("\\.")), absent);
     }
 
     /** Returns the field's value as the string that selectors compare. */

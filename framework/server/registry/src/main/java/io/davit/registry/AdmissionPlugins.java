@@ -55,24 +55,24 @@ final class AdmissionPlugins {
     private AdmissionPlugins() {}
 
     /**
-     * @param own the application's extensions
+     * @param extensions the application's extensions
      * @param quotas writes quota usage
      */
     static AdmissionChain all(
             Catalog catalog,
             StoredRbacAuthorizer roles,
             Authorizer authorizer,
-            Extensions own,
+            Extensions extensions,
             WebhookClientFactory webhooks,
             QuotaStatusWriter quotas) {
         return new AdmissionChain(Stream.of(
-                        AddedStep.all(own.steps(), true, catalog, authorizer),
-                        builtIn(new AdmissionLister(catalog), catalog, authorizer, webhooks, own),
-                        AddedStep.all(own.steps(), false, catalog, authorizer),
+                        AddedStep.all(extensions.steps(), true, catalog, authorizer),
+                        builtIn(new AdmissionLister(catalog), catalog, authorizer, webhooks, extensions),
+                        AddedStep.all(extensions.steps(), false, catalog, authorizer),
                         List.of(
                                 new EscalationPrevention(authorizer, roles),
                                 new ResourceQuotaAdmission(
-                                        catalog, quotas, own.settings().limited())))
+                                        catalog, quotas, extensions.settings().limited())))
                 .flatMap(List::stream)
                 .toList());
     }
@@ -82,8 +82,8 @@ final class AdmissionPlugins {
             Catalog catalog,
             Authorizer authorizer,
             WebhookClientFactory webhooks,
-            Extensions own) {
-        PluginSettings settings = own.settings();
+            Extensions extensions) {
+        PluginSettings settings = extensions.settings();
         return List.of(
                 new TerminatingCrdAdmission(catalog),
                 new NamespaceLifecycle(catalog),
@@ -91,7 +91,7 @@ final class AdmissionPlugins {
                 new ServiceAccount(admissionLister),
                 new NodeRestriction(admissionLister),
                 new TaintNodesByCondition(),
-                new ImagePolicyWebhook(own.images()),
+                new ImagePolicyWebhook(extensions.images()),
                 new PodSecurity(admissionLister, settings.podSecurity()),
                 new PodNodeSelector(admissionLister, settings.nodeSelectors()),
                 new PodTopologyLabels(admissionLister),

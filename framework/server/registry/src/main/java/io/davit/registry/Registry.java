@@ -51,7 +51,7 @@ public final class Registry implements AutoCloseable {
     private final RevisionAuthors authors;
     private final Writer writer;
     private final Deleter deleter;
-    private final CrdController definitionLife;
+    private final CrdController crdController;
     private final TypeCheckingController typeChecks;
     private final ScaleSubresource scales;
     private final BindingSubresource binding;
@@ -84,11 +84,11 @@ public final class Registry implements AutoCloseable {
         this.eviction = new EvictionSubresource(admission, writer, deleter, catalog, clock);
 
         // background controllers
-        this.definitionLife = new CrdController(store, catalog, writer, deleter, webhooks.client(catalog, ""), clock);
+        this.crdController = new CrdController(store, catalog, writer, deleter, webhooks.client(catalog, ""), clock);
         this.typeChecks = new TypeCheckingController(catalog, writer, clock);
 
         // write hooks
-        hooks.put(DEFINITIONS, definitionLife.hook());
+        hooks.put(DEFINITIONS, crdController.hook());
         hooks.put(new GroupResource("", "services"), new ServiceHook(catalog, writer, deleter, store));
     }
 
@@ -113,7 +113,7 @@ public final class Registry implements AutoCloseable {
         Registry registry = new Registry(store, webhooks, extensions, clock);
         new Bootstrap(registry.catalog, registry.writer, clock).run(serviceRange);
         registry.roles.bound();
-        registry.definitionLife.start();
+        registry.crdController.start();
         registry.typeChecks.start();
         return registry;
     }
@@ -179,22 +179,22 @@ public final class Registry implements AutoCloseable {
     /** Blocks until all writes that any process made to the store before this call are visible and served. */
     public void catchUp() {
         store.catchUp();
-        definitionLife.catchUp();
+        crdController.catchUp();
     }
 
     /**
      * Periodically releases leaked cluster IPs and node ports, until the result is closed.
      *
-     * @param chosen whether this registry is the one that runs the task, among all that share the store
+     * @param selected whether this registry is the one that runs the task, among all that share the store
      */
-    public AllocationRepairController freeUnused(BooleanSupplier chosen) {
-        return AllocationRepairController.free(catalog, writer, deleter, store, chosen);
+    public AllocationRepairController freeUnused(BooleanSupplier selected) {
+        return AllocationRepairController.free(catalog, writer, deleter, store, selected);
     }
 
     @Override
     public void close() {
         typeChecks.close();
-        definitionLife.close();
+        crdController.close();
         roles.close();
         catalog.all().stream().map(ServedVersion::stored).distinct().forEach(resource -> resource.close());
     }

@@ -67,11 +67,11 @@ public final class LocalRegistry implements AutoCloseable {
     /** @param resource such as {@code apps/v1/deployments}, or {@code v1/pods} */
     public ResourceTarget target(String resource, String namespace, String name) {
         String[] parts = resource.split("/", -1);
-        GroupVersionResource wanted = parts.length == 2
+        GroupVersionResource desired = parts.length == 2
                 ? new GroupVersionResource("", parts[0], parts[1])
                 : new GroupVersionResource(parts[0], parts[1], parts[2]);
-        ServedVersion served = Objects.requireNonNull(registry.catalog().find(wanted), resource);
-        return ResourceTarget.of(served, namespace, name);
+        ServedVersion servedVersion = Objects.requireNonNull(registry.catalog().find(desired), resource);
+        return ResourceTarget.of(servedVersion, namespace, name);
     }
 
     public ObjectNode create(ResourceTarget target, String json) {
@@ -79,7 +79,7 @@ public final class LocalRegistry implements AutoCloseable {
     }
 
     public ObjectNode create(ResourceTarget target, String json, WriteOptions options) {
-        return parsed(registry.writer().create(target, body(json), options).json());
+        return parse(registry.writer().create(target, body(json), options).json());
     }
 
     public WriteResult put(ResourceTarget target, String json) {
@@ -89,7 +89,7 @@ public final class LocalRegistry implements AutoCloseable {
     }
 
     public ObjectNode replace(ResourceTarget target, String json) {
-        return parsed(put(target, json).json());
+        return parse(put(target, json).json());
     }
 
     /** A merge patch. */
@@ -98,9 +98,9 @@ public final class LocalRegistry implements AutoCloseable {
     }
 
     public ObjectNode patch(ResourceTarget target, String json, Precondition precondition, WriteOptions options) {
-        byte[] document = quoted(json).getBytes(StandardCharsets.UTF_8);
-        Patch patch = Patch.parse("application/merge-patch+json", document, target.served());
-        return parsed(registry.writer()
+        byte[] document = quote(json).getBytes(StandardCharsets.UTF_8);
+        Patch patch = Patch.parse("application/merge-patch+json", document, target.servedVersion());
+        return parse(registry.writer()
                 .update(target, ObjectUpdaters.patch(target, patch, options), precondition, false, options)
                 .json());
     }
@@ -115,14 +115,20 @@ public final class LocalRegistry implements AutoCloseable {
 
     /** The object as it is; null when there is none. */
     public @Nullable ObjectNode get(ResourceTarget target) {
-        CachedObject found = target.served().stored().cache().get(target.key());
-        return found == null ? null : parsed(target.served().bytes(found));
+        CachedObject cached = target.servedVersion().stored().cache().get(target.key());
+        return cached == null ? null : parse(target.servedVersion().bytes(cached));
     }
 
     /** All objects of the target's resource. */
     public List<ObjectNode> list(ResourceTarget any) {
-        return any.served().stored().cache().list(any.served().stored().prefix()).objects().stream()
-                .map(object -> parsed(any.served().bytes(object)))
+        return any
+                .servedVersion()
+                .stored()
+                .cache()
+                .list(any.servedVersion().stored().prefix())
+                .objects()
+                .stream()
+                .map(object -> parse(any.servedVersion().bytes(object)))
                 .toList();
     }
 
@@ -131,11 +137,11 @@ public final class LocalRegistry implements AutoCloseable {
     }
 
     /** Single quotes stand for double ones. */
-    public static ObjectNode parsed(String json) {
-        return parsed(quoted(json).getBytes(StandardCharsets.UTF_8));
+    public static ObjectNode parse(String json) {
+        return parse(quote(json).getBytes(StandardCharsets.UTF_8));
     }
 
-    public static ObjectNode parsed(byte[] json) {
+    public static ObjectNode parse(byte[] json) {
         return Json.parseObject(json);
     }
 
@@ -146,10 +152,10 @@ public final class LocalRegistry implements AutoCloseable {
     }
 
     private static Body body(String json) {
-        return new Body(quoted(json).getBytes(StandardCharsets.UTF_8), Body.Format.JSON);
+        return new Body(quote(json).getBytes(StandardCharsets.UTF_8), Body.Format.JSON);
     }
 
-    private static String quoted(String json) {
+    private static String quote(String json) {
         return json.replace('\'', '"');
     }
 }

@@ -33,12 +33,12 @@ public final class RacingStore extends ForwardingStore {
     }
 
     /** The next so many new keys are taken by somebody else with the same value. */
-    public void takeNames(int times) {
+    public void collideOnNextCreates(int times) {
         names = times;
     }
 
     /** The next write below this prefix is done, but nobody is told so. */
-    public void loseNextAnswer(String prefix) {
+    public void loseNextResponse(String prefix) {
         unanswered = prefix;
     }
 

@@ -61,7 +61,7 @@ public final class DavitServerAutoConfiguration {
     @ConditionalOnProperty(DATA)
     DataDirectory davitDataDirectory(DavitServerProperties properties) {
         Path path = properties.data() == null ? Path.of("") : properties.data();
-        return StartFailure.explained(DATA, () -> DataDirectory.open(path, DATA));
+        return StartFailure.explain(DATA, () -> DataDirectory.open(path, DATA));
     }
 
     @Bean
@@ -70,7 +70,7 @@ public final class DavitServerAutoConfiguration {
         DataDirectory directory = data.getIfAvailable();
         return directory == null
                 ? MemoryStore.create()
-                : StartFailure.explained(DATA, () -> EmbeddedStore.open(directory.store()));
+                : StartFailure.explain(DATA, () -> EmbeddedStore.open(directory.store()));
     }
 
     @Bean
@@ -88,7 +88,7 @@ public final class DavitServerAutoConfiguration {
         DataDirectory directory = data.getIfAvailable();
         return directory == null
                 ? Keyring.inMemory(hosts, Clock.systemUTC())
-                : StartFailure.explained(DATA, () -> Keyring.in(directory.certificates(), hosts, Clock.systemUTC()));
+                : StartFailure.explain(DATA, () -> Keyring.in(directory.certificates(), hosts, Clock.systemUTC()));
     }
 
     /** A fallback bean, so that an application's own authorizer takes precedence. */
@@ -138,7 +138,7 @@ public final class DavitServerAutoConfiguration {
             options = each.customize(options);
         }
         DavitServerOptions all = options;
-        DavitServer server = StartFailure.explained(properties, () -> DavitServer.start(all));
+        DavitServer server = StartFailure.explain(properties, () -> DavitServer.start(all));
         try {
             announce(server, properties.kubeconfig());
             return server;
@@ -151,7 +151,7 @@ public final class DavitServerAutoConfiguration {
     private static List<StaticToken> tokens(@Nullable Path file) {
         return file == null
                 ? List.of()
-                : StartFailure.explained("davit.server.token-auth-file", () -> TokenFile.read(file));
+                : StartFailure.explain("davit.server.token-auth-file", () -> TokenFile.read(file));
     }
 
     private static void announce(DavitServer server, @Nullable Path kubeconfig) {
@@ -160,7 +160,7 @@ public final class DavitServerAutoConfiguration {
             return;
         }
         Path file = kubeconfig.toAbsolutePath().normalize();
-        StartFailure.explained("davit.server.kubeconfig", () -> {
+        StartFailure.explain("davit.server.kubeconfig", () -> {
             server.keepKubeconfig(file, server.url());
             return file;
         });

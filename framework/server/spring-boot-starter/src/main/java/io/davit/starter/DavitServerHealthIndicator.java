@@ -18,7 +18,7 @@ final class DavitServerHealthIndicator extends AbstractHealthIndicator {
     @Override
     protected void doHealthCheck(Health.Builder health) {
         List<String> failed = server.health().results().stream()
-                .filter(result -> result.endpoint().equals("readyz") && !result.well())
+                .filter(result -> result.endpoint().equals("readyz") && !result.healthy())
                 .map(Result::check)
                 .toList();
         health.status(failed.isEmpty() ? "UP" : "DOWN").withDetail("url", server.url());

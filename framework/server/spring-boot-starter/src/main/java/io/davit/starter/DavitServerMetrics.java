@@ -22,7 +22,7 @@ final class DavitServerMetrics implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         OUTCOMES.forEach((digit, outcome) -> FunctionCounter.builder(
-                        "davit.server.requests", Metrics.REQUESTS, requests -> answered(requests, digit))
+                        "davit.server.requests", Metrics.REQUESTS, requests -> countByStatusClass(requests, digit))
                 .description("Requests that the API server has completed")
                 .tag("outcome", outcome)
                 .register(registry));
@@ -34,7 +34,7 @@ final class DavitServerMetrics implements MeterBinder {
                 .register(registry);
     }
 
-    private static double answered(Counter requests, String digit) {
+    private static double countByStatusClass(Counter requests, String digit) {
         int code = requests.labels().indexOf("code");
         return requests.cells().entrySet().stream()
                 .filter(cell -> cell.getKey().get(code).startsWith(digit))

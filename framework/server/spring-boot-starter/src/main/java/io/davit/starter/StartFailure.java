@@ -27,7 +27,7 @@ final class StartFailure extends RuntimeException {
     }
 
     /** Creates a component, attributing a failure to the given property. */
-    static <T> T explained(String property, Supplier<T> part) {
+    static <T> T explain(String property, Supplier<T> part) {
         try {
             return part.get();
         } catch (UnusableFileException | PkiException | StoreException e) {
@@ -39,7 +39,7 @@ final class StartFailure extends RuntimeException {
     }
 
     /** Starts the server, attributing a failure to the responsible property. */
-    static <T> T explained(DavitServerProperties properties, Supplier<T> server) {
+    static <T> T explain(DavitServerProperties properties, Supplier<T> server) {
         try {
             return server.get();
         } catch (RuntimeException e) {
@@ -81,8 +81,8 @@ final class StartFailure extends RuntimeException {
         @Override
         public @Nullable FailureAnalysis analyze(Throwable failure) {
             for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-                if (cause instanceof StartFailure found) {
-                    return new FailureAnalysis(found.getMessage(), found.action, found);
+                if (cause instanceof StartFailure startFailure) {
+                    return new FailureAnalysis(startFailure.getMessage(), startFailure.action, startFailure);
                 }
             }
             return null;

@@ -89,9 +89,9 @@ class AuthenticationManagerTest {
                     assertThat(whoAmI(context, basic("jane:pass:wörd")))
                             .contains("\"username\":\"app:jane\"")
                             .contains("\"groups\":[\"app:ROLE_DEV\",\"system:authenticated\"]");
-                    for (String wrong : List.of(
+                    for (String problem : List.of(
                             basic("jane:wrong"), basic("joe:secret"), basic("jane"), "Basic %", "Bearer jane")) {
-                        assertThat(whoAmI(context, wrong)).as(wrong).contains(UNAUTHORIZED);
+                        assertThat(whoAmI(context, problem)).as(problem).contains(UNAUTHORIZED);
                     }
                     assertThat(whoAmI(context, "")).contains("system:anonymous");
                 });

@@ -59,7 +59,7 @@ class DavitServerAutoConfigurationTest {
             .withPropertyValues("davit.server.port=0");
 
     @Test
-    void runsAsLongAsTheApplicationAndTellsOfItself() {
+    void followsTheApplicationLifecycleAndReportsItsState() {
         List<URI> address = new ArrayList<>();
         Path kubeconfig = temp.resolve("sub/kubeconfig");
         Path tokens = write("tokens.csv", "janes-token,jane,u-1,\"system:masters\"\n");
@@ -102,7 +102,7 @@ class DavitServerAutoConfigurationTest {
 
         @Bean
         Authenticator guests() {
-            return shown -> shown.token().equals("guest") ? Identity.of(Caller.of("guest")) : null;
+            return credentials -> credentials.token().equals("guest") ? Identity.of(Caller.of("guest")) : null;
         }
 
         @Bean
@@ -142,12 +142,12 @@ class DavitServerAutoConfigurationTest {
     }
 
     @Test
-    void takesThePartsThatTheApplicationHas() {
+    void usesTheApplicationsBeans() {
         application.withUserConfiguration(OwnParts.class).run(context -> {
             assertThat(context).hasSingleBean(Store.class);
             assertThat(context.getBean(DavitServer.class).url().getHost()).isEqualTo("localhost");
-            HttpResponse<String> made = send(context, "", "POST", MAPS, "{\"metadata\":{\"name\":\"mine\"}}");
-            assertThat(made.body()).contains("\"author\":\"kubernetes-admin\"");
+            HttpResponse<String> created = send(context, "", "POST", MAPS, "{\"metadata\":{\"name\":\"mine\"}}");
+            assertThat(created.body()).contains("\"author\":\"kubernetes-admin\"");
             assertThat(send(context, "", "DELETE", MAPS + "/mine", "").body()).contains("they stay");
             assertThat(send(context, "", "GET", MAPS + "/mine", "").statusCode())
                     .isEqualTo(200);
@@ -197,14 +197,14 @@ class DavitServerAutoConfigurationTest {
     }
 
     @Test
-    void refusesValuesThatCannotBe() {
-        for (String wrong : List.of("port=70000", "keep-history=0s", "event-ttl=-1h")) {
+    void rejectsInvalidValues() {
+        for (String problem : List.of("port=70000", "keep-history=0s", "event-ttl=-1h")) {
             application
-                    .withPropertyValues("davit.server." + wrong)
+                    .withPropertyValues("davit.server." + problem)
                     .run(context -> assertThat(context)
                             .getFailure()
                             .rootCause()
-                            .hasMessageStartingWith("davit.server." + wrong.replaceFirst("=.*", " must be ")));
+                            .hasMessageStartingWith("davit.server." + problem.replaceFirst("=.*", " must be ")));
         }
     }
 

@@ -59,7 +59,7 @@ class RealIssuerTest {
     }
 
     @Test
-    void letsInWhomItHasGivenAToken() throws Exception {
+    void authenticatesTokensOfARealIssuer() throws Exception {
         try (ConfigurableApplicationContext login = start();
                 HttpClient client = HttpClient.newBuilder()
                         .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
@@ -69,7 +69,7 @@ class RealIssuerTest {
                     + Objects.requireNonNull(((WebServerApplicationContext) login).getWebServer())
                             .getPort());
             ReloadingJwtAuthenticator users =
-                    ReloadingJwtAuthenticator.follow(() -> configuration(issuer), Clock.systemUTC());
+                    ReloadingJwtAuthenticator.watch(() -> configuration(issuer), Clock.systemUTC());
             try (DavitServer server =
                     DavitServer.start(DavitServerOptions.of(store, keyring).withAuthenticators(List.of(users)))) {
                 String token = token(client, issuer);
@@ -130,15 +130,15 @@ class RealIssuerTest {
 
     private static String token(HttpClient client, URI issuer) throws Exception {
         String secret = Base64.getEncoder().encodeToString("ship:ahoy".getBytes(StandardCharsets.US_ASCII));
-        HttpResponse<byte[]> answer = client.send(
+        HttpResponse<byte[]> response = client.send(
                 HttpRequest.newBuilder(issuer.resolve("/oauth2/token"))
                         .header("Authorization", "Basic " + secret)
                         .header("Content-Type", "application/x-www-form-urlencoded")
                         .POST(BodyPublishers.ofString("grant_type=client_credentials"))
                         .build(),
                 BodyHandlers.ofByteArray());
-        assertThat(answer.statusCode()).isEqualTo(200);
-        return Json.parse(answer.body()).path("access_token").asString();
+        assertThat(response.statusCode()).isEqualTo(200);
+        return Json.parse(response.body()).path("access_token").asString();
     }
 
     private static String whoAmI(HttpClient client, DavitServer server, String token) throws Exception {

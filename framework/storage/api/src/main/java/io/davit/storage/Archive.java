@@ -21,24 +21,24 @@ public final class Archive {
     /**
      * Writes a checkpoint of the store to the stream.
      *
-     * @param place a temporary directory, which must not exist yet and is deleted afterwards
+     * @param directory a temporary directory, which must not exist yet and is deleted afterwards
      */
-    public static void write(Store store, Path place, OutputStream out) throws IOException {
+    public static void write(Store store, Path directory, OutputStream out) throws IOException {
         try {
-            store.checkpoint(place);
+            store.checkpoint(directory);
             ZipOutputStream zip = new ZipOutputStream(out);
             zip.setLevel(Deflater.NO_COMPRESSION);
-            for (Path file : below(place)) {
+            for (Path file : filesUnder(directory)) {
                 if (Files.isRegularFile(file)) {
                     zip.putNextEntry(
-                            new ZipEntry(place.relativize(file).toString().replace('\\', '/')));
+                            new ZipEntry(directory.relativize(file).toString().replace('\\', '/')));
                     Files.copy(file, zip);
                     zip.closeEntry();
                 }
             }
             zip.finish();
         } finally {
-            delete(place);
+            delete(directory);
         }
     }
 
@@ -59,13 +59,13 @@ public final class Archive {
     /** Deletes a directory recursively, if it exists. */
     public static void delete(Path directory) throws IOException {
         if (Files.exists(directory)) {
-            for (Path file : below(directory).reversed()) {
+            for (Path file : filesUnder(directory).reversed()) {
                 Files.delete(file);
             }
         }
     }
 
-    private static List<Path> below(Path directory) throws IOException {
+    private static List<Path> filesUnder(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.sorted(Comparator.naturalOrder()).toList();
         }

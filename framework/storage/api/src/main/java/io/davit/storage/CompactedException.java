@@ -5,17 +5,17 @@ public final class CompactedException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
-    private final long asked;
+    private final long requested;
     private final long compacted;
 
-    public CompactedException(long asked, long compacted) {
-        super("revision " + asked + " has been compacted; the compacted revision is " + compacted);
-        this.asked = asked;
+    public CompactedException(long requested, long compacted) {
+        super("revision " + requested + " has been compacted; the compacted revision is " + compacted);
+        this.requested = requested;
         this.compacted = compacted;
     }
 
     public long asked() {
-        return asked;
+        return requested;
     }
 
     /** Returns the revision up to which history has been compacted. */

@@ -71,8 +71,8 @@ public abstract class ForwardingStore implements Store {
     }
 
     @Override
-    public void remember(byte[] few) {
-        store.remember(few);
+    public void remember(byte[] value) {
+        store.remember(value);
     }
 
     @Override

@@ -5,17 +5,17 @@ public final class FutureRevisionException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
-    private final long asked;
+    private final long requested;
     private final long current;
 
-    public FutureRevisionException(long asked, long current) {
-        super("revision " + asked + " is a future revision; the current revision is " + current);
-        this.asked = asked;
+    public FutureRevisionException(long requested, long current) {
+        super("revision " + requested + " is a future revision; the current revision is " + current);
+        this.requested = requested;
         this.current = current;
     }
 
     public long asked() {
-        return asked;
+        return requested;
     }
 
     public long current() {

@@ -123,7 +123,7 @@ public interface Store extends AutoCloseable {
      * Stores a few bytes of maintenance metadata outside the key space, without creating a revision. They become
      * durable with the next write. Engines that are not durable discard them.
      */
-    default void remember(byte[] few) {}
+    default void remember(byte[] value) {}
 
     /**
      * Returns the bytes last passed to {@link #remember}; empty if there are none or the engine does not store them.
@@ -156,11 +156,11 @@ public interface Store extends AutoCloseable {
 
     /** Writes a consistent checkpoint as a single {@linkplain Archive#read stream}. */
     default void checkpoint(OutputStream out) throws IOException {
-        Path place = Files.createTempDirectory("davit-checkpoint-");
+        Path temporary = Files.createTempDirectory("davit-checkpoint-");
         try {
-            Archive.write(this, place.resolve("copy"), out);
+            Archive.write(this, temporary.resolve("copy"), out);
         } finally {
-            Archive.delete(place);
+            Archive.delete(temporary);
         }
     }
 

@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
 public final class Recorder implements WatchListener {
 
     private final List<Change> changes = new ArrayList<>();
-    private final AtomicInteger telling = new AtomicInteger();
+    private final AtomicInteger activeDeliveries = new AtomicInteger();
     private boolean overlapped;
     private long progress;
     private @Nullable StoreException failure;
 
     @Override
     public void changed(Change change) {
-        boolean alone = telling.getAndIncrement() == 0;
+        boolean alone = activeDeliveries.getAndIncrement() == 0;
         synchronized (this) {
             overlapped |= !alone;
             changes.add(change);
             notifyAll();
         }
-        telling.getAndDecrement();
+        activeDeliveries.getAndDecrement();
     }
 
     @Override

@@ -22,20 +22,20 @@ public final class ReplicaStore extends ForwardingStore {
     private final BlockingQueue<Change> changes = new LinkedBlockingQueue<>();
     private final Subscription subscription;
     private final Watches watches;
-    private final Thread telling = Thread.ofVirtual().name("replica-store").unstarted(this::tell);
+    private final Thread publisher = Thread.ofVirtual().name("replica-store").unstarted(this::publish);
     private volatile long visible;
-    private long told;
+    private long publishedRevision;
     private boolean closed;
 
     /** @param latest how long it may take until a write is known here */
     public ReplicaStore(Store shared, Duration latest) {
         super(shared);
         this.latest = latest;
-        this.told = shared.revision();
-        this.visible = told;
-        this.watches = new Watches(told, this::replay);
-        this.subscription = shared.watch("", told, changes::add);
-        telling.start();
+        this.publishedRevision = shared.revision();
+        this.visible = publishedRevision;
+        this.watches = new Watches(publishedRevision, this::replay);
+        this.subscription = shared.watch("", publishedRevision, changes::add);
+        publisher.start();
     }
 
     @Override
@@ -117,11 +117,11 @@ public final class ReplicaStore extends ForwardingStore {
             notifyAll();
         }
         subscription.close();
-        telling.interrupt();
+        publisher.interrupt();
         watches.end(closedException());
     }
 
-    private void tell() {
+    private void publish() {
         try {
             while (true) {
                 List<Change> some = new ArrayList<>(List.of(changes.take()));
@@ -136,13 +136,13 @@ public final class ReplicaStore extends ForwardingStore {
     }
 
     private synchronized void reach(long revision) {
-        told = revision;
+        publishedRevision = revision;
         notifyAll();
     }
 
     private synchronized void await(long revision) {
         try {
-            while (told < revision) {
+            while (publishedRevision < revision) {
                 requireOpen();
                 wait();
             }

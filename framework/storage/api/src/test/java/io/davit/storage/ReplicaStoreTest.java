@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ReplicaStoreTest extends StoreContract {
 
     @Test
-    void showsWhatAnotherWroteOnceItHasCaughtUp() {
+    void seesAnotherReplicasWritesAfterCatchingUp() {
         try (Store shared = MemoryStore.create();
                 Store replica = new ReplicaStore(shared, Duration.ofMillis(50))) {
             for (int i = 0; i < 5; i++) {

@@ -101,7 +101,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void refusesToCreateAKeyThatExists() {
+    void rejectsCreatingAnExistingKey() {
         long revision = put("/a", 0, "one");
         Outcome outcome = store.compareAndSet("/a", 0, bytes("two"));
         assertStale(outcome, "/a", "one", revision);
@@ -117,7 +117,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void refusesToUpdateWithAnOldRevision() {
+    void rejectsAnUpdateWithAStaleRevision() {
         long created = put("/a", 0, "one");
         long updated = put("/a", created, "two");
         assertStale(store.compareAndSet("/a", created, bytes("three")), "/a", "two", updated);
@@ -125,7 +125,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void refusesToUpdateAKeyThatDoesNotExist() {
+    void rejectsUpdatingAMissingKey() {
         assertThat(store.compareAndSet("/a", 1, bytes("one"))).isEqualTo(new Outcome.Stale(null));
     }
 
@@ -139,7 +139,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void refusesToDeleteWithAnOldRevision() {
+    void rejectsADeleteWithAStaleRevision() {
         long created = put("/a", 0, "one");
         long updated = put("/a", created, "two");
         assertStale(store.compareAndSet("/a", created, null), "/a", "two", updated);
@@ -180,7 +180,7 @@ public abstract class StoreContract {
     // The past
 
     @Test
-    void readsAKeyAsItWas() {
+    void readsAKeyAtAPastRevision() {
         long created = put("/a", 0, "one");
         long updated = put("/a", created, "two");
         long other = put("/b", 0, "x");
@@ -193,7 +193,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void listsAsItWas() {
+    void listsAtAPastRevision() {
         long a = put("/x/a", 0, "a1");
         long b = put("/x/b", 0, "b1");
         put("/x/a", a, "a2");
@@ -206,7 +206,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void scansWhatIsThereNow() {
+    void scansTheCurrentState() {
         put("/x/c", 0, "c1");
         long a = put("/x/a", 0, "a1");
         put("/x/a", a, "a2");
@@ -218,7 +218,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void refusesToReadTheFuture() {
+    void rejectsAFutureRevision() {
         long next = store.revision() + 1;
         assertThatExceptionOfType(FutureRevisionException.class)
                 .isThrownBy(() -> store.get("/a", next))
@@ -251,7 +251,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void listsInPagesThatTellWhatFollows() {
+    void pagesReportWhetherMoreRemain() {
         IntStream.range(0, 7).forEach(i -> put("/x/" + i, 0, "" + i));
         put("/y", 0, "no part of it");
         Page first = store.list("/x/", null, 3, 0);
@@ -274,7 +274,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void listsAfterAKeyThatIsGone() {
+    void listsAfterADeletedKey() {
         long b = put("/x/b", 0, "b");
         put("/x/c", 0, "c");
         delete("/x/b", b);
@@ -323,7 +323,7 @@ public abstract class StoreContract {
     // Watches
 
     @Test
-    void tellsOfEveryKindOfChangeBeforeTheWriteReturns() {
+    void notifiesWatchersBeforeTheWriteReturns() {
         Recorder recorder = new Recorder();
         store.watch("/x/", store.revision(), recorder);
         long created = put("/x/a", 0, "one");
@@ -349,7 +349,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void tellsNothingOfARefusedWrite() {
+    void aRejectedWriteEmitsNoEvent() {
         put("/a", 0, "one");
         Recorder recorder = new Recorder();
         store.watch("", store.revision(), recorder);
@@ -360,7 +360,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void showsAChangeToReadersWhenItTellsOfIt() {
+    void aChangeIsReadableWhenItsEventIsDelivered() {
         List<Boolean> seen = new ArrayList<>();
         store.watch(
                 "",
@@ -373,7 +373,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void replaysThePastAndGoesOn() {
+    void replaysHistoryThenStreamsChanges() {
         long start = store.revision();
         long created = put("/a", 0, "one");
         long updated = put("/a", created, "two");
@@ -391,7 +391,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void watchesFromARevisionYetToCome() {
+    void watchesFromAFutureRevision() {
         long next = store.revision() + 1;
         Recorder recorder = new Recorder();
         store.watch("", next, recorder);
@@ -402,7 +402,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aClosedWatchIsToldNothingMore() {
+    void aClosedWatchReceivesNoEvents() {
         Recorder recorder = new Recorder();
         Subscription subscription = store.watch("", store.revision(), recorder);
         long told = put("/a", 0, "one");
@@ -427,7 +427,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aListenerThatThrowsIsDroppedAndHarmsNobodyElse() {
+    void dropsOnlyTheListenerThatThrows() {
         List<StoreException> failures = new ArrayList<>();
         store.watch("", store.revision(), new WatchListener() {
             @Override
@@ -450,23 +450,23 @@ public abstract class StoreContract {
 
     @Test
     void aListenerMustNotWrite() {
-        List<RuntimeException> refusals = new ArrayList<>();
+        List<RuntimeException> rejections = new ArrayList<>();
         store.watch("", store.revision(), change -> {
             try {
                 store.compareAndSet("/from-the-listener", 0, bytes("x"));
             } catch (StoreException e) {
-                refusals.add(e);
+                rejections.add(e);
             }
         });
         put("/a", 0, "one");
-        assertThat(refusals).singleElement().satisfies(e -> assertThat(e).hasMessageContaining("must not write"));
+        assertThat(rejections).singleElement().satisfies(e -> assertThat(e).hasMessageContaining("must not write"));
         assertThat(store.get("/from-the-listener")).isEmpty();
     }
 
     // Compaction
 
     @Test
-    void forgetsWhatOnlyOldRevisionsNeed() {
+    void compactionRemovesSupersededVersions() {
         long a = put("/a", 0, "a1");
         long b = put("/b", 0, "b1");
         long a2 = put("/a", a, "a2");
@@ -583,7 +583,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void readsStayWholeWhileCompactionRuns() throws Exception {
+    void readsStayConsistentDuringCompaction() throws Exception {
         int keys = 50;
         for (int i = 0; i < keys; i++) {
             put("/x/%02d".formatted(i), 0, "0");
@@ -736,7 +736,7 @@ public abstract class StoreContract {
     // Closing
 
     @Test
-    void aClosedStoreRefusesEverythingAndEndsItsWatches() {
+    void aClosedStoreRejectsEverythingAndEndsItsWatches() {
         Recorder recorder = new Recorder();
         store.watch("", store.revision(), recorder);
         store.close();
@@ -755,7 +755,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void closingAnswersEveryPendingWriter() throws Exception {
+    void closingCompletesEveryPendingWrite() throws Exception {
         int writers = 8;
         CountDownLatch running = new CountDownLatch(writers);
         try (ExecutorService threads = Executors.newFixedThreadPool(writers)) {
@@ -785,7 +785,7 @@ public abstract class StoreContract {
     // Checkpoints
 
     @Test
-    void aCheckpointIsAStoreOfItsMoment() {
+    void aCheckpointIsAPointInTimeStore() {
         long a = put("/a", 0, "a1");
         long b = put("/b", 0, "b1");
         long a2 = put("/a", a, "a2");
@@ -832,8 +832,8 @@ public abstract class StoreContract {
     // All together
 
     static LongStream seeds() {
-        String chosen = System.getProperty("davit.seed");
-        return chosen != null ? LongStream.of(Long.parseLong(chosen)) : LongStream.rangeClosed(1, 12);
+        String selected = System.getProperty("davit.seed");
+        return selected != null ? LongStream.of(Long.parseLong(selected)) : LongStream.rangeClosed(1, 12);
     }
 
     @ParameterizedTest

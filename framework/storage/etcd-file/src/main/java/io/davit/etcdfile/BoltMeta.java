@@ -26,10 +26,10 @@ record BoltMeta(int pageSize, long root, long freelist, long pages, long transac
     private static final int SIZE = 64;
 
     /** The offset of the checksum, which comes last and covers all preceding bytes. */
-    private static final int CHECKSUM = SIZE - Long.BYTES;
+    private static final int CHECKSUM_OFFSET = SIZE - Long.BYTES;
 
     private static final int SMALLEST_PAGE = 1024;
-    private static final int LARGEST_PAGE = 64 * 1024;
+    private static final int MAX_PAGE_BYTES = 64 * 1024;
 
     /** Returns the valid meta page with the highest transaction ID. */
     static BoltMeta newest(SnapshotFile file) {
@@ -40,7 +40,7 @@ record BoltMeta(int pageSize, long root, long freelist, long pages, long transac
             }
         }
         if (newest == null) {
-            throw file.wrong(
+            throw file.invalid(
                     Kind.NOT_A_SNAPSHOT,
                     file.databaseSize() == 0
                             ? "is not an etcd snapshot: it is empty"
@@ -65,7 +65,7 @@ record BoltMeta(int pageSize, long root, long freelist, long pages, long transac
     private static List<BoltMeta> all(SnapshotFile file) {
         List<BoltMeta> all = new ArrayList<>();
         at(file, 0).ifPresent(all::add);
-        for (int size = SMALLEST_PAGE; size <= LARGEST_PAGE; size *= 2) {
+        for (int size = SMALLEST_PAGE; size <= MAX_PAGE_BYTES; size *= 2) {
             int expected = size;
             at(file, size).filter(meta -> meta.pageSize == expected).ifPresent(all::add);
         }
@@ -73,14 +73,14 @@ record BoltMeta(int pageSize, long root, long freelist, long pages, long transac
     }
 
     private static Optional<BoltMeta> at(SnapshotFile file, long page) {
-        long at = page + BoltPage.HEADER;
+        long at = page + BoltPage.HEADER_SIZE;
         if (file.databaseSize() < at + SIZE || (int) file.u32(at) != MAGIC || file.u32(at + 4) != VERSION) {
             return Optional.empty();
         }
         long pageSize = file.u32(at + 8);
         long pages = file.s64(at + 40);
         boolean sane = pageSize >= SMALLEST_PAGE
-                && pageSize <= LARGEST_PAGE
+                && pageSize <= MAX_PAGE_BYTES
                 && Long.bitCount(pageSize) == 1
                 && pages > 0
                 && pages <= Integer.MAX_VALUE;
@@ -90,7 +90,7 @@ record BoltMeta(int pageSize, long root, long freelist, long pages, long transac
                 file.s64(at + 32),
                 pages,
                 file.s64(at + 48),
-                sane && file.s64(at + CHECKSUM) == fnv(file.bytes(at, CHECKSUM))));
+                sane && file.s64(at + CHECKSUM_OFFSET) == fnv(file.bytes(at, CHECKSUM_OFFSET))));
     }
 
     /** Returns the encoded form, which follows the page header. */
@@ -106,7 +106,7 @@ record BoltMeta(int pageSize, long root, long freelist, long pages, long transac
                 .putLong(freelist)
                 .putLong(pages)
                 .putLong(transaction);
-        return bytes.putLong(fnv(Arrays.copyOf(bytes.array(), CHECKSUM))).array();
+        return bytes.putLong(fnv(Arrays.copyOf(bytes.array(), CHECKSUM_OFFSET))).array();
     }
 
     /** FNV-1a with 64 bits. */

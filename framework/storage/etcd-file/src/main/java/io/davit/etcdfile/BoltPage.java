@@ -12,26 +12,26 @@ import java.nio.ByteOrder;
  */
 record BoltPage(long start, long end, int flags, int count, ByteBuffer elements) {
 
-    static final int HEADER = 16;
+    static final int HEADER_SIZE = 16;
     static final int BRANCH = 0x01;
     static final int LEAF = 0x02;
     static final int META = 0x04;
     static final int FREELIST = 0x10;
 
     /** The size of an element in the table. */
-    static final int ELEMENT = 16;
+    static final int ELEMENT_SIZE = 16;
 
     /** The flag of elements that are nested buckets. */
-    static final int BUCKET = 0x01;
+    static final int BUCKET_FLAG = 0x01;
 
     /** bbolt's maximum key size. */
-    private static final int LARGEST_KEY = 32768;
+    private static final int MAX_KEY_SIZE = 32768;
 
-    private static final int LARGEST_VALUE = Integer.MAX_VALUE - 2;
+    private static final int MAX_VALUE_SIZE = Integer.MAX_VALUE - 2;
 
     /** Reads a branch or leaf page. */
     static BoltPage read(SnapshotFile file, long start, long end) {
-        if (end - start < HEADER) {
+        if (end - start < HEADER_SIZE) {
             throw file.damaged(start, "too few bytes for a page header");
         }
         int flags = file.u16(start + 8);
@@ -42,10 +42,10 @@ record BoltPage(long start, long end, int flags, int count, ByteBuffer elements)
         if (flags == BRANCH && count == 0) {
             throw file.damaged(start, "this branch page is empty");
         }
-        if (start + HEADER + (long) count * ELEMENT > end) {
+        if (start + HEADER_SIZE + (long) count * ELEMENT_SIZE > end) {
             throw file.damaged(start, "its " + count + " keys do not fit into this page");
         }
-        byte[] elements = file.bytes(start + HEADER, count * ELEMENT);
+        byte[] elements = file.bytes(start + HEADER_SIZE, count * ELEMENT_SIZE);
         return new BoltPage(start, end, flags, count, ByteBuffer.wrap(elements).order(ByteOrder.LITTLE_ENDIAN));
     }
 
@@ -55,35 +55,35 @@ record BoltPage(long start, long end, int flags, int count, ByteBuffer elements)
 
     /** Returns the ID of a branch element's child page. */
     long child(int element) {
-        return elements.getLong(element * ELEMENT + 8);
+        return elements.getLong(element * ELEMENT_SIZE + 8);
     }
 
     boolean isBucket(int element) {
-        return (elements.getInt(element * ELEMENT) & BUCKET) != 0;
+        return (elements.getInt(element * ELEMENT_SIZE) & BUCKET_FLAG) != 0;
     }
 
     long keyAt(int element) {
         int field = isLeaf() ? 4 : 0;
-        return start + HEADER + (long) element * ELEMENT + unsigned(element * ELEMENT + field);
+        return start + HEADER_SIZE + (long) element * ELEMENT_SIZE + readUnsigned(element * ELEMENT_SIZE + field);
     }
 
     long keySize(int element) {
-        return unsigned(element * ELEMENT + (isLeaf() ? 8 : 4));
+        return readUnsigned(element * ELEMENT_SIZE + (isLeaf() ? 8 : 4));
     }
 
     long valueSize(int element) {
-        return isLeaf() ? unsigned(element * ELEMENT + 12) : 0;
+        return isLeaf() ? readUnsigned(element * ELEMENT_SIZE + 12) : 0;
     }
 
     /** Returns whether the element's key and value lie between the element table and the end of the page. */
     boolean holds(int element) {
-        return keySize(element) <= LARGEST_KEY
-                && valueSize(element) <= LARGEST_VALUE
-                && keyAt(element) >= start + HEADER + (long) count * ELEMENT
+        return keySize(element) <= MAX_KEY_SIZE
+                && valueSize(element) <= MAX_VALUE_SIZE
+                && keyAt(element) >= start + HEADER_SIZE + (long) count * ELEMENT_SIZE
                 && keyAt(element) + keySize(element) + valueSize(element) <= end;
     }
 
-    private long unsigned(int at) {
+    private long readUnsigned(int at) {
         return elements.getInt(at) & 0xffffffffL;
     }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BoltWriter implements Closeable {
 
-    private static final int PAGE = 4096;
+    private static final int PAGE_SIZE = 4096;
     private static final long FREELIST_PAGE = 2;
 
     private final FileChannel file;
@@ -42,7 +42,7 @@ public final class BoltWriter implements Closeable {
     /** A key with its value in a leaf page, or with its child page ID in a branch page. */
     private record Element(byte[] key, byte[] value, long page, int flags) {
         int size() {
-            return BoltPage.ELEMENT + key.length + value.length;
+            return BoltPage.ELEMENT_SIZE + key.length + value.length;
         }
     }
 
@@ -77,14 +77,14 @@ public final class BoltWriter implements Closeable {
         private final int type;
         private final List<Element> open = new ArrayList<>();
         private @Nullable Level above;
-        private int size = BoltPage.HEADER;
+        private int size = BoltPage.HEADER_SIZE;
 
         Level(int type) {
             this.type = type;
         }
 
         void add(Element element) throws IOException {
-            if (!open.isEmpty() && size + element.size() > PAGE) {
+            if (!open.isEmpty() && size + element.size() > PAGE_SIZE) {
                 write();
             }
             open.add(element);
@@ -97,7 +97,7 @@ public final class BoltWriter implements Closeable {
             above = parent;
             parent.add(new Element(open.getFirst().key(), new byte[0], writePage(type, open, size), 0));
             open.clear();
-            size = BoltPage.HEADER;
+            size = BoltPage.HEADER_SIZE;
             return parent;
         }
 
@@ -109,9 +109,9 @@ public final class BoltWriter implements Closeable {
 
     /** Writes a page. Each element header holds the relative offset of its key, and each value follows its key. */
     private long writePage(int type, List<Element> elements, int size) throws IOException {
-        int pages = Math.ceilDiv(size, PAGE);
+        int pages = Math.ceilDiv(size, PAGE_SIZE);
         ByteBuffer page = page(next, type, elements.size(), pages - 1);
-        int data = BoltPage.HEADER + elements.size() * BoltPage.ELEMENT;
+        int data = BoltPage.HEADER_SIZE + elements.size() * BoltPage.ELEMENT_SIZE;
         for (Element element : elements) {
             int position = data - page.position();
             if (type == BoltPage.BRANCH) {
@@ -132,7 +132,7 @@ public final class BoltWriter implements Closeable {
     }
 
     private static ByteBuffer page(long number, int type, int count, int overflow) {
-        return ByteBuffer.allocate((overflow + 1) * PAGE)
+        return ByteBuffer.allocate((overflow + 1) * PAGE_SIZE)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putLong(number)
                 .putShort((short) type)
@@ -142,7 +142,7 @@ public final class BoltWriter implements Closeable {
 
     private void write(long number, ByteBuffer page) throws IOException {
         ByteBuffer bytes = page.rewind();
-        for (long position = number * PAGE; bytes.hasRemaining(); ) {
+        for (long position = number * PAGE_SIZE; bytes.hasRemaining(); ) {
             position += file.write(bytes, position);
         }
     }
@@ -151,16 +151,16 @@ public final class BoltWriter implements Closeable {
     public void finish() throws IOException {
         Level root = new Level(BoltPage.LEAF);
         for (Map.Entry<String, Long> bucket : buckets.entrySet()) {
-            byte[] header = ByteBuffer.allocate(BoltPage.HEADER)
+            byte[] header = ByteBuffer.allocate(BoltPage.HEADER_SIZE)
                     .order(ByteOrder.LITTLE_ENDIAN)
                     .putLong(bucket.getValue())
                     .array();
-            root.add(new Element(bucket.getKey().getBytes(StandardCharsets.UTF_8), header, 0, BoltPage.BUCKET));
+            root.add(new Element(bucket.getKey().getBytes(StandardCharsets.UTF_8), header, 0, BoltPage.BUCKET_FLAG));
         }
         long top = root.finish();
         write(FREELIST_PAGE, page(FREELIST_PAGE, BoltPage.FREELIST, 0, 0));
         for (int copy = 0; copy < 2; copy++) {
-            BoltMeta meta = new BoltMeta(PAGE, top, FREELIST_PAGE, next, copy, true);
+            BoltMeta meta = new BoltMeta(PAGE_SIZE, top, FREELIST_PAGE, next, copy, true);
             write(copy, page(copy, BoltPage.META, 0, 0).put(meta.bytes()));
         }
         file.force(true);

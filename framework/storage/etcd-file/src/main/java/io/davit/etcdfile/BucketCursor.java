@@ -16,9 +16,9 @@ final class BucketCursor {
     private final Deque<Step> steps = new ArrayDeque<>();
 
     /** The lower bound for the next key: the previous key, or the key in the parent branch. */
-    private byte[] last = {};
+    private byte[] lowerBound = {};
 
-    private boolean mayEqualLast = true;
+    private boolean lowerBoundInclusive = true;
     private BoltPage page;
     private int element = -1;
 
@@ -40,7 +40,7 @@ final class BucketCursor {
                 if (page.isLeaf()) {
                     return true;
                 }
-                mayEqualLast = true;
+                lowerBoundInclusive = true;
                 steps.push(new Step(page, element));
                 page = pages.page(page.child(element), page.start());
                 element = -1;
@@ -64,7 +64,7 @@ final class BucketCursor {
     }
 
     /** Moves to the last key; returns false if the bucket is empty. */
-    boolean last() {
+    boolean seekToLast() {
         while (true) {
             element = page.count() - 1;
             if (element < 0) {
@@ -74,7 +74,7 @@ final class BucketCursor {
                 throw file.damaged(page.start(), "key " + element + " extends beyond its page");
             }
             if (page.isLeaf()) {
-                last = file.bytes(page.keyAt(element), keySize());
+                lowerBound = file.bytes(page.keyAt(element), keySize());
                 return true;
             }
             page = pages.page(page.child(element), page.start());
@@ -82,11 +82,11 @@ final class BucketCursor {
     }
 
     byte[] key() {
-        return last;
+        return lowerBound;
     }
 
     String keyText() {
-        return new String(last, StandardCharsets.UTF_8);
+        return new String(lowerBound, StandardCharsets.UTF_8);
     }
 
     long valueAt() {
@@ -107,14 +107,14 @@ final class BucketCursor {
      */
     BucketCursor bucket() {
         long at = valueAt();
-        if (valueSize() < BoltPage.HEADER) {
+        if (valueSize() < BoltPage.HEADER_SIZE) {
             throw file.damaged(at, "expected a bucket");
         }
         long root = file.s64(at);
         return new BucketCursor(
                 pages,
                 root == 0
-                        ? BoltPage.read(file, at + BoltPage.HEADER, at + valueSize())
+                        ? BoltPage.read(file, at + BoltPage.HEADER_SIZE, at + valueSize())
                         : pages.page(root, page.start()));
     }
 
@@ -123,12 +123,12 @@ final class BucketCursor {
     }
 
     private void advance(byte[] key) {
-        int order = Arrays.compareUnsigned(last, key);
-        if (order > 0 || (order == 0 && !mayEqualLast)) {
+        int order = Arrays.compareUnsigned(lowerBound, key);
+        if (order > 0 || (order == 0 && !lowerBoundInclusive)) {
             throw file.damaged(page.start(), "the keys of this page are out of order");
         }
-        last = key;
-        mayEqualLast = false;
+        lowerBound = key;
+        lowerBoundInclusive = false;
     }
 
     private record Step(BoltPage page, int element) {}

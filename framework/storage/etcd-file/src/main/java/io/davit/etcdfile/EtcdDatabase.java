@@ -38,7 +38,7 @@ public final class EtcdDatabase implements Closeable {
     /** Returns etcd's revision at the time of the snapshot. */
     public long revision() {
         RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
-        return Math.max(revisionCursor.last() ? revisionCursor.revision() : 1, compactedRevision());
+        return Math.max(revisionCursor.seekToLast() ? revisionCursor.revision() : 1, compactedRevision());
     }
 
     /** Returns the revision before which history has been compacted, or 0 if there was no compaction. */
@@ -63,17 +63,17 @@ public final class EtcdDatabase implements Closeable {
      * @throws IllegalArgumentException if the revision has been compacted or does not exist yet
      */
     public Optional<KeyValue> get(String key, long revision) {
-        byte[] wanted = key.getBytes(StandardCharsets.UTF_8);
+        byte[] desired = key.getBytes(StandardCharsets.UTF_8);
         long until = until(revision);
-        KeyValue found = null;
+        KeyValue keyValue = null;
         RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
         while (revisionCursor.next() && revisionCursor.revision() <= until) {
             KeyValue write = revisionCursor.read();
-            if (Arrays.equals(write.rawKey(), wanted)) {
-                found = revisionCursor.isDeletion() ? null : write;
+            if (Arrays.equals(write.rawKey(), desired)) {
+                keyValue = revisionCursor.isDeletion() ? null : write;
             }
         }
-        return Optional.ofNullable(found);
+        return Optional.ofNullable(keyValue);
     }
 
     /**
@@ -88,13 +88,13 @@ public final class EtcdDatabase implements Closeable {
     }
 
     /** Lists the keys that match a predicate. Other keys take no memory. */
-    public List<KeyValue> list(Predicate<String> wanted, long revision) {
+    public List<KeyValue> list(Predicate<String> desired, long revision) {
         long until = until(revision);
         Map<String, KeyValue> live = new HashMap<>();
         RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
         while (revisionCursor.next() && revisionCursor.revision() <= until) {
             KeyValue write = revisionCursor.read();
-            if (wanted.test(write.key())) {
+            if (desired.test(write.key())) {
                 // ISO 8859-1 maps each byte to one character, so binary keys are preserved.
                 String name = new String(write.rawKey(), StandardCharsets.ISO_8859_1);
                 if (revisionCursor.isDeletion()) {
@@ -124,9 +124,9 @@ public final class EtcdDatabase implements Closeable {
         do {
             RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
             for (int position = 0; revisionCursor.next() && revisionCursor.revision() <= revision; position++) {
-                int place = states.find(revisionCursor.read().rawKey());
-                if (place != KeyStates.OTHER_PASS) {
-                    states.set(place, position, revisionCursor.isDeletion() ? 0 : 1);
+                int slot = states.find(revisionCursor.read().rawKey());
+                if (slot != KeyStates.OTHER_PASS) {
+                    states.set(slot, position, revisionCursor.isDeletion() ? 0 : 1);
                 }
             }
             states.forEachLive(position -> current.set((int) position));

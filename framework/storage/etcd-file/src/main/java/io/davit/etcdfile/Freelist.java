@@ -6,7 +6,7 @@ import java.util.BitSet;
 final class Freelist {
 
     /** If the count in the page header has this maximum value, the first entry holds the actual count. */
-    private static final int MANY = 0xffff;
+    private static final int COUNT_OVERFLOW = 0xffff;
 
     private Freelist() {}
 
@@ -23,20 +23,20 @@ final class Freelist {
             throw file.damaged(start, "expected the freelist page");
         }
         int small = file.u16(start + 10);
-        long first = start + BoltPage.HEADER + (small == MANY ? Long.BYTES : 0);
-        long count = small == MANY ? file.s64(start + BoltPage.HEADER) : small;
-        BitSet met = pages.met();
+        long first = start + BoltPage.HEADER_SIZE + (small == COUNT_OVERFLOW ? Long.BYTES : 0);
+        long count = small == COUNT_OVERFLOW ? file.s64(start + BoltPage.HEADER_SIZE) : small;
+        BitSet visited = pages.visited();
         if (count < 0 || count > pages.meta().pages()) {
             throw file.damaged(start, "the freelist has more entries than there are pages");
         }
         for (int i = 0; i < count; i++) {
             long page = file.s64(first + (long) i * Long.BYTES);
-            if (page < 2 || page >= pages.meta().pages() || met.get((int) page)) {
+            if (page < 2 || page >= pages.meta().pages() || visited.get((int) page)) {
                 throw file.damaged(start, "page " + page + " is in the freelist but is not free");
             }
-            met.set((int) page);
+            visited.set((int) page);
         }
-        int lost = met.nextClearBit(2);
+        int lost = visited.nextClearBit(2);
         if (lost < pages.meta().pages()) {
             throw file.damaged((long) lost * pages.meta().pageSize(), "page " + lost + " is neither in use nor free");
         }

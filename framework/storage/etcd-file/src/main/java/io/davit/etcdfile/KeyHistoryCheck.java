@@ -41,7 +41,7 @@ final class KeyHistoryCheck {
         }
         boolean existed = states.isKnown(state) ? states.version(state) > 0 : revision <= compacted;
         if (!existed) {
-            throw wrong(revision, write, "deletes a key that did not exist");
+            throw corruption(revision, write, "deletes a key that did not exist");
         }
         states.set(state, 0, 0);
     }
@@ -50,14 +50,15 @@ final class KeyHistoryCheck {
         long created = write.createRevision();
         long version = write.version();
         if (write.modRevision() != revision) {
-            throw wrong(revision, write, "has the modification revision " + write.modRevision());
+            throw corruption(revision, write, "has the modification revision " + write.modRevision());
         }
         boolean possible = created >= 1
                 && version >= 1
                 && version <= revision - created + 1
                 && (version > 1 || created == revision);
         if (!possible) {
-            throw wrong(revision, write, "cannot be version " + version + " of a key created at revision " + created);
+            throw corruption(
+                    revision, write, "cannot be version " + version + " of a key created at revision " + created);
         }
         int state = states.find(write.rawKey());
         if (state == KeyStates.OTHER_PASS) {
@@ -69,15 +70,16 @@ final class KeyHistoryCheck {
         } else if (states.version(state) == 0) {
             follows = version == 1;
         } else {
-            follows = version == states.version(state) + 1 && created == states.created(state);
+            follows = version == states.version(state) + 1 && created == states.createRevision(state);
         }
         if (!follows) {
-            throw wrong(revision, write, "is version " + version + ", but the previous version is missing");
+            throw corruption(revision, write, "is version " + version + ", but the previous version is missing");
         }
         states.set(state, created, version);
     }
 
-    private DamagedException wrong(long revision, KeyValue write, String problem) {
-        return file.damaged(Kind.HISTORY, write.place(), "revision " + revision + " of " + write.key() + " " + problem);
+    private DamagedException corruption(long revision, KeyValue write, String problem) {
+        return file.damaged(
+                Kind.HISTORY, write.offset(), "revision " + revision + " of " + write.key() + " " + problem);
     }
 }

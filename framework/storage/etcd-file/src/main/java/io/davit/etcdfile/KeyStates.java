@@ -71,43 +71,43 @@ final class KeyStates {
         return true;
     }
 
-    boolean isKnown(int place) {
-        return versions[place] != UNKNOWN;
+    boolean isKnown(int slot) {
+        return versions[slot] != UNKNOWN;
     }
 
-    long created(int place) {
-        return created[place];
+    long createRevision(int slot) {
+        return created[slot];
     }
 
     /** Returns the key's version, or 0 if the key was deleted. */
-    long version(int place) {
-        return versions[place];
+    long version(int slot) {
+        return versions[slot];
     }
 
-    void set(int place, long created, long version) {
-        if (!isKnown(place)) {
+    void set(int slot, long created, long version) {
+        if (!isKnown(slot)) {
             size++;
         }
-        this.created[place] = created;
-        versions[place] = version;
+        this.created[slot] = created;
+        versions[slot] = version;
     }
 
     /** Calls the action with the {@link #created} entry of each tracked key that is not deleted. */
     void forEachLive(LongConsumer action) {
-        for (int place = 0; place < versions.length; place++) {
-            if (versions[place] > 0) {
-                action.accept(created[place]);
+        for (int slot = 0; slot < versions.length; slot++) {
+            if (versions[slot] > 0) {
+                action.accept(created[slot]);
             }
         }
     }
 
     private int find(long hash) {
-        int place = (int) hash & (hashes.length - 1);
-        while (versions[place] != UNKNOWN && hashes[place] != hash) {
-            place = (place + 1) & (hashes.length - 1);
+        int slot = (int) hash & (hashes.length - 1);
+        while (versions[slot] != UNKNOWN && hashes[slot] != hash) {
+            slot = (slot + 1) & (hashes.length - 1);
         }
-        hashes[place] = hash;
-        return place;
+        hashes[slot] = hash;
+        return slot;
     }
 
     /** Splits the partition by the hash's high bits, because the low bits select the slot. */

@@ -102,7 +102,7 @@ public final class KeyValue {
     }
 
     /** Returns the approximate offset in the file. */
-    long place() {
+    long offset() {
         return valueAt;
     }
 

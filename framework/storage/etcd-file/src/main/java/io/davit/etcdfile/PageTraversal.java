@@ -9,7 +9,7 @@ final class PageTraversal {
 
     private final SnapshotFile file;
     private final BoltMeta meta;
-    private final BitSet met = new BitSet();
+    private final BitSet visited = new BitSet();
 
     PageTraversal(SnapshotFile file) {
         this.file = file;
@@ -25,8 +25,8 @@ final class PageTraversal {
     }
 
     /** Returns the IDs of the visited pages. */
-    BitSet met() {
-        return met;
+    BitSet visited() {
+        return visited;
     }
 
     /** Returns the bucket with this name, if it exists. */
@@ -58,7 +58,7 @@ final class PageTraversal {
         if (id < 2 || id >= meta.pages()) {
             throw file.damaged(from, "reference to invalid page " + id);
         }
-        requireWhole(id);
+        requireComplete(id);
         long start = id * meta.pageSize();
         long overflow = file.u32(start + 12);
         if (file.s64(start) != id) {
@@ -67,23 +67,23 @@ final class PageTraversal {
         if (overflow >= meta.pages() - id) {
             throw file.damaged(start, "page " + id + " extends beyond the end of the database");
         }
-        requireWhole(id + overflow);
+        requireComplete(id + overflow);
         int first = (int) id;
         int end = (int) (id + overflow + 1);
-        int again = met.nextSetBit(first);
-        if (again >= 0 && again < end) {
-            throw file.damaged(start, "page " + again + " is used twice");
+        int duplicate = visited.nextSetBit(first);
+        if (duplicate >= 0 && duplicate < end) {
+            throw file.damaged(start, "page " + duplicate + " is used twice");
         }
-        met.set(first, end);
+        visited.set(first, end);
         return start;
     }
 
     /**
      * @param last the ID of the last page that the file must contain
      */
-    void requireWhole(long last) {
+    void requireComplete(long last) {
         if (last >= file.databaseSize() / meta.pageSize()) {
-            throw file.wrong(
+            throw file.invalid(
                     Kind.CUT_OFF,
                     "is truncated: only " + file.databaseSize() + " of " + meta.pages() * meta.pageSize()
                             + " bytes of the database are present");

@@ -29,7 +29,7 @@ final class RevisionCursor {
     }
 
     static DamagedException noBucket(SnapshotFile file) {
-        return file.wrong(Kind.NOT_A_SNAPSHOT, "is not an etcd snapshot: its database has no bucket named " + BUCKET);
+        return file.invalid(Kind.NOT_A_SNAPSHOT, "is not an etcd snapshot: its database has no bucket named " + BUCKET);
     }
 
     boolean next() {
@@ -42,8 +42,8 @@ final class RevisionCursor {
     }
 
     /** Moves to the latest write; returns false if there is none. */
-    boolean last() {
-        return cursor.last();
+    boolean seekToLast() {
+        return cursor.seekToLast();
     }
 
     long revision() {

@@ -5,11 +5,11 @@ import java.nio.ByteBuffer;
 /**
  * A key of etcd's {@code key} bucket. etcd indexes writes by revision, and stores the user's key in the value.
  *
- * @param place the sub-revision: the zero-based position of the write in its transaction
+ * @param subRevision the sub-revision: the zero-based position of the write in its transaction
  * @param deletion whether the write is a tombstone
  * @see <a href="https://github.com/etcd-io/etcd/blob/main/server/storage/mvcc/revision.go">etcd's revisions</a>
  */
-public record RevisionKey(long revision, long place, boolean deletion) {
+public record RevisionKey(long revision, long subRevision, boolean deletion) {
 
     /** The size of the main revision, an underscore, and the sub-revision. */
     private static final int SIZE = 17;
@@ -33,7 +33,7 @@ public record RevisionKey(long revision, long place, boolean deletion) {
         ByteBuffer key = ByteBuffer.allocate(deletion ? SIZE + 1 : SIZE)
                 .putLong(revision)
                 .put((byte) '_')
-                .putLong(place);
+                .putLong(subRevision);
         return deletion ? key.put(DELETION).array() : key.array();
     }
 }

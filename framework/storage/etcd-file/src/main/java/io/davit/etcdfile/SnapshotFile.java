@@ -18,22 +18,23 @@ final class SnapshotFile implements Closeable {
     static final int CHECKSUM_SIZE = 32;
 
     /** Every page size is a multiple of this. */
-    private static final int SECTOR = 512;
+    private static final int SECTOR_SIZE = 512;
 
-    private static final int CHUNK = 256 * 1024;
+    private static final int CHUNK_SIZE = 256 * 1024;
 
     /** The read size after a seek. It grows during sequential reads. */
-    private static final int SMALLEST = 4 * 1024;
+    private static final int MIN_READ_SIZE = 4 * 1024;
 
-    private static final int LARGEST = 64 * 1024;
+    private static final int MAX_READ_SIZE = 64 * 1024;
 
     private final Path path;
     private final FileChannel channel;
     private final long size;
-    private final ByteBuffer window =
-            ByteBuffer.allocateDirect(LARGEST).order(ByteOrder.LITTLE_ENDIAN).limit(0);
+    private final ByteBuffer window = ByteBuffer.allocateDirect(MAX_READ_SIZE)
+            .order(ByteOrder.LITTLE_ENDIAN)
+            .limit(0);
     private long windowStart;
-    private int ahead = SMALLEST;
+    private int ahead = MIN_READ_SIZE;
 
     private SnapshotFile(Path path, FileChannel channel, long size) {
         this.path = path;
@@ -52,7 +53,7 @@ final class SnapshotFile implements Closeable {
     }
 
     boolean hasChecksum() {
-        return size % SECTOR == CHECKSUM_SIZE;
+        return size % SECTOR_SIZE == CHECKSUM_SIZE;
     }
 
     /** Returns the size of the database, without the checksum. */
@@ -77,7 +78,7 @@ final class SnapshotFile implements Closeable {
     }
 
     byte[] bytes(long at, int length) {
-        if (length > LARGEST - SMALLEST) {
+        if (length > MAX_READ_SIZE - MIN_READ_SIZE) {
             require(at, length);
             ByteBuffer bytes = ByteBuffer.allocate(length);
             read(bytes, at);
@@ -97,10 +98,10 @@ final class SnapshotFile implements Closeable {
             int limit = buffer.limit();
             while (buffer.position() < limit) {
                 // The JDK copies through a temporary buffer of the requested size.
-                buffer.limit(Math.min(limit, buffer.position() + CHUNK));
+                buffer.limit(Math.min(limit, buffer.position() + CHUNK_SIZE));
                 int read = channel.read(buffer, next);
                 if (read < 0) {
-                    throw cutOff(next);
+                    throw truncated(next);
                 }
                 next += read;
             }
@@ -124,7 +125,7 @@ final class SnapshotFile implements Closeable {
     /**
      * @param problem a problem of the whole file, phrased to follow the file name in a sentence
      */
-    DamagedException wrong(Kind kind, String problem) {
+    DamagedException invalid(Kind kind, String problem) {
         return new DamagedException(kind, path + " " + problem);
     }
 
@@ -140,9 +141,9 @@ final class SnapshotFile implements Closeable {
             return (int) offset;
         }
         require(at, length);
-        long start = at - at % SMALLEST;
-        boolean goesOn = start >= windowStart && start <= windowStart + window.limit();
-        ahead = goesOn ? Math.min(LARGEST, ahead * 2) : SMALLEST;
+        long start = at - at % MIN_READ_SIZE;
+        boolean isSequential = start >= windowStart && start <= windowStart + window.limit();
+        ahead = isSequential ? Math.min(MAX_READ_SIZE, ahead * 2) : MIN_READ_SIZE;
         long end = Math.max(at + length, Math.min(start + ahead, databaseSize()));
         windowStart = start;
         window.clear().limit((int) (end - start));
@@ -157,11 +158,11 @@ final class SnapshotFile implements Closeable {
 
     private void require(long at, int length) {
         if (at < 0 || length < 0 || at > databaseSize() - length) {
-            throw cutOff(databaseSize());
+            throw truncated(databaseSize());
         }
     }
 
-    private DamagedException cutOff(long end) {
-        return wrong(Kind.CUT_OFF, "is truncated: it ends at byte " + end + ", in the middle of the database");
+    private DamagedException truncated(long end) {
+        return invalid(Kind.CUT_OFF, "is truncated: it ends at byte " + end + ", in the middle of the database");
     }
 }

@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
 /** Runs all integrity checks that are possible without the source etcd cluster. */
 final class SnapshotVerifier {
 
-    private static final int CHUNK = 1024 * 1024;
+    private static final int CHUNK_SIZE = 1024 * 1024;
 
     /** The problems that make a checksum finding meaningless. */
-    private static final Set<Kind> WITHOUT_END = Set.of(Kind.CUT_OFF, Kind.NOT_A_SNAPSHOT);
+    private static final Set<Kind> INVALIDATES_CHECKSUM = Set.of(Kind.CUT_OFF, Kind.NOT_A_SNAPSHOT);
 
     private final SnapshotFile file;
     private final List<Finding> findings = new ArrayList<>();
@@ -28,18 +28,18 @@ final class SnapshotVerifier {
 
     List<Finding> findings() {
         CompletableFuture<Optional<Finding>> checksum = CompletableFuture.supplyAsync(this::checksum);
-        check(this::database);
-        Optional<Finding> wrong = checksum.join();
-        if (findings.stream().noneMatch(finding -> WITHOUT_END.contains(finding.kind()))) {
-            wrong.ifPresent(findings::add);
+        check(this::verifyDatabase);
+        Optional<Finding> mismatch = checksum.join();
+        if (findings.stream().noneMatch(finding -> INVALIDATES_CHECKSUM.contains(finding.kind()))) {
+            mismatch.ifPresent(findings::add);
         }
         return List.copyOf(findings);
     }
 
-    private void database() {
+    private void verifyDatabase() {
         PageTraversal pages = new PageTraversal(file);
         BoltMeta.damage(file, pages.meta()).ifPresent(findings::add);
-        pages.requireWhole(pages.meta().pages() - 1);
+        pages.requireComplete(pages.meta().pages() - 1);
         BucketCursor buckets = pages.buckets();
         boolean keys = false;
         while (buckets.next()) {
@@ -51,7 +51,7 @@ final class SnapshotVerifier {
                 keys = true;
                 check(() -> KeyHistoryCheck.check(file, new RevisionCursor(file, buckets.bucket())));
             } else {
-                check(() -> all(buckets.bucket()));
+                check(() -> verifyAll(buckets.bucket()));
             }
         }
         if (!keys) {
@@ -62,7 +62,7 @@ final class SnapshotVerifier {
         }
     }
 
-    private static void all(BucketCursor bucket) {
+    private static void verifyAll(BucketCursor bucket) {
         while (bucket.nextValue()) {
             // Advancing the cursor performs the checks.
         }
@@ -78,7 +78,7 @@ final class SnapshotVerifier {
 
     private Optional<Finding> checksum() {
         if (!file.hasChecksum()) {
-            return Optional.of(file.wrong(
+            return Optional.of(file.invalid(
                             Kind.NO_CHECKSUM,
                             "has no SHA-256 checksum, so its integrity cannot be verified; etcd restores it only"
                                     + " with --skip-hash-check")
@@ -89,7 +89,7 @@ final class SnapshotVerifier {
             file.read(expected, file.databaseSize());
             return Arrays.equals(expected.array(), sum())
                     ? Optional.empty()
-                    : Optional.of(file.wrong(
+                    : Optional.of(file.invalid(
                                     Kind.WRONG_CHECKSUM,
                                     "has changed since it was saved: its content does not match its SHA-256 checksum")
                             .finding());
@@ -100,9 +100,9 @@ final class SnapshotVerifier {
 
     private byte[] sum() {
         MessageDigest digest = sha256();
-        ByteBuffer chunk = ByteBuffer.allocate(CHUNK);
+        ByteBuffer chunk = ByteBuffer.allocate(CHUNK_SIZE);
         for (long at = 0; at < file.databaseSize(); at += chunk.limit()) {
-            chunk.clear().limit((int) Math.min(CHUNK, file.databaseSize() - at));
+            chunk.clear().limit((int) Math.min(CHUNK_SIZE, file.databaseSize() - at));
             file.read(chunk, at);
             digest.update(chunk.flip());
         }

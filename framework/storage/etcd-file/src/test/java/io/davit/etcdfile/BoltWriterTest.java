@@ -17,7 +17,7 @@ class BoltWriterTest {
 
     /** Enough for branches of branches, and values that are larger than a page. */
     @Test
-    void writesWhatIsReadAgain() throws IOException {
+    void roundTrips() throws IOException {
         int count = 100_000;
         Path file = temp.resolve("db");
         try (BoltWriter writer = new BoltWriter(file)) {

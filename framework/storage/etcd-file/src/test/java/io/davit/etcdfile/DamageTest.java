@@ -18,14 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code etcdctl snapshot status} takes for good, or breaks on. */
 class DamageTest {
 
-    private static final int PAGE = 4096;
+    private static final int PAGE_SIZE = 4096;
     private static final int CHECKSUM = 32;
 
     @TempDir
     Path temp;
 
     @Test
-    void noticesAChangedValue() throws IOException {
+    void detectsAChangedValue() throws IOException {
         byte[] bytes = snapshot();
         bytes[find(bytes, "pod 50 of round 3")] ^= 1;
         assertThat(verify(bytes))
@@ -35,7 +35,7 @@ class DamageTest {
     }
 
     @Test
-    void noticesAMissingChecksum() throws IOException {
+    void detectsAMissingChecksum() throws IOException {
         assertThat(verify(withoutChecksum(snapshot())))
                 .containsExactly(new Finding(
                         Kind.NO_CHECKSUM,
@@ -44,7 +44,7 @@ class DamageTest {
     }
 
     @Test
-    void noticesAMissingEnd() throws IOException {
+    void detectsTruncation() throws IOException {
         byte[] bytes = snapshot();
         int whole = bytes.length - CHECKSUM;
         assertThat(verify(Arrays.copyOf(bytes, 50_000)))
@@ -54,7 +54,7 @@ class DamageTest {
     }
 
     @Test
-    void noticesWhatIsNoSnapshot() throws IOException {
+    void rejectsAFileThatIsNotASnapshot() throws IOException {
         assertThat(verify(new byte[0]))
                 .containsExactly(new Finding(Kind.NOT_A_SNAPSHOT, file() + " is not an etcd snapshot: it is empty"));
         assertThat(verify("apiVersion: v1\n".repeat(1000).getBytes(StandardCharsets.UTF_8)))
@@ -63,7 +63,7 @@ class DamageTest {
     }
 
     @Test
-    void readsOnWithOneMetaPage() throws IOException {
+    void toleratesOneCorruptMetaPage() throws IOException {
         byte[] bytes = withoutChecksum(snapshot());
         bytes[40] ^= 1;
         assertThat(verify(bytes))
@@ -75,7 +75,7 @@ class DamageTest {
     }
 
     @Test
-    void noticesAMissingVersion() throws IOException {
+    void detectsAMissingVersion() throws IOException {
         byte[] bytes = withoutChecksum(snapshot());
         // The field for the version, behind the name and two revisions of one byte each.
         int version = find(bytes, "/registry/pods/default/pod-50") + "/registry/pods/default/pod-50".length() + 5;
@@ -86,7 +86,7 @@ class DamageTest {
 
     /** The key is field 1 and the value field 5, both with their length. */
     @Test
-    void noticesANumberInsteadOfAKeyOrValue() throws IOException {
+    void detectsANumberInsteadOfAKeyOrValue() throws IOException {
         for (int field : new int[] {1, 5}) {
             byte[] bytes = withoutChecksum(snapshot());
             byte[] number = {(byte) (field << 3), -1, -1, -1, -1, 0x0f};
@@ -100,7 +100,7 @@ class DamageTest {
     /** With the checksum every change is found. Without it reading ends, too, and with nothing but a finding. */
     @Test
     @Timeout(120)
-    void endsOnAnyDamage() throws IOException {
+    void terminatesOnAnyCorruption() throws IOException {
         byte[] whole = snapshot();
         Random random = new Random(20);
         for (int round = 0; round < 300; round++) {
@@ -127,8 +127,8 @@ class DamageTest {
 
     /** Mostly where numbers are that lead to other places. */
     private static int damaged(byte[] bytes, Random random) {
-        int page = random.nextInt(bytes.length / PAGE) * PAGE;
-        return page + random.nextInt(random.nextBoolean() ? 64 : PAGE);
+        int page = random.nextInt(bytes.length / PAGE_SIZE) * PAGE_SIZE;
+        return page + random.nextInt(random.nextBoolean() ? 64 : PAGE_SIZE);
     }
 
     private List<Finding> verify(byte[] bytes) throws IOException {

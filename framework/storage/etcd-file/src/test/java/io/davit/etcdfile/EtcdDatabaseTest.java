@@ -19,20 +19,20 @@ class EtcdDatabaseTest {
     @ParameterizedTest
     @EnumSource
     void readsWhatEtcdctlRead(Recorded recorded) throws IOException {
-        JsonNode answer = recorded.answer();
+        JsonNode response = recorded.expected();
         try (EtcdDatabase snapshot = open(recorded)) {
             assertThat(snapshot.verify()).isEmpty();
             assertThat(snapshot.revision())
-                    .isEqualTo(answer.path("header").path("revision").longValue());
+                    .isEqualTo(response.path("header").path("revision").longValue());
             assertThat(snapshot.compactedRevision()).isEqualTo(4);
             assertThat(snapshot.leases()).hasSize(1);
-            Answers.assertSame(snapshot.list("", 0), answer.path("kvs"));
+            Answers.assertSame(snapshot.list("", 0), response.path("kvs"));
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void readsThePast(Recorded recorded) throws IOException {
+    void readsPastRevisions(Recorded recorded) throws IOException {
         String deleted = "/registry/pods/default/pod-90";
         try (EtcdDatabase snapshot = open(recorded)) {
             assertThat(snapshot.get(deleted, 4).orElseThrow().value())

@@ -24,7 +24,7 @@ enum Recorded {
         }
     }
 
-    JsonNode answer() throws IOException {
+    JsonNode expected() throws IOException {
         try (InputStream in = open(".json")) {
             return Json.parse(in.readAllBytes());
         }

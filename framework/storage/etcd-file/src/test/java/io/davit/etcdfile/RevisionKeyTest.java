@@ -13,7 +13,7 @@ class RevisionKeyTest {
     private static final String WRITE = "0000000000000102" + "5f" + "0000000000000003";
 
     @Test
-    void isAsEtcdWritesIt() {
+    void matchesEtcdsEncoding() {
         assertThat(new RevisionKey(258, 3, false).bytes()).asHexString().isEqualToIgnoringCase(WRITE);
         assertThat(new RevisionKey(258, 3, true).bytes()).asHexString().isEqualToIgnoringCase(WRITE + "74");
         assertThat(read(WRITE)).isEqualTo(new RevisionKey(258, 3, false));
@@ -22,7 +22,7 @@ class RevisionKeyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0000000000000102", WRITE + "75", WRITE + "7474", "0000000000000102000000000000000003"})
-    void refusesOtherKeys(String key) {
+    void rejectsOtherKeys(String key) {
         assertThatThrownBy(() -> read(key)).isInstanceOf(IllegalArgumentException.class);
     }
 

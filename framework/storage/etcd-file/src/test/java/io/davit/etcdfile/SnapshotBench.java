@@ -28,7 +28,7 @@ final class SnapshotBench {
         Path directory = Path.of(arguments[0]);
         Path file = directory.resolve("snapshot.db");
         if (Files.notExists(file)) {
-            make(directory);
+            generate(directory);
         }
         System.out.printf(Locale.ROOT, "%d MB%n", Files.size(file) >> 20);
         for (int round = 0; round < 3; round++) {
@@ -50,19 +50,19 @@ final class SnapshotBench {
         void run() throws IOException;
     }
 
-    private static long measure(String what, Work work) throws IOException {
+    private static long measure(String description, Work work) throws IOException {
         long start = System.nanoTime();
         work.run();
-        long took = System.nanoTime() - start;
-        System.out.printf(Locale.ROOT, "%-8s %6d ms", what, took / 1_000_000);
-        if (what.equals("read")) {
+        long elapsed = System.nanoTime() - start;
+        System.out.printf(Locale.ROOT, "%-8s %6d ms", description, elapsed / 1_000_000);
+        if (description.equals("read")) {
             System.out.println();
         }
-        return took;
+        return elapsed;
     }
 
-    private static void ratio(long bare, long took) {
-        System.out.printf(Locale.ROOT, "  %.1f times as long as to read the file%n", (double) took / bare);
+    private static void ratio(long bare, long elapsed) {
+        System.out.printf(Locale.ROOT, "  %.1f times as long as to read the file%n", (double) elapsed / bare);
     }
 
     private static void expect(boolean condition) {
@@ -80,7 +80,7 @@ final class SnapshotBench {
         }
     }
 
-    private static void make(Path directory) throws IOException, InterruptedException {
+    private static void generate(Path directory) throws IOException, InterruptedException {
         Files.createDirectories(directory);
         Random random = new Random(1);
         try (EtcdServer etcd = EtcdServer.start(directory, "--max-txn-ops=10000")) {

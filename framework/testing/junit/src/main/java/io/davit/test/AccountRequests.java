@@ -18,25 +18,25 @@ import org.jspecify.annotations.Nullable;
 final class AccountRequests {
 
     private final String namespace;
-    private final Set<String> others = ConcurrentHashMap.newKeySet();
-    private final RightsInUse rights;
-    private final Set<Action.OnResource> beyond = ConcurrentHashMap.newKeySet();
-    private final Set<Action.OnResource> refused = new LinkedHashSet<>();
+    private final Set<String> otherNamespaces = ConcurrentHashMap.newKeySet();
+    private final RightsInUse permissions;
+    private final Set<Action.OnResource> ungranted = ConcurrentHashMap.newKeySet();
+    private final Set<Action.OnResource> denied = new LinkedHashSet<>();
     private final Map<Action, Caller> callers = new ConcurrentHashMap<>();
 
     /** @param namespace the one that the operators watch */
-    AccountRequests(String namespace, Collection<HeldRule> rights) {
+    AccountRequests(String namespace, Collection<HeldRule> permissions) {
         this.namespace = namespace;
-        this.rights = new RightsInUse(rights);
+        this.permissions = new RightsInUse(permissions);
     }
 
     /** Counts requests in another, temporarily watched namespace as requests in the test's namespace. */
-    void alsoIn(String other) {
-        others.add(other);
+    void addNamespace(String other) {
+        otherNamespaces.add(other);
     }
 
-    private Action.OnResource atHome(Action.OnResource action) {
-        return others.contains(action.namespace())
+    private Action.OnResource inDefaultNamespace(Action.OnResource action) {
+        return otherNamespaces.contains(action.namespace())
                 ? new Action.OnResource(
                         action.verb(),
                         action.group(),
@@ -51,41 +51,41 @@ final class AccountRequests {
     }
 
     /** Records the caller of a request that is about to be sent. */
-    void begun(Action.OnResource action, Caller by) {
-        callers.put(object(atHome(action)), by);
+    void recordCaller(Action.OnResource action, Caller caller) {
+        callers.put(object(inDefaultNamespace(action)), caller);
     }
 
     /** Records an allowed request, and returns false if no known permission covers it. */
-    boolean allowed(Action.OnResource asked) {
-        Action.OnResource action = atHome(asked);
-        if (rights.use(action)) {
+    boolean allowed(Action.OnResource resource) {
+        Action.OnResource action = inDefaultNamespace(resource);
+        if (permissions.use(action)) {
             return true;
         }
         if (!EverybodysRights.allow(action)) {
-            beyond.add(action);
+            ungranted.add(action);
         }
         return false;
     }
 
     /** Returns whether a known permission covers the action. */
     boolean isGranted(Action.OnResource action) {
-        return rights.use(atHome(action));
+        return permissions.use(inDefaultNamespace(action));
     }
 
     /** Returns the allowed actions that no known permission covers. */
-    Set<Action.OnResource> beyond() {
-        return Set.copyOf(beyond);
+    Set<Action.OnResource> ungranted() {
+        return Set.copyOf(ungranted);
     }
 
-    synchronized void refused(Action.OnResource action) {
-        refused.add(atHome(action));
+    synchronized void rejected(Action.OnResource action) {
+        denied.add(inDefaultNamespace(action));
     }
 
     /** Returns the actions denied since the last call. */
-    synchronized List<Action.OnResource> takeRefused() {
-        List<Action.OnResource> taken = List.copyOf(refused);
-        refused.clear();
-        return taken;
+    synchronized List<Action.OnResource> takeRejected() {
+        List<Action.OnResource> drained = List.copyOf(denied);
+        denied.clear();
+        return drained;
     }
 
     /** Returns the application code that sent the request, or null if only the framework did. */
@@ -101,6 +101,6 @@ final class AccountRequests {
     }
 
     List<UnusedRight> unused() {
-        return rights.unused();
+        return permissions.unused();
     }
 }

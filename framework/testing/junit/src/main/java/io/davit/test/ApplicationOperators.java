@@ -24,9 +24,9 @@ record ApplicationOperators(
 
     @Override
     public boolean isQuiet() {
-        return operators.isQuiet()
-                && cluster.isQuiet()
-                && (!verifiesCaches || (cachesMatchServer() && operators.isQuiet()));
+        return operators.isIdle()
+                && cluster.isIdle()
+                && (!verifiesCaches || (cachesMatchServer() && operators.isIdle()));
     }
 
     private boolean cachesMatchServer() {
@@ -58,8 +58,8 @@ record ApplicationOperators(
     }
 
     @Override
-    public List<String> refusals() {
-        return rights == null ? List.of() : rights.refusals();
+    public List<String> rejections() {
+        return rights == null ? List.of() : rights.rejections();
     }
 
     @Override

@@ -17,17 +17,17 @@ final class ApplicationStart {
      * @throws IllegalStateException with the cause, for every test of the class
      */
     static void await(ExtensionContext context) {
-        Class<?> home = OperatorTestLifecycle.home(context.getRequiredTestClass());
+        Class<?> testClass = OperatorTestLifecycle.namespaceOwner(context.getRequiredTestClass());
         ExtensionContext.Store failures = context.getRoot().getStore(FAILURES);
-        IllegalStateException known = failures.get(home, IllegalStateException.class);
-        if (known != null) {
-            throw known;
+        IllegalStateException previousFailure = failures.get(testClass, IllegalStateException.class);
+        if (previousFailure != null) {
+            throw previousFailure;
         }
         try {
             SpringExtension.getApplicationContext(context);
         } catch (RuntimeException e) {
-            IllegalStateException failure = failure(home, e);
-            failures.put(home, failure);
+            IllegalStateException failure = failure(testClass, e);
+            failures.put(testClass, failure);
             throw failure;
         }
     }
@@ -35,7 +35,7 @@ final class ApplicationStart {
     static IllegalStateException failure(Class<?> test, RuntimeException thrown) {
         Throwable cause = cause(thrown);
         String message = line(cause);
-        String root = line(last(cause));
+        String root = line(rootCause(cause));
         return new IllegalStateException(
                 "the application of %s did not start: %s%s%s"
                         .formatted(
@@ -52,12 +52,12 @@ final class ApplicationStart {
         while (inner != null && isOfSpring(inner)) {
             inner = inner.getCause();
         }
-        return inner == null ? last(thrown) : inner;
+        return inner == null ? rootCause(thrown) : inner;
     }
 
-    private static Throwable last(Throwable thrown) {
+    private static Throwable rootCause(Throwable thrown) {
         @Nullable Throwable inner = thrown.getCause();
-        return inner == null ? thrown : last(inner);
+        return inner == null ? thrown : rootCause(inner);
     }
 
     private static boolean isOfSpring(Throwable thrown) {

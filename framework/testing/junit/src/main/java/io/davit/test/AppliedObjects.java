@@ -10,14 +10,14 @@ import java.util.List;
 final class AppliedObjects {
 
     private final List<ObjectRef> all = new ArrayList<>();
-    private final List<ObjectRef> made = new ArrayList<>();
+    private final List<ObjectRef> created = new ArrayList<>();
 
     synchronized void add(ObjectRef object, boolean existed) {
         if (!all.contains(object)) {
             all.add(object);
         }
-        if (!existed && !made.contains(object)) {
-            made.add(object);
+        if (!existed && !created.contains(object)) {
+            created.add(object);
         }
     }
 
@@ -27,7 +27,7 @@ final class AppliedObjects {
     }
 
     /** Returns the objects that did not exist before, newest first. */
-    synchronized List<ObjectRef> made() {
-        return List.copyOf(made).reversed();
+    synchronized List<ObjectRef> created() {
+        return List.copyOf(created).reversed();
     }
 }

@@ -20,7 +20,7 @@ final class ClassMetadataCache implements MetadataReaderFactory {
     private static final String BEAN = "org.springframework.boot.autoconfigure.internalCachingMetadataReaderFactory";
 
     private final MetadataReaderFactory files;
-    private final Map<String, MetadataReader> known = new ConcurrentHashMap<>();
+    private final Map<String, MetadataReader> readers = new ConcurrentHashMap<>();
 
     ClassMetadataCache(ClassLoader loader) {
         this.files = MetadataReaderFactory.create(loader);
@@ -32,10 +32,10 @@ final class ClassMetadataCache implements MetadataReaderFactory {
 
     @Override
     public MetadataReader getMetadataReader(String className) throws IOException {
-        MetadataReader reader = known.get(className);
+        MetadataReader reader = readers.get(className);
         if (reader == null) {
             reader = files.getMetadataReader(className);
-            known.put(className, reader);
+            readers.put(className, reader);
         }
         return reader;
     }

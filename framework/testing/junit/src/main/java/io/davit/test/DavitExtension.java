@@ -50,12 +50,12 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
 
     /** Returns the API server of the current test class. */
     public RunningDavit running() {
-        RunningDavit present = running;
-        if (present == null) {
+        RunningDavit existing = running;
+        if (existing == null) {
             throw new IllegalStateException(
                     "Davit is started once per test class: register the extension as a static field");
         }
-        return present;
+        return existing;
     }
 
     /** Returns an administrator's client. */
@@ -73,9 +73,9 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
     @Override
     public void afterAll(ExtensionContext context) {
         if (--depth == 0) {
-            RunningDavit ended = running();
+            RunningDavit stopping = running();
             running = null;
-            ended.close();
+            stopping.close();
         }
     }
 

@@ -10,23 +10,23 @@ import org.springframework.aop.target.HotSwappableTargetSource;
 final class DelegatingTestCluster {
 
     private final TestCluster ofClass;
-    private final HotSwappableTargetSource present;
+    private final HotSwappableTargetSource target;
 
     DelegatingTestCluster(TestCluster ofClass) {
         this.ofClass = ofClass;
-        this.present = new HotSwappableTargetSource(ofClass);
+        this.target = new HotSwappableTargetSource(ofClass);
     }
 
     /** Returns a proxy that always delegates to the current cluster. */
     TestCluster cluster() {
-        return ProxyFactory.getProxy(TestCluster.class, present);
+        return ProxyFactory.getProxy(TestCluster.class, target);
     }
 
     void enter(TestCluster ofRun) {
-        present.swap(ofRun);
+        target.swap(ofRun);
     }
 
     void leave() {
-        present.swap(ofClass);
+        target.swap(ofClass);
     }
 }

@@ -2,7 +2,7 @@ package io.davit.test;
 
 import io.davit.generator.rbac.PermissionAdvice;
 import io.davit.generator.rbac.PermissionAdvice.Caller;
-import io.davit.generator.rbac.PermissionAdvice.Refused;
+import io.davit.generator.rbac.PermissionAdvice.DeniedRequest;
 import io.davit.rbac.Action;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,49 +16,56 @@ import org.jspecify.annotations.Nullable;
 final class DeniedRequests {
 
     /** Verbs that should be granted only for named objects, not for any role or signer. */
-    private static final Set<String> OF_ONE_OBJECT = Set.of("bind", "escalate", "approve", "sign");
+    private static final Set<String> NAMED_OBJECT_VERBS = Set.of("bind", "escalate", "approve", "sign");
 
     private DeniedRequests() {}
 
     /**
      * @throws MissingPermissionsError if any request of these operators was denied since the last call
      */
-    static void refuse(RunningOperators operators) {
-        List<String> refusals = operators.refusals();
-        if (!refusals.isEmpty()) {
-            throw new MissingPermissionsError(refusals);
+    static void reject(RunningOperators operators) {
+        List<String> rejections = operators.rejections();
+        if (!rejections.isEmpty()) {
+            throw new MissingPermissionsError(rejections);
         }
     }
 
     /** The scope of one missing rule. */
-    private record About(
+    private record RuleScope(
             String group,
             String resource,
             String name,
-            boolean elsewhere,
-            @Nullable Caller by) {}
+            boolean outsideWatchedNamespaces,
+            @Nullable Caller caller) {}
 
     /** Returns the resource name to which the rule should be restricted, or empty for all. */
     static String onlyFor(Action.OnResource action) {
-        return OF_ONE_OBJECT.contains(action.verb()) ? action.name() : "";
+        return NAMED_OBJECT_VERBS.contains(action.verb()) ? action.name() : "";
     }
 
     /** @param watched the namespace that the operators watch */
     static List<String> describe(AccountRequests requests, Supplier<PermissionAdvice> remedy, String watched) {
-        Map<About, List<String>> verbs = new LinkedHashMap<>();
-        for (Action.OnResource each : requests.takeRefused()) {
+        Map<RuleScope, List<String>> verbs = new LinkedHashMap<>();
+        for (Action.OnResource each : requests.takeRejected()) {
             String resource =
                     each.subresource().isEmpty() ? each.resource() : each.resource() + "/" + each.subresource();
-            boolean elsewhere = !each.namespace().equals(watched);
-            About about = new About(each.group(), resource, onlyFor(each), elsewhere, requests.callerOf(each));
-            List<String> known = verbs.computeIfAbsent(about, any -> new ArrayList<>());
-            if (!known.contains(each.verb())) {
-                known.add(each.verb());
+            boolean outsideWatchedNamespaces = !each.namespace().equals(watched);
+            RuleScope scope = new RuleScope(
+                    each.group(), resource, onlyFor(each), outsideWatchedNamespaces, requests.callerOf(each));
+            List<String> existing = verbs.computeIfAbsent(scope, any -> new ArrayList<>());
+            if (!existing.contains(each.verb())) {
+                existing.add(each.verb());
             }
         }
         List<String> sentences = new ArrayList<>();
-        verbs.forEach((about, its) -> sentences.add(remedy.get()
-                .of(new Refused(its, about.group(), about.resource(), about.name(), about.elsewhere(), about.by()))));
+        verbs.forEach((scope, scopeVerbs) -> sentences.add(remedy.get()
+                .of(new DeniedRequest(
+                        scopeVerbs,
+                        scope.group(),
+                        scope.resource(),
+                        scope.name(),
+                        scope.outsideWatchedNamespaces(),
+                        scope.caller()))));
         return sentences;
     }
 }

@@ -31,13 +31,13 @@ final class DockerCondition implements ExecutionCondition {
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        return obstacle()
+        return disabledReason()
                 .map(ConditionEvaluationResult::disabled)
                 .orElseGet(() -> ConditionEvaluationResult.enabled("the cluster can be started"));
     }
 
     /** Returns the reason why the tests cannot run, if any. */
-    Optional<String> obstacle() {
+    Optional<String> disabledReason() {
         return Optional.ofNullable(image.get())
                 .filter(any -> !docker.getAsBoolean())
                 .map("Docker is not available to run %s"::formatted);

@@ -33,15 +33,15 @@ final class EmbeddedCluster extends SharedCluster {
 
     EmbeddedCluster(TestSettings settings) {
         super(settings);
-        List<TestControllers> found = ServiceLoader.load(TestControllers.class).stream()
+        List<TestControllers> testControllers = ServiceLoader.load(TestControllers.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .toList();
         davit = RunningDavit.start(
                 clock,
-                !found.isEmpty(),
-                options -> options.withAuthorizer(usual -> new RecordingAuthorizer(usual, accounts))
+                !testControllers.isEmpty(),
+                options -> options.withAuthorizer(delegate -> new RecordingAuthorizer(delegate, accounts))
                         .withAdmissionPlugins(STRICTER, List.of()));
-        controllers = found.stream()
+        controllers = testControllers.stream()
                 .map(each -> each.start(davit.config("admin"), settings.nodes(), clock, davit.signer()))
                 .toList();
         if (controllers.isEmpty()) {
@@ -88,7 +88,7 @@ final class EmbeddedCluster extends SharedCluster {
     }
 
     @Override
-    boolean isQuiet() {
+    boolean isIdle() {
         return controllers.stream().allMatch(TestControllers.Running::isQuiet);
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 interface Expectation {
 
     /** Expects that no object has this name. */
-    Expectation GONE = object -> Optional.ofNullable(object).map(Expectation::remains);
+    Expectation ABSENT = object -> Optional.ofNullable(object).map(Expectation::remains);
 
     /**
      * Returns a description of the actual state, or empty if the expectation is met. The object is null if it does not
@@ -26,7 +26,7 @@ interface Expectation {
                         .map(ready -> ready.isTrue() ? Optional.<String>empty() : Optional.of(ready.toString()))
                         .orElseGet(() -> Optional.of("it has no Ready condition for generation "
                                 + object.getMetadata().getGeneration()))
-                : Readiness.missing(objects.typed(object)));
+                : Readiness.missing(objects.convert(object)));
     }
 
     static Expectation notReady(String reason) {
@@ -39,10 +39,10 @@ interface Expectation {
         });
     }
 
-    static <T extends HasMetadata> Expectation that(Class<T> kind, Predicate<T> holds, ObjectAccess objects) {
+    static <T extends HasMetadata> Expectation matching(Class<T> kind, Predicate<T> holds, ObjectAccess objects) {
         return existing(object -> {
             try {
-                return holds.test(objects.typed(object, kind))
+                return holds.test(objects.convert(object, kind))
                         ? Optional.empty()
                         : Optional.of("the condition is false");
             } catch (RuntimeException e) {
@@ -52,13 +52,13 @@ interface Expectation {
     }
 
     /** Expects that this object is deleted, even if another one with its name replaces it. */
-    static Expectation gone(HasMetadata object) {
+    static Expectation deleted(HasMetadata object) {
         String uid = object.getMetadata().getUid();
-        return present -> present != null
+        return existing -> existing != null
                         && uid != null
-                        && !uid.equals(present.getMetadata().getUid())
+                        && !uid.equals(existing.getMetadata().getUid())
                 ? Optional.empty()
-                : GONE.unmet(present);
+                : ABSENT.unmet(existing);
     }
 
     private static String remains(GenericKubernetesResource object) {

@@ -13,89 +13,89 @@ import org.springframework.test.context.MergedContextConfiguration;
 /**
  * The application under fault injection. The operators of the test class's own context stay idle meanwhile.
  *
- * @param own the test class's context, which has the beans that the test provides
+ * @param testContext the test class's context, which has the beans that the test provides
  * @param first the initial state of those beans, restored before each run
  * @param server the API server that all runs use
  */
 record ExploredApplication(
         Class<?> test,
-        ConfigurableApplicationContext own,
-        ProvidedBeans outside,
+        ConfigurableApplicationContext testContext,
+        ProvidedBeans externalBeans,
         FirstState first,
         ApiServer server,
         ProcessPool processes)
         implements AutoCloseable {
 
     /** How long a wait lasts before the run considers advancing the clock. */
-    private static final Duration SLICE = Duration.ofMillis(400);
+    private static final Duration WAIT_SLICE = Duration.ofMillis(400);
 
-    static ExploredApplication of(Class<?> test, ConfigurableApplicationContext own) {
-        own.getBean(Operators.class).stop();
+    static ExploredApplication of(Class<?> test, ConfigurableApplicationContext testContext) {
+        testContext.getBean(Operators.class).stop();
         try {
-            return resting(test, own);
+            return paused(test, testContext);
         } catch (RuntimeException e) {
-            own.getBean(OperatorAccount.class).stayNoMore();
-            own.getBean(Operators.class).start();
+            testContext.getBean(OperatorAccount.class).revokeClusterWide();
+            testContext.getBean(Operators.class).start();
             throw e;
         }
     }
 
-    private static ExploredApplication resting(Class<?> test, ConfigurableApplicationContext own) {
+    private static ExploredApplication paused(Class<?> test, ConfigurableApplicationContext testContext) {
         // The runs have other namespaces.
-        own.getBean(OperatorAccount.class).stay();
-        ProvidedBeans outside = ProvidedBeans.of(test, own.getBeanFactory());
+        testContext.getBean(OperatorAccount.class).grantClusterWide();
+        ProvidedBeans externalBeans = ProvidedBeans.of(test, testContext.getBeanFactory());
         return new ExploredApplication(
                 test,
-                own,
-                outside,
-                new FirstState(outside.byName().values()),
-                ApiServer.of(own.getBean(TestRun.class).objects().client(), own.getBean(Config.class)),
-                new ProcessPool(own.getBean(MergedContextConfiguration.class)));
+                testContext,
+                externalBeans,
+                new FirstState(externalBeans.byName().values()),
+                ApiServer.of(testContext.getBean(TestRun.class).objects().client(), testContext.getBean(Config.class)),
+                new ProcessPool(testContext.getBean(MergedContextConfiguration.class)));
     }
 
     /** Shared by all processes, so that each class is introspected only once. */
     KubernetesJson json() {
-        return own.getBean(KubernetesJson.class);
+        return testContext.getBean(KubernetesJson.class);
     }
 
     Config config() {
-        return own.getBean(Config.class);
+        return testContext.getBean(Config.class);
     }
 
     OperatorClock clock() {
-        return own.getBean(OperatorClock.class);
+        return testContext.getBean(OperatorClock.class);
     }
 
     /** Returns the test class's permissions, which also apply in the runs. */
-    TestedPermissions rights() {
-        return own.getBean(TestedPermissions.class);
+    TestedPermissions permissions() {
+        return testContext.getBean(TestedPermissions.class);
     }
 
     /** Returns the cluster to which the test's {@code @Autowired} fields delegate. */
     DelegatingTestCluster cluster() {
-        return own.getBean(DelegatingTestCluster.class);
+        return testContext.getBean(DelegatingTestCluster.class);
     }
 
     /** Returns whether progress depends only on the operators, and not on real pods starting. */
-    boolean isAlone() {
+    boolean dependsOnlyOnOperators() {
         return SharedCluster.get() instanceof EmbeddedCluster;
     }
 
     /** Returns the timeout for waits in a run. */
     Duration timeout() {
-        return own.getBean(TestRun.class).timeout();
+        return testContext.getBean(TestRun.class).timeout();
     }
 
     /** Returns the context of one run with its own operators. Its waits call {@code help()} before they time out. */
     TestRun run(RunningOperators operators) {
-        TestRun all = own.getBean(TestRun.class);
+        TestRun all = testContext.getBean(TestRun.class);
         return new TestRun(
                 test,
                 all.objects(),
                 all.definitions(),
                 all.runsPods(),
                 false, // its namespace is deleted while the next run starts
-                SLICE,
+                WAIT_SLICE,
                 operators,
                 new AppliedObjects());
     }
@@ -105,7 +105,7 @@ record ExploredApplication(
         processes.close();
         server.close();
         first.restore();
-        own.getBean(OperatorAccount.class).stayNoMore();
-        own.getBean(Operators.class).start();
+        testContext.getBean(OperatorAccount.class).revokeClusterWide();
+        testContext.getBean(Operators.class).start();
     }
 }

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** Collects diagnostics for a failed test: the object's state, other objects that are not ready, and recent Events. */
 final class FailureDiagnostics {
 
-    private static final int EVENTS = 5;
-    private static final int NAMES = 10;
-    private static final int ACCOUNTS = 3;
-    private static final int LINES = 60;
+    private static final int MAX_EVENTS = 5;
+    private static final int MAX_NAMES = 10;
+    private static final int MAX_EXPLANATIONS = 3;
+    private static final int MAX_LINES = 60;
 
     private final TestRun run;
     private final ObjectAccess objects;
@@ -31,36 +31,36 @@ final class FailureDiagnostics {
     }
 
     /** Returns the lines to append to a failure message. */
-    String about(ObjectRef objectRef) {
-        StringJoiner found = new StringJoiner("\n", "\n", "").setEmptyValue("");
+    String describe(ObjectRef objectRef) {
+        StringJoiner joiner = new StringJoiner("\n", "\n", "").setEmptyValue("");
         try {
             GenericKubernetesResource object = objects.at(objectRef).get();
-            found.add(object == null ? others(objectRef) : yaml(object));
+            joiner.add(object == null ? describeOtherObjects(objectRef) : yaml(object));
             List<ObjectRef> explained =
                     run.operators().explain(objectRef).isPresent() ? List.of(objectRef) : resources();
-            accounts(explained).forEach(found::add);
-            notReady(objectRef, explained).ifPresent(found::add);
-            events(objectRef.namespace()).ifPresent(found::add);
+            accounts(explained).forEach(joiner::add);
+            notReady(objectRef, explained).ifPresent(joiner::add);
+            events(objectRef.namespace()).ifPresent(joiner::add);
         } catch (KubernetesClientException e) {
-            found.add("the cluster could not be queried either: " + e.getMessage());
+            joiner.add("the cluster could not be queried either: " + e.getMessage());
         }
-        return found.toString();
+        return joiner.toString();
     }
 
     /** Lists the existing objects of a kind. */
-    String others(ObjectRef objectRef) {
+    String describeOtherObjects(ObjectRef objectRef) {
         List<String> names =
                 objects.all(objectRef.apiVersion(), objectRef.kind(), objectRef.namespace()).list().getItems().stream()
                         .map(each -> each.getMetadata().getName())
                         .sorted()
                         .toList();
-        String where = objectRef.namespace() == null ? "" : " in namespace " + objectRef.namespace();
+        String location = objectRef.namespace() == null ? "" : " in namespace " + objectRef.namespace();
         if (names.isEmpty()) {
-            return "There is no " + objectRef.kind() + where;
+            return "There is no " + objectRef.kind() + location;
         }
-        String more = names.size() > NAMES ? " and " + (names.size() - NAMES) + " more" : "";
-        return "Existing " + objectRef.kind() + " objects" + where + ": "
-                + names.stream().limit(NAMES).collect(Collectors.joining(", ")) + more;
+        String more = names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "";
+        return "Existing " + objectRef.kind() + " objects" + location + ": "
+                + names.stream().limit(MAX_NAMES).collect(Collectors.joining(", ")) + more;
     }
 
     /** Describes the operators' last actions, for the message that they are still busy. */
@@ -90,7 +90,7 @@ final class FailureDiagnostics {
     private List<ObjectRef> resources() {
         return run.applied().all().reversed().stream()
                 .filter(each -> run.operators().explain(each).isPresent())
-                .limit(ACCOUNTS)
+                .limit(MAX_EXPLANATIONS)
                 .toList();
     }
 
@@ -111,7 +111,7 @@ final class FailureDiagnostics {
                 : objects.client().v1().events().inNamespace(namespace);
         String last = all.list().getItems().stream()
                 .sorted(Comparator.comparing(FailureDiagnostics::time).reversed())
-                .limit(EVENTS)
+                .limit(MAX_EVENTS)
                 .map(each -> "\n  %s %s %s %s: %s"
                         .formatted(
                                 each.getType(),
@@ -134,7 +134,7 @@ final class FailureDiagnostics {
             object.getAdditionalProperties().computeIfPresent("data", (name, data) -> ((Map<?, ?>) data).keySet());
         }
         List<String> lines = objects.serialization().asYaml(object).lines().toList();
-        String more = lines.size() > LINES ? "\n…" : "";
-        return lines.stream().limit(LINES).collect(Collectors.joining("\n")) + more;
+        String more = lines.size() > MAX_LINES ? "\n…" : "";
+        return lines.stream().limit(MAX_LINES).collect(Collectors.joining("\n")) + more;
     }
 }

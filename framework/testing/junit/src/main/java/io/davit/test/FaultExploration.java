@@ -29,37 +29,38 @@ import org.opentest4j.TestAbortedException;
 final class FaultExploration {
 
     /** The clock advance between the first two runs, so that values derived from the time or date differ. */
-    private static final Duration LATER = Duration.ofSeconds(90_061);
+    private static final Duration CLOCK_OFFSET = Duration.ofSeconds(90_061);
 
     /** The time after which operators have resynced everything. */
-    private static final Duration PATIENCE = Duration.ofMinutes(11);
+    private static final Duration TIMEOUT = Duration.ofMinutes(11);
 
     private static final String SEED = "davit.faults.seed";
 
     private static final String ONLY = "davit.faults.only";
 
-    private final List<String> chosen;
+    private final List<String> selected;
     private final List<OptionalFault> included;
     private final List<OptionalFault> only;
     private final List<String> ignored;
     private final List<String> disposable;
-    private final boolean triesWrites;
+    private final boolean attemptsWrites;
     private final Deque<PlannedFault> faults = new ArrayDeque<>();
-    private @Nullable Usual first;
-    private @Nullable Usual second;
+    private @Nullable Baseline first;
+    private @Nullable Baseline second;
     private @Nullable ExpectedEnding expected;
-    private @Nullable PlannedFault present;
-    private boolean goesOn = true;
+    private @Nullable PlannedFault currentFault;
+    private boolean shouldContinue = true;
     private boolean keepsProcesses;
 
     /** The record of a fault-free run. */
-    private record Usual(List<Write> writes, Ending ending, RunHistory.Snapshot history, OptionalFaults optional) {
+    private record Baseline(
+            List<Write> writes, Ending finalState, RunHistory.Snapshot history, OptionalFaults optional) {
 
-        static Usual of(FaultRun run) {
-            Ending ending = run.ending();
-            return new Usual(
+        static Baseline of(FaultRun run) {
+            Ending finalState = run.finalState();
+            return new Baseline(
                     run.plan().writes(),
-                    ending,
+                    finalState,
                     run.history(),
                     new OptionalFaults(run.plan(), !run.dependents().isEmpty()));
         }
@@ -72,12 +73,12 @@ final class FaultExploration {
         this.included = List.of(annotation.include());
         this.ignored = List.of(annotation.ignore());
         this.disposable = List.of(annotation.disposable());
-        this.triesWrites = annotation.atWrites() && annotation.value().length == 0;
+        this.attemptsWrites = annotation.atWrites() && annotation.value().length == 0;
         if (!annotation.atWrites() && included.isEmpty() && annotation.value().length == 0) {
             throw new IllegalArgumentException("@ExploreFaults(atWrites = false) has no fault to try: set include");
         }
-        this.chosen = seed != null ? List.of(seed) : only.isEmpty() ? List.of(annotation.value()) : List.of();
-        this.keepsProcesses = this.chosen.isEmpty();
+        this.selected = seed != null ? List.of(seed) : only.isEmpty() ? List.of(annotation.value()) : List.of();
+        this.keepsProcesses = this.selected.isEmpty();
     }
 
     private static List<OptionalFault> only(String names) {
@@ -96,45 +97,47 @@ final class FaultExploration {
 
     /** Returns whether the last run passed and another one remains. */
     boolean hasNext() {
-        return goesOn && (expected == null || !faults.isEmpty());
+        return shouldContinue && (expected == null || !faults.isEmpty());
     }
 
     /** Begins the next run, and returns its name. */
     String next() {
-        goesOn = false;
-        present = faults.poll();
-        if (present != null) {
-            return present.toString();
+        shouldContinue = false;
+        currentFault = faults.poll();
+        if (currentFault != null) {
+            return currentFault.toString();
         }
         return first == null ? "without a fault" : "without a fault again, to detect nondeterministic values";
     }
 
     FaultPlan plan() {
-        return new FaultPlan(present);
+        return new FaultPlan(currentFault);
     }
 
     /** Wraps an exception from the test with the fault that may have caused it. */
     Throwable thrown(Throwable thrown, FaultRun run) {
-        if (present == null) {
+        if (currentFault == null) {
             return thrown;
         }
         if (run.hasInheritedProcess()) {
             return repeat(thrown);
         }
         if (thrown instanceof TestAbortedException) {
-            goesOn = true;
+            shouldContinue = true;
             return thrown;
         }
-        return new AssertionError("When " + present + ", the test fails:\n" + thrown.getMessage() + again(), thrown);
+        return new AssertionError(
+                "When " + currentFault + ", the test fails:\n" + thrown.getMessage() + rerunHint(), thrown);
     }
 
     /**
      * @throws AssertionError that names the fault, if that fault can prevent the operators from starting
      */
     void notStarted(Throwable reason) {
-        if (needsOwnProcess(present)) {
+        if (needsOwnProcess(currentFault)) {
             throw new AssertionError(
-                    "When " + present + ", the operators do not start:\n" + reason.getMessage() + again(), reason);
+                    "When " + currentFault + ", the operators do not start:\n" + reason.getMessage() + rerunHint(),
+                    reason);
         }
     }
 
@@ -143,13 +146,13 @@ final class FaultExploration {
      *
      * @throws AssertionError if it differs from that of the fault-free runs
      */
-    void passed(FaultRun run) {
+    void verifyFinalState(FaultRun run) {
         if (first == null) {
-            first = Usual.of(run);
-            run.advance(LATER);
+            first = Baseline.of(run);
+            run.advance(CLOCK_OFFSET);
         } else if (expected == null) {
-            second = Usual.of(run);
-            learn(first, second);
+            second = Baseline.of(run);
+            recordBaseline(first, second);
         } else {
             try {
                 compare(run, expected);
@@ -161,10 +164,10 @@ final class FaultExploration {
                 throw e;
             }
         }
-        if (keepsProcesses && !faults.isEmpty() && !needsOwnProcess(present) && !needsOwnProcess(faults.peek())) {
+        if (keepsProcesses && !faults.isEmpty() && !needsOwnProcess(currentFault) && !needsOwnProcess(faults.peek())) {
             run.leaveProcess();
         }
-        goesOn = true;
+        shouldContinue = true;
     }
 
     private static boolean needsOwnProcess(@Nullable PlannedFault planned) {
@@ -172,16 +175,16 @@ final class FaultExploration {
     }
 
     private TestAbortedException repeat(Throwable cause) {
-        faults.addFirst(Objects.requireNonNull(present));
+        faults.addFirst(Objects.requireNonNull(currentFault));
         keepsProcesses &= cause instanceof TestAbortedException;
-        goesOn = true;
+        shouldContinue = true;
         return new TestAbortedException(
                 "will be repeated in a new process, because this one was reused from earlier runs");
     }
 
-    private void learn(Usual one, Usual other) {
-        ExpectedEnding both = new ExpectedEnding(one.ending(), other.ending(), ignored);
-        List<String> differences = both.differences(other.ending());
+    private void recordBaseline(Baseline one, Baseline other) {
+        ExpectedEnding both = new ExpectedEnding(one.finalState(), other.finalState(), ignored);
+        List<String> differences = both.differences(other.finalState());
         if (!differences.isEmpty()) {
             throw new AssertionError(
                     "Two runs without a fault end in different states, so there is no baseline to compare faulty runs with:"
@@ -192,7 +195,7 @@ final class FaultExploration {
         List<PlannedFault> all = new ArrayList<>(atWrites);
         Stream.of(OptionalFault.values())
                 .forEach(kind -> all.addAll(other.optional().of(kind)));
-        for (String each : chosen) {
+        for (String each : selected) {
             faults.add(all.stream()
                     .filter(fault ->
                             fault.toString().equals(each) || fault.seed().equals(each))
@@ -208,35 +211,36 @@ final class FaultExploration {
             only.forEach(kind -> faults.addAll(other.optional().of(kind)));
             return;
         }
-        if (triesWrites) {
+        if (attemptsWrites) {
             faults.addAll(atWrites);
         }
         for (OptionalFault kind : included) {
             List<PlannedFault> optional = other.optional().of(kind);
             if (optional.isEmpty()) {
                 throw new AssertionError("@ExploreFaults includes %s, which cannot happen here: %s"
-                        .formatted(kind, OptionalFaults.obstacle(kind)));
+                        .formatted(kind, OptionalFaults.unavailableReason(kind)));
             }
             faults.addAll(optional);
         }
     }
 
-    private void compare(FaultRun run, ExpectedEnding wanted) {
-        if (wanted.differences(run.earlyEnding()).isEmpty() && run.plan().isDone()) {
+    private void compare(FaultRun run, ExpectedEnding desired) {
+        if (desired.differences(run.provisionalState()).isEmpty() && run.plan().isDone()) {
             return;
         }
-        List<String> differences = wanted.differences(run.ending());
-        if (!differences.isEmpty() && !healsInTime(run, wanted)) {
+        List<String> differences = desired.differences(run.finalState());
+        if (!differences.isEmpty() && !healsInTime(run, desired)) {
             throw new AssertionError("When %s, the test ends in a different state:%s\nThe operators wrote:%s%s"
-                    .formatted(present, lines(differences), lines(run.plan().writes()), again()));
+                    .formatted(
+                            currentFault, lines(differences), lines(run.plan().writes()), rerunHint()));
         }
         if (!run.plan().isDone()) {
-            goesOn = true;
+            shouldContinue = true;
             throw new TestAbortedException("the operators did not reach the fault in this run");
         }
     }
 
-    private void rejectDestructiveSteps(FaultRun run, Usual one, Usual other) {
+    private void rejectDestructiveSteps(FaultRun run, Baseline one, Baseline other) {
         List<DestructiveStep> steps = run.history().beyond(one.history(), other.history()).stream()
                 .filter(step -> !step.isExempt(disposable, ignored))
                 .toList();
@@ -244,21 +248,22 @@ final class FaultExploration {
             throw new AssertionError(
                     ("When %s, the operators take destructive steps that a run without a fault lacks:%s\n"
                                     + "If that loses no data, list the kind or the fake's field in @ExploreFaults(disposable).\nThe operators wrote:%s%s")
-                            .formatted(present, lines(steps), lines(run.plan().writes()), again()));
+                            .formatted(
+                                    currentFault, lines(steps), lines(run.plan().writes()), rerunHint()));
         }
     }
 
-    private static boolean healsInTime(FaultRun run, ExpectedEnding wanted) {
-        run.advance(PATIENCE);
+    private static boolean healsInTime(FaultRun run, ExpectedEnding desired) {
+        run.advance(TIMEOUT);
         try {
-            return wanted.differences(run.ending()).isEmpty();
+            return desired.differences(run.finalState()).isEmpty();
         } catch (AssertionError e) {
             return false; // The operators never become idle; the state difference is more informative.
         }
     }
 
-    private String again() {
-        PlannedFault fault = Objects.requireNonNull(present);
+    private String rerunHint() {
+        PlannedFault fault = Objects.requireNonNull(currentFault);
         return "\nTo inject only this fault: @ExploreFaults(\"%s\"), or run this test with -D%s=%s"
                 .formatted(fault, SEED, fault.seed());
     }

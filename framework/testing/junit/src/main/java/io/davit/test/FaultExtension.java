@@ -41,7 +41,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
                 new FaultExploration(context.getRequiredTestMethod().getAnnotation(ExploreFaults.class));
         ApplicationStart.await(context);
         ExploredApplication application = ExploredApplication.of(
-                OperatorTestLifecycle.home(context.getRequiredTestClass()),
+                OperatorTestLifecycle.namespaceOwner(context.getRequiredTestClass()),
                 (ConfigurableApplicationContext) SpringExtension.getApplicationContext(context));
         return StreamSupport.stream(new Runs(exploration, application), false).onClose(application::close);
     }
@@ -112,7 +112,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
             } catch (AssertionError e) {
                 throw exploration.thrown(e, run(context));
             }
-            exploration.passed(run(context));
+            exploration.verifyFinalState(run(context));
         }
 
         private void proceed(Invocation<@Nullable Void> part, ExtensionContext context) throws Throwable {

@@ -3,7 +3,7 @@ package io.davit.test;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.reconcile.ExternalCallInterceptor;
-import io.davit.test.OperatorProcess.Surroundings;
+import io.davit.test.OperatorProcess.ProcessEnvironment;
 import io.davit.test.ending.ClusterObject;
 import io.davit.test.ending.Ending;
 import io.davit.test.ending.Item;
@@ -33,7 +33,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
      * The steps by which the clock advances when nothing else happens, so that operators resync what they may have
      * missed.
      */
-    private static final List<Duration> LEAPS =
+    private static final List<Duration> CLOCK_JUMPS =
             List.of(Duration.ofSeconds(10), Duration.ofMinutes(1), Duration.ofMinutes(11), Duration.ofHours(1));
 
     private final ExploredApplication application;
@@ -41,17 +41,17 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private final String namespace;
     private final TestRun run;
     private final ObjectReadCache objects;
-    private final Surroundings surroundings;
+    private final ProcessEnvironment environment;
     private final Ending before;
     private final RunRecorder recorder;
     private final boolean inherited;
     private final long deadline;
-    private final Queue<Duration> leaps = new ArrayDeque<>(LEAPS);
-    private final List<OperatorProcess> dead = new ArrayList<>();
-    private @Nullable OperatorProcess alive;
+    private final Queue<Duration> clockJumps = new ArrayDeque<>(CLOCK_JUMPS);
+    private final List<OperatorProcess> crashedProcesses = new ArrayList<>();
+    private @Nullable OperatorProcess currentProcess;
     private @Nullable RuntimeException failure;
     private boolean leavesProcess;
-    private boolean over;
+    private boolean finished;
 
     /**
      * Starts the application unless the previous run's process can be reused, and blocks until the operators are ready.
@@ -59,23 +59,23 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     FaultRun(ExploredApplication application, FaultPlan plan) {
         this.application = application;
         this.plan = plan;
-        OperatorProcess left = application.processes().takeLeft();
-        this.alive = left;
+        OperatorProcess left = application.processes().takeReusable();
+        this.currentProcess = left;
         this.inherited = left != null;
         this.namespace = left != null ? left.namespace() : TestNamespace.nameFor(application.test());
         this.run = application.run(this);
         this.objects = new ObjectReadCache(SharedCluster.get(), run.objects());
         this.deadline = System.nanoTime() + 2 * application.timeout().toNanos();
-        this.surroundings = new Surroundings(
+        this.environment = new ProcessEnvironment(
                 namespace,
                 application.config(),
                 application.json(),
-                application.outside(),
+                application.externalBeans(),
                 ExternalCallInterceptor.NONE);
         application.first().restore();
-        this.before = outside();
-        this.recorder = new RunRecorder(namespace, this::outside, this::died);
-        application.rights().requests().alsoIn(namespace);
+        this.before = externalState();
+        this.recorder = new RunRecorder(namespace, this::externalState, this::onCrash);
+        application.permissions().requests().addNamespace(namespace);
         application.cluster().enter(new LiveCluster(run, namespace));
         try {
             if (left != null) {
@@ -87,7 +87,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
             } else {
                 left.restoreStateKeys(run.objects().client());
             }
-            new Waits(run).untilQuiet(1);
+            new Waits(run).untilIdle(1);
         } catch (RuntimeException | AssertionError e) {
             close();
             throw e;
@@ -105,9 +105,9 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     /** Keeps the process for the next run, if the cluster can empty a namespace immediately. */
     synchronized void leaveProcess() {
-        leavesProcess = application.isAlone();
-        if (leavesProcess && alive != null) {
-            alive.saveStateKeys(run.objects().client());
+        leavesProcess = application.dependsOnlyOnOperators();
+        if (leavesProcess && currentProcess != null) {
+            currentProcess.saveStateKeys(run.objects().client());
         }
     }
 
@@ -115,7 +115,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     public GenericKubernetesResource apply(ObjectRef object, Supplier<GenericKubernetesResource> request) {
         GenericKubernetesResource applied = change("apply", object, () -> {
             GenericKubernetesResource stored = request.get();
-            recorder.applied(
+            recorder.recordApply(
                     Objects.requireNonNull(run.objects().serialization().convertValue(stored, JsonNode.class)));
             return stored;
         });
@@ -130,15 +130,16 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     private <T> T change(String verb, ObjectRef object, Supplier<T> request) {
         // An apply names the run's namespace even if the kind is cluster-scoped.
-        String where = Objects.requireNonNullElse(object.namespace(), namespace).replace(namespace, Write.HOME);
+        String location =
+                Objects.requireNonNullElse(object.namespace(), namespace).replace(namespace, Write.HOME);
         String name = Objects.toString(object.name(), "").replace(namespace, Write.HOME);
         recorder.beforeTestStep();
-        Fault fault = plan.beforeChange(new Write(verb, "", object.apiVersion(), object.kind(), where, name));
+        Fault fault = plan.beforeChange(new Write(verb, "", object.apiVersion(), object.kind(), location, name));
         if (fault == Fault.DOWN_DURING) {
-            return whileDown(request);
+            return whileStopped(request);
         }
         if (fault == Fault.RESTART_BEFORE) {
-            whileDown(() -> true);
+            whileStopped(() -> true);
         } else if (fault == Fault.RESTORE_BEFORE) {
             restoreDependents();
         }
@@ -154,14 +155,15 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     private void restoreDependents() {
-        whileDown(() -> RestoredDependents.restore(run.objects(), dependents())).verifySecrets();
+        whileStopped(() -> RestoredDependents.restore(run.objects(), dependents()))
+                .verifySecrets();
     }
 
     /** The existing objects that the operators have created, oldest first. */
     List<ObjectRef> dependents() {
         return plan.objects().stream()
                 .filter(Write::mayCreate)
-                .flatMap(write -> place(write).stream())
+                .flatMap(write -> objectRef(write).stream())
                 .distinct()
                 .filter(objectRef -> !run.applied().all().contains(objectRef)
                         && objects.at(objectRef).isPresent())
@@ -169,12 +171,12 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     /** Stops the operators once they are idle, and returns when a new process is idle again. */
-    private <T> T whileDown(Supplier<T> action) {
-        new Waits(run).untilQuiet();
+    private <T> T whileStopped(Supplier<T> action) {
+        new Waits(run).untilIdle();
         OperatorProcess stopped;
         synchronized (this) {
-            stopped = Objects.requireNonNull(alive);
-            alive = null;
+            stopped = Objects.requireNonNull(currentProcess);
+            currentProcess = null;
         }
         stopped.close();
         T result;
@@ -183,19 +185,19 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         } finally {
             start(); // the test may expect the action to throw
         }
-        new Waits(run).untilQuiet();
+        new Waits(run).untilIdle();
         return result;
     }
 
     /** Returns the final state once the operators are idle. */
-    Ending ending() {
-        new Waits(run).untilQuiet(LOOKS);
+    Ending finalState() {
+        new Waits(run).untilIdle(IDLE_CHECKS);
         return now();
     }
 
     /** Returns the state after a single idle check, which may be premature on a busy machine. */
-    Ending earlyEnding() {
-        new Waits(run).untilQuiet(1);
+    Ending provisionalState() {
+        new Waits(run).untilIdle(1);
         return now();
     }
 
@@ -205,8 +207,8 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     private Ending now() {
         List<Item> items =
-                places().flatMap(objectRef -> item(objectRef).stream()).toList();
-        return Ending.of(items, namespace).with(outside().without(before));
+                writtenObjects().flatMap(objectRef -> item(objectRef).stream()).toList();
+        return Ending.of(items, namespace).with(externalState().without(before));
     }
 
     @Override
@@ -214,17 +216,17 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         if (failure != null) {
             throw failure;
         }
-        OperatorProcess process = alive;
+        OperatorProcess process = currentProcess;
         return process != null
                 && process.operators().isQuiet()
-                && places().allMatch(objectRef -> isKnown(objectRef, process.proxy()))
+                && writtenObjects().allMatch(objectRef -> isObserved(objectRef, process.proxy()))
                 && process.isIdle()
                 && process.operators().isQuiet();
     }
 
     /** Fewer checks are needed here, because the proxy knows which events are in flight. */
     @Override
-    public int looks() {
+    public int requiredIdleChecks() {
         return 2;
     }
 
@@ -232,7 +234,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
      * Returns whether the operators have received an object's current version, which on a busy machine may lag behind
      * their appearing idle.
      */
-    private boolean isKnown(ObjectRef objectRef, ApiProxy proxy) {
+    private boolean isObserved(ObjectRef objectRef, ApiProxy proxy) {
         if (objectRef.namespace() != null && !objectRef.namespace().equals(namespace)) {
             return true;
         }
@@ -246,14 +248,16 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     @Override
     public synchronized Optional<String> problem() {
-        return alive == null
+        return currentProcess == null
                 ? Optional.of("the application is starting again")
-                : alive.operators().problem();
+                : currentProcess.operators().problem();
     }
 
     @Override
     public synchronized Optional<Explanation> explain(ObjectRef resource) {
-        return alive == null ? Optional.empty() : alive.operators().explain(resource);
+        return currentProcess == null
+                ? Optional.empty()
+                : currentProcess.operators().explain(resource);
     }
 
     @Override
@@ -262,8 +266,8 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     @Override
-    public List<String> refusals() {
-        return application.rights().refusals();
+    public List<String> rejections() {
+        return application.permissions().rejections();
     }
 
     @Override
@@ -274,11 +278,11 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         if (!plan.hasFault() || !isQuiet()) {
             return true;
         }
-        Duration leap = leaps.poll();
+        Duration leap = clockJumps.poll();
         if (leap != null) {
             advance(leap);
         }
-        return leap != null || !application.isAlone();
+        return leap != null || !application.dependsOnlyOnOperators();
     }
 
     private synchronized boolean hasFailed() {
@@ -290,20 +294,20 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     public void close() {
         application.cluster().leave();
         try {
-            application.own().getBean(TestNamespace.class).keep(new TestCleanup(run, namespace).run());
+            application.testContext().getBean(TestNamespace.class).recordDenial(new TestCleanup(run, namespace).run());
             if (leavesProcess && comesToRest()) {
                 // An in-flight write may have arrived after the namespace was discarded.
                 SharedCluster.get().discard(namespace);
                 handOver();
             }
         } finally {
-            end();
+            endRun();
         }
     }
 
     private boolean comesToRest() {
         try {
-            new Waits(run).untilQuiet(1);
+            new Waits(run).untilIdle(1);
             return true;
         } catch (AssertionError e) {
             return false;
@@ -311,17 +315,17 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     private synchronized void handOver() {
-        if (alive != null) {
-            application.processes().leave(alive);
-            alive = null;
+        if (currentProcess != null) {
+            application.processes().leave(currentProcess);
+            currentProcess = null;
         }
     }
 
-    private synchronized void end() {
-        over = true;
-        dead.forEach(OperatorProcess::close);
-        if (alive != null) {
-            alive.close();
+    private synchronized void endRun() {
+        finished = true;
+        crashedProcesses.forEach(OperatorProcess::close);
+        if (currentProcess != null) {
+            currentProcess.close();
         }
     }
 
@@ -329,7 +333,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         ApiProxy proxy = new ApiProxy(application.server(), namespace, plan, recorder);
         OperatorProcess started;
         try {
-            started = OperatorProcess.start(application.processes().takeNew(), surroundings, proxy);
+            started = OperatorProcess.start(application.processes().takeNew(), environment, proxy);
         } catch (RuntimeException e) {
             boolean died = proxy.isDead();
             proxy.close();
@@ -339,22 +343,22 @@ final class FaultRun implements RunningOperators, AutoCloseable {
             throw e;
         }
         synchronized (this) {
-            if (over) {
+            if (finished) {
                 started.close();
             } else if (proxy.isDead()) {
-                dead.add(started);
+                crashedProcesses.add(started);
             } else {
-                alive = started;
+                currentProcess = started;
             }
         }
     }
 
     /** The crashed process is left waiting for responses until the run ends, so that it has no further effects. */
-    private synchronized void died() {
-        if (alive != null) {
-            dead.add(alive);
+    private synchronized void onCrash() {
+        if (currentProcess != null) {
+            crashedProcesses.add(currentProcess);
         }
-        alive = null;
+        currentProcess = null;
         Thread.ofPlatform().name("restart").start(() -> {
             try {
                 start();
@@ -366,18 +370,19 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         });
     }
 
-    private Ending outside() {
-        return Ending.of(OutsideWorld.of(application.outside().byName().values()), namespace);
+    private Ending externalState() {
+        return Ending.of(OutsideWorld.of(application.externalBeans().byName().values()), namespace);
     }
 
     /** All objects that the operators or the test have written. */
-    private Stream<ObjectRef> places() {
+    private Stream<ObjectRef> writtenObjects() {
         return Stream.concat(
-                        plan.objects().stream().flatMap(write -> place(write).stream()), run.applied().all().stream())
+                        plan.objects().stream().flatMap(write -> objectRef(write).stream()),
+                        run.applied().all().stream())
                 .distinct();
     }
 
-    private Optional<ObjectRef> place(Write write) {
+    private Optional<ObjectRef> objectRef(Write write) {
         return write.name().endsWith("*")
                 ? Optional.empty()
                 : Optional.of(new ObjectRef(
@@ -388,11 +393,11 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     private Optional<Item> item(ObjectRef objectRef) {
-        boolean elsewhere =
+        boolean inOtherNamespace =
                 objectRef.namespace() != null && !objectRef.namespace().equals(namespace);
         return objects.at(objectRef)
                 .map(it -> ClusterObject.of(
-                        (elsewhere ? objectRef.namespace() + "/" : "") + objectRef.name(),
+                        (inOtherNamespace ? objectRef.namespace() + "/" : "") + objectRef.name(),
                         Objects.requireNonNull(run.objects().serialization().convertValue(it, JsonNode.class))));
     }
 }

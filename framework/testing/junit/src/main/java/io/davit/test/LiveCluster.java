@@ -52,29 +52,30 @@ final class LiveCluster implements TestCluster {
         List<GenericKubernetesResource> applied = Manifest.read(yaml, run.test(), objects.serialization()).stream()
                 .map(each -> apply(each, Validation.STRICT))
                 .toList();
-        return (T) objects.typed(applied.getFirst());
+        return (T) objects.convert(applied.getFirst());
     }
 
     @Override
     @SuppressWarnings("unchecked")
     public <T extends HasMetadata> T apply(T object) {
-        return (T) objects.typed(apply(objects.tree(object), Validation.WARN), object.getClass());
+        return (T) objects.convert(apply(objects.tree(object), Validation.WARN), object.getClass());
     }
 
-    private GenericKubernetesResource apply(GenericKubernetesResource wanted, Validation unknownFields) {
-        ObjectMeta meta = wanted.getMetadata();
+    private GenericKubernetesResource apply(GenericKubernetesResource desired, Validation unknownFields) {
+        ObjectMeta meta = desired.getMetadata();
         meta.setManagedFields(null);
         meta.setResourceVersion(null);
         meta.setUid(null);
         meta.setCreationTimestamp(null);
         meta.setGeneration(null);
-        wanted.getAdditionalProperties().remove("status");
-        String home = Objects.requireNonNullElse(meta.getNamespace(), namespace);
-        var target = objects.all(wanted.getApiVersion(), wanted.getKind(), home).resource(wanted);
+        desired.getAdditionalProperties().remove("status");
+        String homeNamespace = Objects.requireNonNullElse(meta.getNamespace(), namespace);
+        var target = objects.all(desired.getApiVersion(), desired.getKind(), homeNamespace)
+                .resource(desired);
         boolean existed = target.get() != null;
         GenericKubernetesResource applied = run.operators()
                 .apply(
-                        new ObjectRef(wanted.getApiVersion(), wanted.getKind(), home, meta.getName()),
+                        new ObjectRef(desired.getApiVersion(), desired.getKind(), homeNamespace, meta.getName()),
                         () -> target.fieldValidation(unknownFields)
                                 .forceConflicts()
                                 .fieldManager(MANAGER)
@@ -85,29 +86,31 @@ final class LiveCluster implements TestCluster {
 
     @Override
     public void delete(HasMetadata object) {
-        ObjectRef objectRef = place(object);
+        ObjectRef objectRef = objectRef(object);
         run.operators().delete(objectRef, () -> objects.at(objectRef).delete());
     }
 
     @Override
     public <T extends HasMetadata> T get(Class<T> kind, String name) {
         return find(kind, name).orElseThrow(() -> {
-            ObjectRef objectRef = place(kind, name);
-            return new AssertionError(objectRef + " does not exist. " + new FailureDiagnostics(run).others(objectRef));
+            ObjectRef objectRef = objectRef(kind, name);
+            return new AssertionError(
+                    objectRef + " does not exist. " + new FailureDiagnostics(run).describeOtherObjects(objectRef));
         });
     }
 
     @Override
     public <T extends HasMetadata> Optional<T> find(Class<T> kind, String name) {
-        return Optional.ofNullable(objects.at(place(kind, name)).get()).map(found -> objects.typed(found, kind));
+        return Optional.ofNullable(objects.at(objectRef(kind, name)).get())
+                .map(object -> objects.convert(object, kind));
     }
 
     @Override
     public <T extends HasMetadata> List<T> list(Class<T> kind) {
-        ObjectRef any = place(kind, "");
+        ObjectRef any = objectRef(kind, "");
         return objects.all(any.apiVersion(), any.kind(), any.namespace()).list().getItems().stream()
                 .sorted(Comparator.comparing(each -> each.getMetadata().getName()))
-                .map(each -> objects.typed(each, kind))
+                .map(each -> objects.convert(each, kind))
                 .toList();
     }
 
@@ -115,31 +118,32 @@ final class LiveCluster implements TestCluster {
     @SuppressWarnings("unchecked")
     public <T extends HasMetadata> T awaitReady(T object) {
         GenericKubernetesResource ready =
-                Objects.requireNonNull(waits.until(place(object), Expectation.ready(objects), "is not ready"));
-        return (T) objects.typed(ready, object.getClass());
+                Objects.requireNonNull(waits.until(objectRef(object), Expectation.ready(objects), "is not ready"));
+        return (T) objects.convert(ready, object.getClass());
     }
 
     @Override
     public Condition awaitReason(HasMetadata object, String reason) {
         GenericKubernetesResource found = Objects.requireNonNull(waits.until(
-                place(object), Expectation.notReady(reason), "does not report Ready=False with reason " + reason));
+                objectRef(object), Expectation.notReady(reason), "does not report Ready=False with reason " + reason));
         return ReadyCondition.of(found).orElseThrow().asCondition();
     }
 
     @Override
     public <T extends HasMetadata> T await(Class<T> kind, String name, Predicate<T> until) {
-        Expectation that = Expectation.that(kind, until, objects);
-        return objects.typed(Objects.requireNonNull(waits.until(place(kind, name), that, "is not as expected")), kind);
+        Expectation expectation = Expectation.matching(kind, until, objects);
+        return objects.convert(
+                Objects.requireNonNull(waits.until(objectRef(kind, name), expectation, "is not as expected")), kind);
     }
 
     @Override
     public void awaitGone(HasMetadata object) {
-        waits.until(place(object), Expectation.gone(object), "still exists");
+        waits.until(objectRef(object), Expectation.deleted(object), "still exists");
     }
 
     @Override
     public void awaitQuiet() {
-        waits.untilQuiet();
+        waits.untilIdle();
     }
 
     @Override
@@ -162,11 +166,12 @@ final class LiveCluster implements TestCluster {
             return awaitReady(object); // The volume controller would reset a simulated phase.
         }
         awaitQuiet();
-        ObjectRef objectRef = place(kind, name);
-        GenericKubernetesResource present =
+        ObjectRef objectRef = objectRef(kind, name);
+        GenericKubernetesResource existing =
                 Objects.requireNonNull(objects.at(objectRef).get());
-        Object status = SimulatedStatus.of(ObjectRef.of(present).isCustom() ? present : objects.typed(present, kind));
-        return objects.typed(
+        Object status =
+                SimulatedStatus.of(ObjectRef.of(existing).isCustom() ? existing : objects.convert(existing, kind));
+        return objects.convert(
                 objects.at(objectRef)
                         .subresource("status")
                         .patch(
@@ -184,11 +189,11 @@ final class LiveCluster implements TestCluster {
             return awaitReady(object);
         }
         Expectation complete =
-                Expectation.that(Job.class, job -> job.getStatus().getCompletionTime() != null, objects);
+                Expectation.matching(Job.class, job -> job.getStatus().getCompletionTime() != null, objects);
         // The operators may delete a finished Job at once.
         GenericKubernetesResource last = waits.until(
-                place(object), job -> job == null ? Optional.empty() : complete.unmet(job), "is not complete");
-        return last == null ? object : objects.typed(last, kind);
+                objectRef(object), job -> job == null ? Optional.empty() : complete.unmet(job), "is not complete");
+        return last == null ? object : objects.convert(last, kind);
     }
 
     private boolean hasNodes() {
@@ -206,16 +211,16 @@ final class LiveCluster implements TestCluster {
         run.operators().advance(by);
     }
 
-    private <T extends HasMetadata> ObjectRef place(Class<T> kind, String name) {
+    private <T extends HasMetadata> ObjectRef objectRef(Class<T> kind, String name) {
         objects.serialization().registerKubernetesResource(kind);
         return ObjectRef.of(kind, namespace, name);
     }
 
     /** Works for objects that have not been sent yet. The namespace is ignored for cluster-scoped kinds. */
-    private ObjectRef place(HasMetadata object) {
-        ObjectRef own = ObjectRef.of(object);
-        return own.namespace() != null || !(object instanceof Namespaced || object instanceof GenericKubernetesResource)
-                ? own
-                : new ObjectRef(own.apiVersion(), own.kind(), namespace, own.name());
+    private ObjectRef objectRef(HasMetadata object) {
+        ObjectRef ref = ObjectRef.of(object);
+        return ref.namespace() != null || !(object instanceof Namespaced || object instanceof GenericKubernetesResource)
+                ? ref
+                : new ObjectRef(ref.apiVersion(), ref.kind(), namespace, ref.name());
     }
 }

@@ -16,14 +16,14 @@ import java.util.regex.Pattern;
 final class Manifest {
 
     private static final Pattern FILE = Pattern.compile("\\S+\\.(ya?ml|json)");
-    private static final Pattern BETWEEN_DOCUMENTS = Pattern.compile("(?m)^---([ \\t].*)?$");
+    private static final Pattern DOCUMENT_SEPARATOR = Pattern.compile("(?m)^---([ \\t].*)?$");
 
     private Manifest() {}
 
     /** The objects, one or more, as they were written. */
     static List<GenericKubernetesResource> read(String text, Class<?> test, KubernetesSerialization yaml) {
         String content = YamlTabs.toSpaces(FILE.matcher(text).matches() ? file(text, test) : text);
-        List<GenericKubernetesResource> objects = BETWEEN_DOCUMENTS
+        List<GenericKubernetesResource> objects = DOCUMENT_SEPARATOR
                 .splitAsStream(content)
                 .filter(document -> document.lines().anyMatch(line -> !line.isBlank() && !line.startsWith("#")))
                 .map(document -> object(document, yaml))

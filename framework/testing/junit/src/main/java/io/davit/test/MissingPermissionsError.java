@@ -8,9 +8,9 @@ final class MissingPermissionsError extends AssertionError {
     private static final long serialVersionUID = 1;
 
     /**
-     * @param refusals one message per denial
+     * @param rejections one message per denial
      */
-    MissingPermissionsError(List<String> refusals) {
-        super("the operators lack permissions:\n  " + String.join("\n  ", refusals));
+    MissingPermissionsError(List<String> rejections) {
+        super("the operators lack permissions:\n  " + String.join("\n  ", rejections));
     }
 }

@@ -36,9 +36,9 @@ record ObjectAccess(
 
     NonNamespaceOperation<GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
             all(String apiVersion, String kind, @Nullable String namespace) {
-        var everywhere = client.genericKubernetesResources(
+        var resources = client.genericKubernetesResources(
                 kinds.computeIfAbsent(apiVersion + "/" + kind, any -> discover(apiVersion, kind)));
-        return namespace == null ? everywhere : everywhere.inNamespace(namespace);
+        return namespace == null ? resources : resources.inNamespace(namespace);
     }
 
     private ResourceDefinitionContext discover(String apiVersion, String kind) {
@@ -57,14 +57,14 @@ record ObjectAccess(
         return serialization.convertValue(object, GenericKubernetesResource.class);
     }
 
-    <T> T typed(GenericKubernetesResource tree, Class<T> type) {
+    <T> T convert(GenericKubernetesResource tree, Class<T> type) {
         return type.isInstance(tree) ? type.cast(tree) : serialization.convertValue(tree, type);
     }
 
     /** Converts the object to the class of its kind, if one is known. */
-    HasMetadata typed(GenericKubernetesResource tree) {
-        Class<? extends KubernetesResource> known =
+    HasMetadata convert(GenericKubernetesResource tree) {
+        Class<? extends KubernetesResource> registered =
                 serialization.getRegisteredKubernetesResource(tree.getApiVersion(), tree.getKind());
-        return known == null ? tree : (HasMetadata) typed(tree, known);
+        return registered == null ? tree : (HasMetadata) convert(tree, registered);
     }
 }

@@ -33,11 +33,11 @@ record ObservedRequests(AccountRequests requests, String base, Predicate<Class<?
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final int CREATED = 201;
     private static final int FORBIDDEN = 403;
-    private static final Set<String> MAY_CREATE = Set.of("patch", "update");
+    private static final Set<String> UPSERT_VERBS = Set.of("patch", "update");
 
     @Override
     public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-        action(request).ifPresent(action -> caller().ifPresent(by -> requests.begun(action, by)));
+        action(request).ifPresent(action -> caller().ifPresent(by -> requests.recordCaller(action, by)));
     }
 
     private Optional<Caller> caller() {
@@ -54,16 +54,16 @@ record ObservedRequests(AccountRequests requests, String base, Predicate<Class<?
     public void after(HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
         action(request).ifPresent(action -> {
             if (decides) {
-                answered(action, response.code());
+                recordResponse(action, response.code());
             }
             if (response.code() == FORBIDDEN && action.group().equals(RBAC) && requests.isGranted(action)) {
-                requests.refused(handingOut(action, request.bodyString()));
+                requests.rejected(escalationAction(action, request.bodyString()));
             }
         });
     }
 
     /** Writing a role or binding without holding its permissions also requires {@code escalate} or {@code bind}. */
-    private static Action.OnResource handingOut(Action.OnResource write, @Nullable String body) {
+    private static Action.OnResource escalationAction(Action.OnResource write, @Nullable String body) {
         JsonNode role = body == null ? Json.object() : Json.parse(body).path("roleRef");
         return write.resource().endsWith("bindings")
                 ? new Action.OnResource(
@@ -80,18 +80,18 @@ record ObservedRequests(AccountRequests requests, String base, Predicate<Class<?
      * A denial by admission still means that the request was authorized. An update or apply that creates an object
      * needs two permissions.
      */
-    private void answered(Action.OnResource action, int code) {
-        boolean mayCreate =
-                MAY_CREATE.contains(action.verb()) && action.subresource().isEmpty();
+    private void recordResponse(Action.OnResource action, int code) {
+        boolean isUpsert =
+                UPSERT_VERBS.contains(action.verb()) && action.subresource().isEmpty();
         if (code != FORBIDDEN) {
             requests.allowed(action);
-            if (code == CREATED && mayCreate) {
+            if (code == CREATED && isUpsert) {
                 requests.allowed(action.withVerb("create"));
             }
         } else if (!requests.isGranted(action)) {
-            requests.refused(action);
-        } else if (mayCreate && !requests.isGranted(action.withVerb("create"))) {
-            requests.refused(action.withVerb("create"));
+            requests.rejected(action);
+        } else if (isUpsert && !requests.isGranted(action.withVerb("create"))) {
+            requests.rejected(action.withVerb("create"));
         }
     }
 

@@ -20,13 +20,13 @@ import org.springframework.util.ClassUtils;
 /**
  * The kinds that an application's operators use.
  *
- * @param own the kinds that they reconcile or convert
- * @param others the kinds that their methods create, reference or validate
+ * @param primary the kinds that they reconcile or convert
+ * @param secondary the kinds that their methods create, reference or validate
  * @param converted the kinds that have a conversion webhook
  */
 record OperatedKinds(
-        Set<Class<? extends HasMetadata>> own,
-        Set<Class<? extends HasMetadata>> others,
+        Set<Class<? extends HasMetadata>> primary,
+        Set<Class<? extends HasMetadata>> secondary,
         Set<Class<? extends HasMetadata>> converted) {
 
     static OperatedKinds of(ConfigurableListableBeanFactory beans) {
@@ -37,34 +37,34 @@ record OperatedKinds(
                 kinds.add(ClassUtils.getUserClass(type));
             }
         }
-        kinds.others().removeAll(kinds.own());
+        kinds.secondary().removeAll(kinds.primary());
         return kinds;
     }
 
     private void add(Class<?> bean) {
         if (bean.isAnnotationPresent(Operator.class)) {
             OperatorPlan plan = OperatorPlan.of(bean);
-            own.add(plan.resource());
+            primary.add(plan.resource());
             // An untyped kind has no schema, and must not replace a model class in the test's serialization.
             plan.steps().stream()
                     .flatMap(step -> step.kinds().stream())
                     .filter(kind -> !GenericKubernetesResource.class.isAssignableFrom(kind))
-                    .forEach(others::add);
+                    .forEach(secondary::add);
         }
         if (bean.isAnnotationPresent(ControllerFor.class)) {
-            own.add(bean.getAnnotation(ControllerFor.class).value());
+            primary.add(bean.getAnnotation(ControllerFor.class).value());
         }
         if (bean.isAnnotationPresent(Webhook.class)) {
             WebhookPlan.of(bean)
                     .steps()
-                    .forEach(step -> addTo(others, step.method().getParameterTypes()[0]));
+                    .forEach(step -> addTo(secondary, step.method().getParameterTypes()[0]));
         }
-        typeArguments(bean, Reconciler.class).forEach(kind -> addTo(own, kind));
+        typeArguments(bean, Reconciler.class).forEach(kind -> addTo(primary, kind));
         Reconcilers.dependentsOf(bean)
                 .filter(Reconcilers.Dependent::isTyped)
-                .forEach(dependent -> addTo(others, dependent.kind()));
+                .forEach(dependent -> addTo(secondary, dependent.kind()));
         typeArguments(bean, Conversion.class).forEach(kind -> {
-            addTo(own, kind);
+            addTo(primary, kind);
             addTo(converted, kind);
         });
     }

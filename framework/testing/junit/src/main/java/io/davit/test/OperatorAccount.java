@@ -34,45 +34,46 @@ import org.springframework.beans.factory.DisposableBean;
 final class OperatorAccount implements DisposableBean {
 
     /** The namespace of the service account. */
-    private static final String HOME = "default";
+    private static final String NAMESPACE = "default";
 
     /** The account's role while tests record the permissions that it needs. */
-    private static final String EVERYTHING = "cluster-admin";
+    private static final String UNRESTRICTED_ROLE = "cluster-admin";
 
     private static final String RBAC = "rbac.authorization.k8s.io";
 
     /** The requested token lifetime, which is long because tests advance the clock. Clusters may grant less. */
-    private static final Duration VALID = Duration.ofDays(36_500);
+    private static final Duration TOKEN_TTL = Duration.ofDays(36_500);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final int PAUSE = 20;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int POLL_MILLIS = 20;
 
     private final KubernetesClient administrator;
     private final String name;
-    private final List<Permission> rights;
-    private final boolean unlimited;
-    private final List<HasMetadata> made = new ArrayList<>();
-    private @Nullable HasMetadata stays;
+    private final List<Permission> permissions;
+    private final boolean unrestricted;
+    private final List<HasMetadata> created = new ArrayList<>();
+    private @Nullable HasMetadata clusterWideBinding;
 
     /**
      * Creates nothing in the cluster yet.
      *
      * @param name the name of the account and of the only namespace that the operators watch
-     * @param unlimited whether the account gets all permissions
+     * @param unrestricted whether the account gets all permissions
      */
-    OperatorAccount(KubernetesClient administrator, String name, Collection<Permission> rights, boolean unlimited) {
+    OperatorAccount(
+            KubernetesClient administrator, String name, Collection<Permission> permissions, boolean unrestricted) {
         this.administrator = administrator;
         this.name = name;
         // The test's namespace is both the watched one and the operator's own.
-        this.rights = RbacGenerator.merged(rights.stream()
+        this.permissions = RbacGenerator.merge(permissions.stream()
                 .map(each -> each.scope() == PermissionScope.OWN ? each.in(PermissionScope.WATCHED) : each)
                 .toList());
-        this.unlimited = unlimited;
+        this.unrestricted = unrestricted;
     }
 
     /** Returns the user name of the service account with this name. */
     static String user(String name) {
-        return "system:serviceaccount:" + HOME + ":" + name;
+        return "system:serviceaccount:" + NAMESPACE + ":" + name;
     }
 
     /**
@@ -84,21 +85,21 @@ final class OperatorAccount implements DisposableBean {
      */
     Config connect(Config cluster) {
         Config config = new ConfigBuilder(cluster).withNamespace(name).build();
-        if (rights.isEmpty()) {
+        if (permissions.isEmpty()) {
             return config;
         }
-        make(new ServiceAccountBuilder()
-                .withMetadata(named(name))
+        create(new ServiceAccountBuilder()
+                .withMetadata(metadata(name))
                 .editMetadata()
-                .withNamespace(HOME)
+                .withNamespace(NAMESPACE)
                 .endMetadata()
                 .build());
-        if (unlimited) {
-            make(everywhere(name + "-everything", EVERYTHING));
+        if (unrestricted) {
+            create(clusterRoleBinding(name + "-everything", UNRESTRICTED_ROLE));
         } else if (has(PermissionScope.CLUSTER)) {
             String role = name + "-cluster";
-            make(role(role, PermissionScope.CLUSTER));
-            make(everywhere(role, role));
+            create(role(role, PermissionScope.CLUSTER));
+            create(clusterRoleBinding(role, role));
         }
         return onlyWith(token(), config);
     }
@@ -106,11 +107,11 @@ final class OperatorAccount implements DisposableBean {
     private String token() {
         return administrator
                 .serviceAccounts()
-                .inNamespace(HOME)
+                .inNamespace(NAMESPACE)
                 .withName(name)
                 .tokenRequest(new TokenRequestBuilder()
                         .withNewSpec()
-                        .withExpirationSeconds(VALID.toSeconds())
+                        .withExpirationSeconds(TOKEN_TTL.toSeconds())
                         .endSpec()
                         .build())
                 .getStatus()
@@ -140,10 +141,10 @@ final class OperatorAccount implements DisposableBean {
     /** Grants the permissions in the watched namespace, once it exists. */
     void admit() {
         if (has(PermissionScope.WATCHED)) {
-            make(role(name, PermissionScope.WATCHED));
+            create(role(name, PermissionScope.WATCHED));
             administrator
                     .resource(new RoleBindingBuilder()
-                            .withMetadata(named(name))
+                            .withMetadata(metadata(name))
                             .editMetadata()
                             .withNamespace(name)
                             .endMetadata()
@@ -153,7 +154,7 @@ final class OperatorAccount implements DisposableBean {
                     .create();
         }
         Stream.of(PermissionScope.values())
-                .flatMap(scope -> rights.stream()
+                .flatMap(scope -> permissions.stream()
                         .filter(permission -> permission.scope() == scope)
                         .limit(1))
                 .forEach(this::await);
@@ -161,14 +162,14 @@ final class OperatorAccount implements DisposableBean {
 
     /** Some clusters apply a new role with a delay, and deny the first requests. */
     private void await(Permission permission) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!isGranted(permission)) {
             if (System.nanoTime() > end) {
                 throw new IllegalStateException("the cluster did not apply the role of the service account %s/%s in %s"
-                        .formatted(HOME, name, PATIENCE));
+                        .formatted(NAMESPACE, name, TIMEOUT));
             }
             try {
-                Thread.sleep(PAUSE);
+                Thread.sleep(POLL_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException("interrupted while waiting for a service account's permissions", e);
@@ -203,32 +204,32 @@ final class OperatorAccount implements DisposableBean {
     }
 
     /** Grants the permissions in all namespaces, so that they outlive the watched namespace and its RoleBinding. */
-    void stay() {
-        if (has(PermissionScope.WATCHED) && stays == null) {
-            HasMetadata binding = everywhere(name, name);
-            make(binding);
-            stays = binding;
+    void grantClusterWide() {
+        if (has(PermissionScope.WATCHED) && clusterWideBinding == null) {
+            HasMetadata binding = clusterRoleBinding(name, name);
+            create(binding);
+            clusterWideBinding = binding;
         }
     }
 
     /** Restricts the permissions to the watched namespace again. */
-    void stayNoMore() {
-        HasMetadata binding = stays;
+    void revokeClusterWide() {
+        HasMetadata binding = clusterWideBinding;
         if (binding != null) {
             administrator.resource(binding).delete();
-            made.remove(binding);
-            stays = null;
+            created.remove(binding);
+            clusterWideBinding = null;
         }
     }
 
     private boolean has(PermissionScope scope) {
-        return rights.stream().anyMatch(permission -> permission.scope() == scope);
+        return permissions.stream().anyMatch(permission -> permission.scope() == scope);
     }
 
     private HasMetadata role(String role, PermissionScope scope) {
         return new ClusterRoleBuilder()
-                .withMetadata(named(role))
-                .withRules(rights.stream()
+                .withMetadata(metadata(role))
+                .withRules(permissions.stream()
                         .filter(permission -> permission.scope() == scope)
                         .map(permission -> new PolicyRuleBuilder()
                                 .withApiGroups(permission.group())
@@ -240,38 +241,38 @@ final class OperatorAccount implements DisposableBean {
                 .build();
     }
 
-    private HasMetadata everywhere(String binding, String role) {
+    private HasMetadata clusterRoleBinding(String binding, String role) {
         return new ClusterRoleBindingBuilder()
-                .withMetadata(named(binding))
+                .withMetadata(metadata(binding))
                 .withRoleRef(reference(role))
                 .withSubjects(subject())
                 .build();
     }
 
     private Subject subject() {
-        return new Subject(null, "ServiceAccount", name, HOME);
+        return new Subject(null, "ServiceAccount", name, NAMESPACE);
     }
 
     private static RoleRef reference(String role) {
         return new RoleRef(RBAC, "ClusterRole", role);
     }
 
-    private static ObjectMeta named(String name) {
+    private static ObjectMeta metadata(String name) {
         return new ObjectMetaBuilder()
                 .withName(name)
                 .addToLabels("app.kubernetes.io/managed-by", "davit-test")
                 .build();
     }
 
-    private void make(HasMetadata object) {
+    private void create(HasMetadata object) {
         administrator.resource(object).create();
-        made.add(object);
+        created.add(object);
     }
 
     /** Called after the operators have stopped. */
     @Override
     public void destroy() {
-        made.reversed().forEach(object -> administrator.resource(object).delete());
-        made.clear();
+        created.reversed().forEach(object -> administrator.resource(object).delete());
+        created.clear();
     }
 }

@@ -35,17 +35,17 @@ record OperatorProcess(
     /**
      * The environment in which a process starts.
      *
-     * @param outside the beans that represent external systems and outlive the process
+     * @param externalBeans the beans that represent external systems and outlive the process
      */
-    record Surroundings(
+    record ProcessEnvironment(
             String namespace,
             Config config,
             KubernetesJson json,
-            ProvidedBeans outside,
+            ProvidedBeans externalBeans,
             ExternalCallInterceptor calls) {
 
         /** Routes requests through the proxy, with immediate retries. */
-        Surroundings through(ApiProxy proxy) {
+        ProcessEnvironment withProxy(ApiProxy proxy) {
             Config config = new ConfigBuilder(this.config)
                     .withMasterUrl(proxy.url())
                     .withUsername(null)
@@ -57,7 +57,7 @@ record OperatorProcess(
                     .withWatchReconnectInterval(5)
                     .withRequestRetryBackoffInterval(5)
                     .build();
-            return new Surroundings(namespace, config, json, outside, proxy::call);
+            return new ProcessEnvironment(namespace, config, json, externalBeans, proxy::call);
         }
 
         /**
@@ -66,7 +66,7 @@ record OperatorProcess(
          */
         void register(BeanDefinitionRegistry beans) {
             beans.registerBeanDefinition(
-                    "davitTestOutside", new RootBeanDefinition(ProvidedBeans.class, () -> outside));
+                    "davitTestOutside", new RootBeanDefinition(ProvidedBeans.class, () -> externalBeans));
             beans.registerBeanDefinition(
                     "davitTestCalls", new RootBeanDefinition(ExternalCallInterceptor.class, () -> calls));
             RootBeanDefinition shared = new RootBeanDefinition(KubernetesJson.class, () -> json);
@@ -76,8 +76,8 @@ record OperatorProcess(
     }
 
     /** Returns when the context has started; its operators may need a moment more. */
-    static OperatorProcess start(PreparedProcess next, Surroundings found, ApiProxy proxy) {
-        ConfigurableApplicationContext context = next.start(found.through(proxy));
+    static OperatorProcess start(PreparedProcess next, ProcessEnvironment found, ApiProxy proxy) {
+        ConfigurableApplicationContext context = next.start(found.withProxy(proxy));
         return new OperatorProcess(
                 context,
                 found.namespace(),

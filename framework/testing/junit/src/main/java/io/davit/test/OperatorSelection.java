@@ -15,22 +15,22 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 /**
  * Removes all operator and webhook beans except the selected ones. Controller beans are removed only if one is selected.
  *
- * @param chosen empty for all
+ * @param selected empty for all
  */
-record OperatorSelection(List<Class<?>> chosen) implements BeanFactoryPostProcessor {
+record OperatorSelection(List<Class<?>> selected) implements BeanFactoryPostProcessor {
 
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-        if (chosen.isEmpty()) {
+        if (selected.isEmpty()) {
             return;
         }
-        List<Class<?>> missing = new ArrayList<>(chosen);
+        List<Class<?>> missing = new ArrayList<>(selected);
         List<String> others = new ArrayList<>();
-        boolean choosesControllers = chosen.stream().anyMatch(OperatorSelection::isController);
+        boolean choosesControllers = selected.stream().anyMatch(OperatorSelection::isController);
         for (String name : beans.getBeanDefinitionNames()) {
             Class<?> type = beans.getType(name, false);
             if (type != null && (isOperator(type) || (choosesControllers && isController(type)))) {
-                if (chosen.stream().anyMatch(each -> each.isAssignableFrom(type))) {
+                if (selected.stream().anyMatch(each -> each.isAssignableFrom(type))) {
                     missing.removeIf(each -> each.isAssignableFrom(type));
                 } else {
                     others.add(name);

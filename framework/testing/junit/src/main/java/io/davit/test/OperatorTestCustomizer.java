@@ -21,10 +21,10 @@ import org.springframework.test.context.MergedContextConfiguration;
 /**
  * Configures the application's operators for the test's cluster and namespace.
  *
- * @param home the test class; each has its own operators, so that caches are not shared
+ * @param testClass the test class; each has its own operators, so that caches are not shared
  * @param operators empty for all
  */
-record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implements ContextCustomizer {
+record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) implements ContextCustomizer {
 
     private static final String NAMESPACES = "davit.operator.namespaces";
 
@@ -32,7 +32,7 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
         SharedCluster cluster = SharedCluster.get();
         PreparedProcess process = PreparedProcess.current();
-        String namespace = TestNamespace.nameFor(home);
+        String namespace = TestNamespace.nameFor(testClass);
         Map<String, Object> properties = new ConcurrentHashMap<>(Map.of(
                 NAMESPACES,
                 namespace,
@@ -52,7 +52,7 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
                 Config.class,
                 () -> process == null
                         ? context.getBean(OperatorAccount.class).connect(cluster.config())
-                        : process.surroundings().orElseThrow().config());
+                        : process.environment().orElseThrow().config());
         clusterConfig.setPrimary(true);
         beans.registerBeanDefinition("davitTestConfig", clusterConfig);
         RootBeanDefinition clock = new RootBeanDefinition(OperatorClock.class, cluster::clock);
@@ -63,7 +63,7 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
             process.classFiles().register(beans);
             context.addBeanFactoryPostProcessor(process);
             context.addBeanFactoryPostProcessor(
-                    any -> process.surroundings().ifPresent(found -> properties.put(NAMESPACES, found.namespace())));
+                    any -> process.environment().ifPresent(found -> properties.put(NAMESPACES, found.namespace())));
             return;
         }
         TestWebhooks webhooks = new TestWebhooks(cluster, namespace, properties);
@@ -71,7 +71,7 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
         context.addBeanFactoryPostProcessor(webhooks);
         beans.registerBeanDefinition(
                 "davitTestApplication", new RootBeanDefinition(MergedContextConfiguration.class, () -> configuration));
-        registerRights(cluster, namespace, context.getBeanFactory(), beans);
+        registerPermissions(cluster, namespace, context.getBeanFactory(), beans);
         beans.registerBeanDefinition(
                 "davitTestRun", new RootBeanDefinition(TestRun.class, () -> run(cluster, context.getBeanFactory())));
         beans.registerBeanDefinition(
@@ -101,7 +101,7 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
     }
 
     /** Registers the operators' service account and the recorder of its requests. */
-    private void registerRights(
+    private void registerPermissions(
             SharedCluster cluster,
             String namespace,
             ConfigurableListableBeanFactory application,
@@ -109,7 +109,7 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
         beans.registerBeanDefinition(
                 "davitTestRights",
                 new RootBeanDefinition(
-                        TestedPermissions.class, () -> cluster.rights().begin(application, namespace)));
+                        TestedPermissions.class, () -> cluster.permissions().startTestClass(application, namespace)));
         beans.registerBeanDefinition(
                 "davitTestObserver",
                 new RootBeanDefinition(
@@ -123,18 +123,19 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
                                 cluster.client(),
                                 namespace,
                                 application.getBean(TestedPermissions.class).forAccount(),
-                                cluster.rights().finds())));
+                                cluster.permissions().isRecording())));
     }
 
-    private Interceptor observer(SharedCluster cluster, String namespace, TestedPermissions rights) {
-        boolean recorded = cluster.record(OperatorAccount.user(namespace), rights.requests());
+    private Interceptor observer(SharedCluster cluster, String namespace, TestedPermissions permissions) {
+        boolean recorded = cluster.record(OperatorAccount.user(namespace), permissions.requests());
         String base = URI.create(cluster.config().getMasterUrl()).getPath();
-        return rights.observer(home, base.endsWith("/") ? base.substring(0, base.length() - 1) : base, !recorded);
+        return permissions.observer(
+                testClass, base.endsWith("/") ? base.substring(0, base.length() - 1) : base, !recorded);
     }
 
     private TestRun run(SharedCluster cluster, BeanFactory beans) {
         return new TestRun(
-                home,
+                testClass,
                 new ObjectAccess(
                         cluster.client(), beans.getBean(KubernetesJson.class).serialization()),
                 cluster.definitions(),

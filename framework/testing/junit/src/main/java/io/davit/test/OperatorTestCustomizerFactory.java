@@ -16,6 +16,6 @@ final class OperatorTestCustomizerFactory implements ContextCustomizerFactory {
         OperatorTest annotation = TestContextAnnotationUtils.findMergedAnnotation(test, OperatorTest.class);
         return annotation == null
                 ? null
-                : new OperatorTestCustomizer(OperatorTestLifecycle.home(test), List.of(annotation.value()));
+                : new OperatorTestCustomizer(OperatorTestLifecycle.namespaceOwner(test), List.of(annotation.value()));
     }
 }

@@ -21,14 +21,14 @@ import org.springframework.test.context.support.TestConstructorUtils;
 final class OperatorTestExtension implements BeforeAllCallback, TestInstancePostProcessor, ParameterResolver {
 
     /** The required dependencies, by a class that each contains. */
-    private static final Map<String, String> NEEDED = Map.of(
+    private static final Map<String, String> REQUIRED_DEPENDENCIES = Map.of(
             "io.davit.operator.runtime.Operators", "io.davit:davit-operator",
             "org.springframework.boot.test.context.SpringBootTest", "org.springframework.boot:spring-boot-starter-test",
             "org.springframework.test.context.junit.jupiter.SpringExtension",
                     "org.springframework.boot:spring-boot-starter-test");
 
     OperatorTestExtension() {
-        List<String> missing = NEEDED.entrySet().stream()
+        List<String> missing = REQUIRED_DEPENDENCIES.entrySet().stream()
                 .filter(each -> !isPresent(each.getKey()))
                 .map(Map.Entry::getValue)
                 .distinct()
@@ -54,7 +54,7 @@ final class OperatorTestExtension implements BeforeAllCallback, TestInstancePost
         // The JUnit version of an unsupported Spring Boot would fail before the application starts.
         SpringBootVersions.check(warning -> {});
         context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(SharedCluster.class))
-                .computeIfAbsent(SharedCluster.class, any -> (AutoCloseable) SharedCluster::end);
+                .computeIfAbsent(SharedCluster.class, any -> (AutoCloseable) SharedCluster::stop);
     }
 
     /** Runs before Spring's own post-processing. */

@@ -10,16 +10,16 @@ import org.springframework.test.context.TestExecutionListener;
 final class OperatorTestLifecycle implements TestExecutionListener {
 
     /** Returns the class whose namespace a test uses: its own, or the enclosing {@code @OperatorTest} class. */
-    static Class<?> home(Class<?> test) {
+    static Class<?> namespaceOwner(Class<?> test) {
         AnnotationDescriptor<OperatorTest> found =
                 TestContextAnnotationUtils.findAnnotationDescriptor(test, OperatorTest.class);
-        Class<?> home = test;
+        Class<?> owner = test;
         while (found != null
-                && !found.getRootDeclaringClass().isAssignableFrom(home)
-                && home.getEnclosingClass() != null) {
-            home = home.getEnclosingClass();
+                && !found.getRootDeclaringClass().isAssignableFrom(owner)
+                && owner.getEnclosingClass() != null) {
+            owner = owner.getEnclosingClass();
         }
-        return home;
+        return owner;
     }
 
     /** A denied request fails the test, even if the operator recovered from it. */
@@ -27,7 +27,7 @@ final class OperatorTestLifecycle implements TestExecutionListener {
     public void afterTestMethod(TestContext context) {
         if (TestContextAnnotationUtils.hasAnnotation(context.getTestClass(), OperatorTest.class)
                 && context.hasApplicationContext()) {
-            DeniedRequests.refuse(
+            DeniedRequests.reject(
                     context.getApplicationContext().getBean(TestRun.class).operators());
         }
     }
@@ -37,11 +37,11 @@ final class OperatorTestLifecycle implements TestExecutionListener {
     public void afterTestClass(TestContext context) {
         Class<?> test = context.getTestClass();
         if (TestContextAnnotationUtils.hasAnnotation(test, OperatorTest.class)
-                && home(test) == test
+                && namespaceOwner(test) == test
                 && context.hasApplicationContext()) {
             TestNamespace namespace = context.getApplicationContext().getBean(TestNamespace.class);
             context.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
-            namespace.refuse(); // An exception thrown while the context closes would only be logged.
+            namespace.reject(); // An exception thrown while the context closes would only be logged.
         }
     }
 }

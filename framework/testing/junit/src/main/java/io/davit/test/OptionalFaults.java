@@ -25,7 +25,7 @@ record OptionalFaults(FaultPlan run, boolean endsWithDependents) {
     }
 
     /** Returns the reason why a test has no fault of this kind. */
-    static String obstacle(OptionalFault kind) {
+    static String unavailableReason(OptionalFault kind) {
         return switch (kind) {
             case UNREADABLE_NEIGHBOR -> "the test applies no object of a kind that the operators watch";
             case RESTORED_DEPENDENTS -> "the operators create no object";

@@ -25,26 +25,26 @@ final class PermissionReport {
 
     private static final Logger LOG = LoggerFactory.getLogger(PermissionReport.class);
 
-    private final boolean finds = TestSettings.recordsPermissions();
+    private final boolean recording = TestSettings.recordsPermissions();
     private final Path file = PermissionsFile.in(Path.of(""));
     private final List<TestedPermissions> tested = new ArrayList<>();
 
     /** Returns the permissions for the next test class. */
-    synchronized TestedPermissions begin(ConfigurableListableBeanFactory beans, String watched) {
-        RecordedPermissions found = finds ? RecordedPermissions.NONE : PermissionsFile.read(file);
-        TestedPermissions rights = TestedPermissions.of(beans, watched, found);
+    synchronized TestedPermissions startTestClass(ConfigurableListableBeanFactory beans, String watched) {
+        RecordedPermissions permissions = recording ? RecordedPermissions.NONE : PermissionsFile.read(file);
+        TestedPermissions rights = TestedPermissions.of(beans, watched, permissions);
         tested.add(rights);
         return rights;
     }
 
     /** Returns whether tests are recording permissions, in which case operators have full access. */
-    boolean finds() {
-        return finds;
+    boolean isRecording() {
+        return recording;
     }
 
     /** Called after the last test. */
-    synchronized void end() {
-        if (finds) {
+    synchronized void finish() {
+        if (recording) {
             update();
         } else {
             log();
@@ -57,8 +57,8 @@ final class PermissionReport {
         unused().forEach(permission -> unused.computeIfAbsent(
                         String.join("; ", permission.reasons()), any -> new ArrayList<>())
                 .add(describe(permission)));
-        unused.forEach((reason, rights) ->
-                LOG.info("{}: no test needed permission to {}", reason, String.join(", or to ", rights)));
+        unused.forEach((reason, permissions) ->
+                LOG.info("{}: no test needed permission to {}", reason, String.join(", or to ", permissions)));
     }
 
     /** Returns a description such as {@code get pods/log}. */
@@ -70,7 +70,7 @@ final class PermissionReport {
     private void update() {
         RecordedPermissions before = PermissionsFile.read(file);
         RecordedPermissions after =
-                before.after(all(TestedPermissions::told), unused(), all(TestedPermissions::beyond));
+                before.update(all(TestedPermissions::declared), unused(), all(TestedPermissions::ungranted));
         if (!after.equals(before)) {
             PermissionsFile.write(file, after);
             LOG.info("Updated {} with the permissions that the tests recorded", file);
@@ -82,7 +82,7 @@ final class PermissionReport {
         Map<Permission, Set<String>> used = new LinkedHashMap<>();
         for (TestedPermissions each : tested) {
             List<Permission> unused = each.unused();
-            each.granted().stream().filter(Permission::isWritten).forEach(permission -> {
+            each.granted().stream().filter(Permission::isExplicit).forEach(permission -> {
                 Set<String> verbs = unused.stream()
                         .filter(permission::isSameRule)
                         .flatMap(it -> it.verbs().stream())
@@ -100,7 +100,7 @@ final class PermissionReport {
                 .toList();
     }
 
-    private List<Permission> all(Function<TestedPermissions, Collection<Permission>> what) {
-        return tested.stream().flatMap(each -> what.apply(each).stream()).toList();
+    private List<Permission> all(Function<TestedPermissions, Collection<Permission>> extractor) {
+        return tested.stream().flatMap(each -> extractor.apply(each).stream()).toList();
     }
 }

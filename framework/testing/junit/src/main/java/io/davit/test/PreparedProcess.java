@@ -1,6 +1,6 @@
 package io.davit.test;
 
-import io.davit.test.OperatorProcess.Surroundings;
+import io.davit.test.OperatorProcess.ProcessEnvironment;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,7 +35,7 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
     private static final ThreadLocal<PreparedProcess> STARTING = new ThreadLocal<>();
 
     /** Empty if the process is not needed after all. */
-    private final CompletableFuture<Optional<Surroundings>> surroundings = new CompletableFuture<>();
+    private final CompletableFuture<Optional<ProcessEnvironment>> environment = new CompletableFuture<>();
 
     private final CompletableFuture<ConfigurableApplicationContext> context = new CompletableFuture<>();
     private final Class<?> test;
@@ -62,8 +62,8 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
     }
 
     /** Creates the beans and blocks until the context has started. */
-    ConfigurableApplicationContext start(Surroundings found) {
-        surroundings.complete(Optional.of(found));
+    ConfigurableApplicationContext start(ProcessEnvironment found) {
+        environment.complete(Optional.of(found));
         try {
             return context.join();
         } catch (CompletionException e) {
@@ -74,22 +74,22 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
 
     /** Closes the context without creating any beans. */
     void discard() {
-        surroundings.complete(Optional.empty());
+        environment.complete(Optional.empty());
         context.thenAccept(ConfigurableApplicationContext::close)
                 .exceptionally(failure -> null)
                 .join();
     }
 
     /** Waits for {@link #start}; empty after {@link #discard}. */
-    Optional<Surroundings> surroundings() {
-        return surroundings.join();
+    Optional<ProcessEnvironment> environment() {
+        return environment.join();
     }
 
     /** Called after all bean definitions are loaded and before any bean is created. */
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
         BeanDefinitionRegistry definitions = (BeanDefinitionRegistry) beans;
-        surroundings()
+        environment()
                 .ifPresentOrElse(
                         found -> found.register(definitions),
                         // An empty context closes silently, whereas an aborted startup would log a warning.

@@ -9,12 +9,12 @@ import org.springframework.test.context.MergedContextConfiguration;
 /** The pool of processes for runs: one left by an earlier run, and new ones prepared for a start and a restart. */
 final class ProcessPool implements AutoCloseable {
 
-    private static final int AHEAD = 2;
+    private static final int PREPARED_PROCESSES = 2;
 
     private final MergedContextConfiguration application;
     private final ClassMetadataCache classFiles;
     private final Queue<PreparedProcess> prepared = new ArrayDeque<>();
-    private @Nullable OperatorProcess left;
+    private @Nullable OperatorProcess reusable;
     private boolean closed;
 
     ProcessPool(MergedContextConfiguration application) {
@@ -24,20 +24,20 @@ final class ProcessPool implements AutoCloseable {
 
     /** Keeps a running process for the next run. */
     synchronized void leave(OperatorProcess process) {
-        left = process;
+        reusable = process;
     }
 
     /** The process that the last run has left, or null. */
-    synchronized @Nullable OperatorProcess takeLeft() {
-        OperatorProcess process = left;
-        left = null;
+    synchronized @Nullable OperatorProcess takeReusable() {
+        OperatorProcess process = reusable;
+        reusable = null;
         return process;
     }
 
     synchronized PreparedProcess takeNew() {
         PreparedProcess next =
                 prepared.isEmpty() ? PreparedProcess.prepare(application, classFiles) : prepared.remove();
-        while (!closed && prepared.size() < AHEAD) {
+        while (!closed && prepared.size() < PREPARED_PROCESSES) {
             prepared.add(PreparedProcess.prepare(application, classFiles));
         }
         return next;
@@ -46,7 +46,7 @@ final class ProcessPool implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        Optional.ofNullable(takeLeft()).ifPresent(OperatorProcess::close);
+        Optional.ofNullable(takeReusable()).ifPresent(OperatorProcess::close);
         prepared.forEach(PreparedProcess::discard);
         prepared.clear();
     }

@@ -34,9 +34,9 @@ record ProvidedBeans(Map<String, Object> byName) implements BeanFactoryPostProce
     }
 
     private static Stream<String> names(BeanOverrideHandler override, ConfigurableListableBeanFactory beans) {
-        String given = override.getBeanName();
-        if (given != null) {
-            return Stream.of(given);
+        String beanName = override.getBeanName();
+        if (beanName != null) {
+            return Stream.of(beanName);
         }
         List<String> names = List.of(beans.getBeanNamesForType(override.getBeanType()));
         Field field = override.getField();

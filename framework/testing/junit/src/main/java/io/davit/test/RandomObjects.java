@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Generates random values that are valid for a schema.
  *
- * @param given custom generators by field path, such as {@code spec.schedule}
+ * @param generators custom generators by field path, such as {@code spec.schedule}
  */
-record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerator, ?>> given) {
+record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerator, ?>> generators) {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -28,17 +28,17 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
     private static final List<String> TEXTS =
             List.of("a", "blue", "two words", "x=1", "a/b:c", "4", "true", "Größe", "船", "-", "a,b;c", "  edges  ");
 
-    private static final int DEEP = 3;
-    private static final int MOST = 3;
+    private static final int MAX_DEPTH = 3;
+    private static final int MAX_ITEMS = 3;
 
     JsonNode value(JSONSchemaProps schema, String path) {
         return value(schema, path, 0);
     }
 
     private JsonNode value(JSONSchemaProps schema, String path, int depth) {
-        Function<RandomGenerator, ?> own = given.get(path);
-        if (own != null && "string".equals(schema.getType())) {
-            return JSON.textNode(String.valueOf(own.apply(random)));
+        Function<RandomGenerator, ?> generator = generators.get(path);
+        if (generator != null && "string".equals(schema.getType())) {
+            return JSON.textNode(String.valueOf(generator.apply(random)));
         }
         if (schema.getEnum() != null && !schema.getEnum().isEmpty()) {
             return any(schema.getEnum());
@@ -64,14 +64,14 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
             boolean isNeeded =
                     (schema.getRequired() != null && schema.getRequired().contains(name))
                             || field.getDefault() != null
-                            || given.containsKey(at);
+                            || generators.containsKey(at);
             if (isNeeded || random.nextInt(Math.max(1, depth * depth) + 1) == 0) {
                 object.set(name, value(field, at, depth + 1));
             }
         });
         if (schema.getAdditionalProperties() != null
                 && schema.getAdditionalProperties().getSchema() != null) {
-            for (int i = random.nextInt(MOST); i > 0; i--) {
+            for (int i = random.nextInt(MAX_ITEMS); i > 0; i--) {
                 object.set("key-" + i, value(schema.getAdditionalProperties().getSchema(), path + ".*", depth + 1));
             }
         }
@@ -80,10 +80,11 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
 
     private ArrayNode array(JSONSchemaProps schema, String path, int depth) {
         ArrayNode array = JSON.arrayNode();
-        long least = Objects.requireNonNullElse(schema.getMinItems(), 0L);
-        long most = Math.min(
-                Objects.requireNonNullElse(schema.getMaxItems(), Long.MAX_VALUE), least + (depth > DEEP ? 1 : MOST));
-        long size = least + random.nextLong(most - least + 1);
+        long min = Objects.requireNonNullElse(schema.getMinItems(), 0L);
+        long max = Math.min(
+                Objects.requireNonNullElse(schema.getMaxItems(), Long.MAX_VALUE),
+                min + (depth > MAX_DEPTH ? 1 : MAX_ITEMS));
+        long size = min + random.nextLong(max - min + 1);
         while (array.size() < size) {
             array.add(value(schema.getItems().getSchema(), path + "[]", depth + 1));
         }
@@ -91,30 +92,30 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
     }
 
     private BigDecimal number(JSONSchemaProps schema) {
-        long least = (long) Math.ceil(Objects.requireNonNullElse(schema.getMinimum(), -1000.0));
-        long most = (long) Math.floor(Objects.requireNonNullElse(schema.getMaximum(), Math.max(least, 0) + 1000.0));
+        long min = (long) Math.ceil(Objects.requireNonNullElse(schema.getMinimum(), -1000.0));
+        long max = (long) Math.floor(Objects.requireNonNullElse(schema.getMaximum(), Math.max(min, 0) + 1000.0));
         long edge = Boolean.TRUE.equals(schema.getExclusiveMinimum()) ? 1 : 0;
-        return BigDecimal.valueOf(random.nextLong(least + edge, Math.max(least + edge, most) + 1));
+        return BigDecimal.valueOf(random.nextLong(min + edge, Math.max(min + edge, max) + 1));
     }
 
     private String text(JSONSchemaProps schema, String path) {
         if (schema.getPattern() != null) {
-            return matching(Pattern.compile(schema.getPattern()), path);
+            return stringMatching(Pattern.compile(schema.getPattern()), path);
         }
-        String known = formatted(schema.getFormat());
-        if (known != null) {
-            return known;
+        String sample = sampleOfFormat(schema.getFormat());
+        if (sample != null) {
+            return sample;
         }
-        long least = Objects.requireNonNullElse(schema.getMinLength(), 0L);
-        long most = Objects.requireNonNullElse(schema.getMaxLength(), Long.MAX_VALUE);
+        long min = Objects.requireNonNullElse(schema.getMinLength(), 0L);
+        long max = Objects.requireNonNullElse(schema.getMaxLength(), Long.MAX_VALUE);
         String text = TEXTS.get(random.nextInt(TEXTS.size()));
-        while (text.length() < least) {
+        while (text.length() < min) {
             text += "x";
         }
-        return text.length() > most ? text.substring(0, (int) most) : text;
+        return text.length() > max ? text.substring(0, (int) max) : text;
     }
 
-    private String matching(Pattern pattern, String path) {
+    private String stringMatching(Pattern pattern, String path) {
         List<String> possible =
                 TEXTS.stream().filter(text -> pattern.matcher(text).find()).toList();
         if (possible.isEmpty()) {
@@ -125,7 +126,7 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
         return possible.get(random.nextInt(possible.size()));
     }
 
-    private @Nullable String formatted(@Nullable String format) {
+    private @Nullable String sampleOfFormat(@Nullable String format) {
         return switch (Objects.requireNonNullElse(format, "")) {
             case "date-time" -> "2026-01-%02dT0%d:00:00Z".formatted(1 + random.nextInt(28), random.nextInt(10));
             case "date" -> "2026-01-%02d".formatted(1 + random.nextInt(28));

@@ -43,9 +43,11 @@ record ReadyCondition(boolean isTrue, String reason, String message) {
 
     /** Returns the condition's observed generation. A condition without one counts as current. */
     private static long observed(GenericKubernetesResource object, Map<String, Object> condition) {
-        @Nullable Object own = condition.get("observedGeneration");
+        @Nullable Object conditionGeneration = condition.get("observedGeneration");
         @Nullable Object all = object.get("status", "observedGeneration");
-        return (own == null ? all : own) instanceof Number observed ? observed.longValue() : Long.MAX_VALUE;
+        return (conditionGeneration == null ? all : conditionGeneration) instanceof Number observed
+                ? observed.longValue()
+                : Long.MAX_VALUE;
     }
 
     /** Returns a description such as {@code Ready is False: Missing: no Secret ca}. */

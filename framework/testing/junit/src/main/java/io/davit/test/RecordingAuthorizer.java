@@ -23,7 +23,7 @@ record RecordingAuthorizer(Authorizer usual, Map<String, AccountRequests> accoun
         Decision decision = usual.decide(user, action);
         AccountRequests requests = accounts.get(user.name());
         if (requests != null && action instanceof Action.OnResource on) {
-            note(requests, on, decision.allowed());
+            recordRequest(requests, on, decision.allowed());
         }
         return decision;
     }
@@ -32,16 +32,16 @@ record RecordingAuthorizer(Authorizer usual, Map<String, AccountRequests> accoun
      * Only real requests have an API version. Checks without one come from admission for the same request, or from
      * access reviews.
      */
-    private static void note(AccountRequests requests, Action.OnResource action, boolean allowed) {
+    private static void recordRequest(AccountRequests requests, Action.OnResource action, boolean allowed) {
         boolean isRequest = !action.version().isEmpty();
-        if (allowed && (isRequest || !isAskedBy(Set.of(Reviews.class)))) {
+        if (allowed && (isRequest || !isCalledFrom(Set.of(Reviews.class)))) {
             requests.allowed(action);
-        } else if (!allowed && (isRequest || isAskedBy(STRICT))) {
-            requests.refused(action);
+        } else if (!allowed && (isRequest || isCalledFrom(STRICT))) {
+            requests.rejected(action);
         }
     }
 
-    private static boolean isAskedBy(Set<Class<?>> classes) {
+    private static boolean isCalledFrom(Set<Class<?>> classes) {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> frames.anyMatch(frame -> classes.contains(frame.getDeclaringClass())));
     }

@@ -37,14 +37,14 @@ import org.springframework.core.GenericTypeResolver;
  */
 public final class RoundTrip {
 
-    private static final int OBJECTS = 10_000;
+    private static final int OBJECT_COUNT = 10_000;
     private static final long SEED = 20_260_101;
 
     private final ObjectMapper mapper = new KubernetesJson().mapper();
     private final ConversionReviews conversions = new ConversionReviews(mapper);
     private final Class<? extends CustomResource<?, ?>> stored;
     private final Class<? extends CustomResource<?, ?>> other;
-    private final Map<String, Function<RandomGenerator, ?>> given = new HashMap<>();
+    private final Map<String, Function<RandomGenerator, ?>> generators = new HashMap<>();
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // The interface's type parameters guarantee the types.
     private RoundTrip(Conversion conversion) {
@@ -69,7 +69,7 @@ public final class RoundTrip {
      * @param field its path in both versions, such as {@code spec.schedule}
      */
     public RoundTrip with(String field, Function<RandomGenerator, String> values) {
-        given.put(field, values);
+        generators.put(field, values);
         return this;
     }
 
@@ -88,8 +88,8 @@ public final class RoundTrip {
                 .orElseThrow()
                 .getSchema()
                 .getOpenAPIV3Schema();
-        RandomObjects objects = new RandomObjects(new Random(SEED), given);
-        for (int i = 0; i < OBJECTS; i++) {
+        RandomObjects objects = new RandomObjects(new Random(SEED), generators);
+        for (int i = 0; i < OBJECT_COUNT; i++) {
             ObjectNode object = (ObjectNode) objects.value(schema, "");
             object.put("apiVersion", HasMetadata.getApiVersion(from)).put("kind", HasMetadata.getKind(from));
             object.putObject("metadata").put("name", "object-" + i);
@@ -101,11 +101,15 @@ public final class RoundTrip {
         try {
             ObjectNode converted = conversions.convert(object, HasMetadata.getApiVersion(to));
             JsonNode expected = asWritten(object, from);
-            JsonNode back = asWritten(conversions.convert(converted, HasMetadata.getApiVersion(from)), from);
-            if (!back.equals(expected)) {
+            JsonNode roundTripped = asWritten(conversions.convert(converted, HasMetadata.getApiVersion(from)), from);
+            if (!roundTripped.equals(expected)) {
                 throw new AssertionError("%s loses data in a conversion to %s and back:%n%s%nbecomes%n%s%nand then%n%s"
                         .formatted(
-                                HasMetadata.getVersion(from), HasMetadata.getVersion(to), expected, converted, back));
+                                HasMetadata.getVersion(from),
+                                HasMetadata.getVersion(to),
+                                expected,
+                                converted,
+                                roundTripped));
             }
         } catch (JsonProcessingException | RuntimeException e) {
             throw new AssertionError(

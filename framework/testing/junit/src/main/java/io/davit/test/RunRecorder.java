@@ -25,14 +25,14 @@ final class RunRecorder implements RunObserver {
 
     private final RunHistory history = new RunHistory();
     private final String namespace;
-    private final Supplier<Ending> outside;
+    private final Supplier<Ending> externalState;
     private final Runnable onDeath;
     private int runningCalls;
 
-    /** @param outside reads the state of the fakes */
-    RunRecorder(String namespace, Supplier<Ending> outside, Runnable onDeath) {
+    /** @param externalState reads the state of the fakes */
+    RunRecorder(String namespace, Supplier<Ending> externalState, Runnable onDeath) {
         this.namespace = namespace;
-        this.outside = outside;
+        this.externalState = externalState;
         this.onDeath = onDeath;
     }
 
@@ -77,14 +77,14 @@ final class RunRecorder implements RunObserver {
         readOutside(true);
     }
 
-    void applied(JsonNode object) {
+    void recordApply(JsonNode object) {
         history.applied(item(object));
     }
 
     /** Returns the history up to this final state. */
-    RunHistory.Snapshot history(Ending ending) {
+    RunHistory.Snapshot history(Ending finalState) {
         readOutside(false);
-        ending.items().forEach(history::exists);
+        finalState.items().forEach(history::exists);
         return history.snapshot();
     }
 
@@ -92,7 +92,7 @@ final class RunRecorder implements RunObserver {
     private synchronized void readOutside(boolean atTestStep) {
         try {
             if (runningCalls == 0) {
-                history.outside(outside.get().items(), atTestStep);
+                history.outside(externalState.get().items(), atTestStep);
             }
         } catch (ConcurrentModificationException e) {
             // Another thread is changing a fake. The next read sees the result.
@@ -108,8 +108,8 @@ final class RunRecorder implements RunObserver {
                 .getFirst();
     }
 
-    private String name(@Nullable String where, String name) {
-        boolean home = where == null || where.equals(namespace) || where.equals(Write.HOME);
-        return (home ? name : where + "/" + name).replace(namespace, Write.HOME);
+    private String name(@Nullable String location, String name) {
+        boolean home = location == null || location.equals(namespace) || location.equals(Write.HOME);
+        return (home ? name : location + "/" + name).replace(namespace, Write.HOME);
     }
 }

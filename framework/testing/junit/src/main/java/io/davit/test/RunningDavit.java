@@ -38,7 +38,7 @@ import java.util.function.UnaryOperator;
 public final class RunningDavit implements AutoCloseable {
 
     private static final String ADMINISTRATOR = "admin";
-    private static final int PATIENCE = 60_000;
+    private static final int TIMEOUT = 60_000;
 
     /** The timeout in milliseconds, which allows for the initial handshakes of a hundred watches on a busy machine. */
     private static final int CONNECTION_TIMEOUT = 60_000;
@@ -99,19 +99,19 @@ public final class RunningDavit implements AutoCloseable {
 
     /** Returns a client for the user, which is closed with the server. */
     public KubernetesClient client(String user) {
-        KubernetesClient made =
+        KubernetesClient created =
                 new KubernetesClientBuilder().withConfig(config(user)).build();
-        clients.add(made);
-        return made;
+        clients.add(created);
+        return created;
     }
 
     /** Returns the user's client configuration, with timeouts that suit busy machines. */
     public Config config(String user) {
         return new ConfigBuilder(Config.empty())
-                .withConnectionTimeout(PATIENCE)
-                .withRequestTimeout(PATIENCE)
+                .withConnectionTimeout(TIMEOUT)
+                .withRequestTimeout(TIMEOUT)
                 .withMasterUrl(url().toString())
-                .withCaCertData(authority())
+                .withCaCertData(caData())
                 .withOauthToken(tokenOf(user))
                 .withNamespace("default")
                 .withConnectionTimeout(CONNECTION_TIMEOUT)
@@ -159,9 +159,9 @@ public final class RunningDavit implements AutoCloseable {
             String yaml = YamlTabs.toSpaces(new String(in.readAllBytes(), StandardCharsets.UTF_8));
             for (HasMetadata each : client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
                     .items()) {
-                HasMetadata made = client.resource(each).create();
-                if (made instanceof CustomResourceDefinition) {
-                    client.resource(made).waitUntilCondition(RunningDavit::established, 10, TimeUnit.SECONDS);
+                HasMetadata created = client.resource(each).create();
+                if (created instanceof CustomResourceDefinition) {
+                    client.resource(created).waitUntilCondition(RunningDavit::isEstablished, 10, TimeUnit.SECONDS);
                 }
             }
         } catch (IOException e) {
@@ -169,7 +169,7 @@ public final class RunningDavit implements AutoCloseable {
         }
     }
 
-    private static boolean established(HasMetadata object) {
+    private static boolean isEstablished(HasMetadata object) {
         return object instanceof CustomResourceDefinition definition
                 && definition.getStatus() != null
                 && definition.getStatus().getConditions() != null
@@ -178,7 +178,7 @@ public final class RunningDavit implements AutoCloseable {
                                 && each.getStatus().equals("True"));
     }
 
-    private String authority() {
+    private String caData() {
         String pem = Pem.certificates(List.of(server.options().keyring().authority()));
         return Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
     }

@@ -12,14 +12,14 @@ import java.util.function.Supplier;
 interface RunningOperators {
 
     /** The number of consecutive idle checks that suffices on a busy machine. */
-    int LOOKS = 5;
+    int IDLE_CHECKS = 5;
 
     /** Returns whether the operators have seen all changes and are idle. */
     boolean isQuiet();
 
     /** Returns the number of consecutive idle checks required before a test continues. */
-    default int looks() {
-        return LOOKS;
+    default int requiredIdleChecks() {
+        return IDLE_CHECKS;
     }
 
     /** Returns the error that keeps the operators from starting, if any. */
@@ -46,7 +46,7 @@ interface RunningOperators {
     }
 
     /** Returns a message for each request denied since the last call, with the rule that would allow it. */
-    default List<String> refusals() {
+    default List<String> rejections() {
         return List.of();
     }
 

@@ -25,7 +25,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
 
     private final TestSettings settings;
     private final TestCrds definitions = new TestCrds();
-    private final PermissionReport rights = new PermissionReport();
+    private final PermissionReport permissions = new PermissionReport();
     private @Nullable KubernetesClient client;
 
     SharedCluster(TestSettings settings) {
@@ -33,12 +33,12 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     }
 
     static synchronized SharedCluster get() {
-        SharedCluster present = running;
-        if (present == null) {
-            present = start(TestSettings.load());
-            running = present;
+        SharedCluster existing = running;
+        if (existing == null) {
+            existing = start(TestSettings.load());
+            running = existing;
         }
-        return present;
+        return existing;
     }
 
     private static SharedCluster start(TestSettings settings) {
@@ -55,28 +55,28 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
 
     /** Returns an administrator's client without custom resource classes, which therefore drops no fields. */
     synchronized KubernetesClient client() {
-        KubernetesClient present = client;
-        if (present == null) {
+        KubernetesClient existing = client;
+        if (existing == null) {
             // Each wait is a watch, and as a WebSocket that would take a connection and a handshake.
             Config config =
                     new ConfigBuilder(config()).withOnlyHttpWatches(true).build();
-            present = Connections.to(config, new KubernetesJson())
+            existing = Connections.to(config, new KubernetesJson())
                     .withKubernetesSerialization(
                             new KubernetesSerialization(KotlinClasses.register(new ObjectMapper()), true))
                     .build();
-            client = present;
+            client = existing;
         }
-        return present;
+        return existing;
     }
 
     /** Ends the cluster if one was started. */
-    static synchronized void end() {
-        SharedCluster present = running;
+    static synchronized void stop() {
+        SharedCluster existing = running;
         running = null;
-        if (present != null) {
-            present.rights.end();
-            present.close();
-            present.client().close();
+        if (existing != null) {
+            existing.permissions.finish();
+            existing.close();
+            existing.client().close();
         }
     }
 
@@ -107,7 +107,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     }
 
     /** Returns whether the cluster's own controllers are idle, as far as is known. */
-    boolean isQuiet() {
+    boolean isIdle() {
         // A remote cluster cannot report pending events. If it is slow, this round trip gives them more time.
         client().namespaces().withName("default").get();
         return true;
@@ -134,8 +134,8 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     }
 
     /** Returns the permission usage aggregated over all tests. */
-    PermissionReport rights() {
-        return rights;
+    PermissionReport permissions() {
+        return permissions;
     }
 
     TestCrds definitions() {

@@ -18,7 +18,7 @@ final class TestCleanup {
 
     private final TestRun run;
     private final String namespace;
-    private @Nullable MissingPermissionsError refusal;
+    private @Nullable MissingPermissionsError rejection;
 
     TestCleanup(TestRun run, String namespace) {
         this.run = run;
@@ -32,9 +32,9 @@ final class TestCleanup {
      */
     @Nullable
     MissingPermissionsError run() {
-        List<ObjectRef> made = run.applied().made();
-        remove(made.stream().filter(ObjectRef::isCustom).toList());
-        remove(made.stream()
+        List<ObjectRef> created = run.applied().created();
+        remove(created.stream().filter(ObjectRef::isCustom).toList());
+        remove(created.stream()
                 .filter(objectRef -> !objectRef.isCustom() && !namespace.equals(objectRef.namespace()))
                 .toList());
         if (run.collectsGarbage() && SharedCluster.get().awaitsDeletionOf(namespace)) {
@@ -43,21 +43,21 @@ final class TestCleanup {
             SharedCluster.get().discard(namespace);
         }
         try {
-            DeniedRequests.refuse(run.operators());
+            DeniedRequests.reject(run.operators());
         } catch (MissingPermissionsError e) {
-            keep(e);
+            recordDenial(e);
         }
-        return refusal;
+        return rejection;
     }
 
-    private void remove(List<ObjectRef> places) {
-        places.forEach(objectRef -> run.objects().at(objectRef).delete());
-        for (ObjectRef objectRef : places) {
+    private void remove(List<ObjectRef> refs) {
+        refs.forEach(objectRef -> run.objects().at(objectRef).delete());
+        for (ObjectRef objectRef : refs) {
             try {
-                new Waits(run).until(objectRef, Expectation.GONE, "still exists");
+                new Waits(run).until(objectRef, Expectation.ABSENT, "still exists");
             } catch (AssertionError e) {
                 if (e instanceof MissingPermissionsError missing) {
-                    keep(missing);
+                    recordDenial(missing);
                 }
                 LOG.warn("After {}: {}\nRemoving its finalizers.", run.test().getSimpleName(), e.getMessage());
                 release(objectRef);
@@ -65,11 +65,11 @@ final class TestCleanup {
         }
     }
 
-    private void keep(MissingPermissionsError another) {
-        if (refusal == null) {
-            refusal = another;
+    private void recordDenial(MissingPermissionsError error) {
+        if (rejection == null) {
+            rejection = error;
         } else {
-            refusal.addSuppressed(another);
+            rejection.addSuppressed(error);
         }
     }
 

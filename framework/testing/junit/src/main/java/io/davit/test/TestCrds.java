@@ -22,7 +22,7 @@ final class TestCrds {
     private static final String MANAGER = "davit-test";
 
     private final Map<String, CustomResourceDefinition> installed = new HashMap<>();
-    private final Set<String> made = new HashSet<>();
+    private final Set<String> created = new HashSet<>();
 
     /**
      * Installs the CRDs of these kinds, or updates those from an earlier test run.
@@ -30,35 +30,35 @@ final class TestCrds {
      * @throws IllegalStateException if a different CRD was installed by someone else, since others may depend on it
      */
     synchronized void install(Collection<? extends Class<?>> kinds, KubernetesClient client) {
-        for (CustomResourceDefinition wanted : CrdGenerator.of(kinds)) {
-            String name = wanted.getMetadata().getName();
-            if (!wanted.equals(installed.get(name))) {
-                install(wanted, client);
-                installed.put(name, wanted);
+        for (CustomResourceDefinition desired : CrdGenerator.of(kinds)) {
+            String name = desired.getMetadata().getName();
+            if (!desired.equals(installed.get(name))) {
+                install(desired, client);
+                installed.put(name, desired);
             }
         }
     }
 
     /** Installs the CRDs of third-party kinds that the cluster lacks. */
     synchronized void installMissing(Collection<? extends Class<?>> kinds, KubernetesClient client) {
-        for (CustomResourceDefinition wanted : CrdGenerator.of(kinds)) {
-            if (client.resource(wanted).get() == null) {
-                install(wanted, client);
-                installed.put(wanted.getMetadata().getName(), wanted);
+        for (CustomResourceDefinition desired : CrdGenerator.of(kinds)) {
+            if (client.resource(desired).get() == null) {
+                install(desired, client);
+                installed.put(desired.getMetadata().getName(), desired);
             }
         }
     }
 
-    private void install(CustomResourceDefinition wanted, KubernetesClient client) {
-        String name = wanted.getMetadata().getName();
-        Resource<CustomResourceDefinition> definition = client.resource(wanted);
-        CustomResourceDefinition present = definition.get();
-        if (present == null) {
-            made.add(name);
-        } else if (!isOurs(present)) {
+    private void install(CustomResourceDefinition desired, KubernetesClient client) {
+        String name = desired.getMetadata().getName();
+        Resource<CustomResourceDefinition> definition = client.resource(desired);
+        CustomResourceDefinition existing = definition.get();
+        if (existing == null) {
+            created.add(name);
+        } else if (!isInstalledByTests(existing)) {
             CustomResourceDefinition merged =
                     definition.dryRun().forceConflicts().fieldManager(MANAGER).serverSideApply();
-            if (merged.getSpec().equals(present.getSpec())) {
+            if (merged.getSpec().equals(existing.getSpec())) {
                 return;
             }
             throw new IllegalStateException(
@@ -91,15 +91,15 @@ final class TestCrds {
 
     /** Whether the cluster has a CRD of this name that no test installed. */
     static boolean isForeign(String name, KubernetesClient client) {
-        CustomResourceDefinition present = client.apiextensions()
+        CustomResourceDefinition existing = client.apiextensions()
                 .v1()
                 .customResourceDefinitions()
                 .withName(name)
                 .get();
-        return present != null && !isOurs(present);
+        return existing != null && !isInstalledByTests(existing);
     }
 
-    private static boolean isOurs(CustomResourceDefinition definition) {
+    private static boolean isInstalledByTests(CustomResourceDefinition definition) {
         return definition.getMetadata().getManagedFields().stream()
                 .anyMatch(entry -> MANAGER.equals(entry.getManager()));
     }
@@ -116,7 +116,7 @@ final class TestCrds {
     /** Deletes the CRDs that the tests installed, except those that are now in use. */
     synchronized void remove(KubernetesClient client) {
         installed.forEach((name, definition) -> {
-            if (made.contains(name) && isUnused(kind(definition), client)) {
+            if (created.contains(name) && isUnused(kind(definition), client)) {
                 client.resource(definition).delete();
             } else if (definition.getSpec().getVersions().size() > 1 && !isForeign(name, client)) {
                 LOG.warn(
@@ -124,7 +124,7 @@ final class TestCrds {
                         name);
             }
         });
-        made.clear();
+        created.clear();
         installed.clear();
     }
 

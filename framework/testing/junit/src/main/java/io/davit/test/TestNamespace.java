@@ -23,7 +23,7 @@ import org.springframework.context.event.ContextClosedEvent;
  */
 final class TestNamespace implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, DisposableBean {
 
-    private static final int LONGEST_PREFIX = 50;
+    private static final int MAX_PREFIX_LENGTH = 50;
 
     private final TestRun run;
     private final String name;
@@ -42,7 +42,7 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
     /** Returns a unique name, such as {@code webpagestest-1f3a9c} for {@code WebPagesTest}. */
     static String nameFor(Class<?> test) {
         String words = test.getSimpleName().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
-        return words.substring(0, Math.min(words.length(), LONGEST_PREFIX)) + "-"
+        return words.substring(0, Math.min(words.length(), MAX_PREFIX_LENGTH)) + "-"
                 + UUID.randomUUID().toString().substring(0, 6);
     }
 
@@ -59,12 +59,12 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
         }
         KubernetesClient client = run.objects().client();
         OperatedKinds kinds = OperatedKinds.of(beans);
-        Stream.of(kinds.own(), kinds.others())
+        Stream.of(kinds.primary(), kinds.secondary())
                 .flatMap(Set::stream)
                 .forEach(run.objects().serialization()::registerKubernetesResource);
-        run.definitions().install(kinds.own(), client);
+        run.definitions().install(kinds.primary(), client);
         if (!run.runsPods()) {
-            run.definitions().installMissing(kinds.others(), client);
+            run.definitions().installMissing(kinds.secondary(), client);
         }
         create(name, client);
         exists = true;
@@ -113,25 +113,25 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
     private void remove() {
         if (exists) {
             exists = false;
-            account.stay();
-            keep(new TestCleanup(run, name).run());
+            account.grantClusterWide();
+            recordDenial(new TestCleanup(run, name).run());
         }
     }
 
     /** Stores the denied requests of a cleanup, which are null if there were none. */
-    void keep(@Nullable MissingPermissionsError refused) {
+    void recordDenial(@Nullable MissingPermissionsError rejected) {
         if (refusal == null) {
-            refusal = refused;
+            refusal = rejected;
         }
     }
 
     /**
      * @throws MissingPermissionsError if an operator request was denied during a cleanup
      */
-    void refuse() {
-        MissingPermissionsError refused = refusal;
-        if (refused != null) {
-            throw refused;
+    void reject() {
+        MissingPermissionsError rejected = refusal;
+        if (rejected != null) {
+            throw rejected;
         }
     }
 }

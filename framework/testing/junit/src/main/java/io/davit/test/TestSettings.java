@@ -77,13 +77,13 @@ record TestSettings(
                 setting.apply(TIMEOUT).map(TestSettings::duration).orElse(Duration.ofSeconds(real ? 120 : 10));
         TestNodes nodes = setting.apply(NODES).map(TestSettings::nodes).orElse(TestNodes.NONE);
         Optional<String> address = setting.apply(WEBHOOK_ADDRESS);
-        WebhookAddress usual = k3s.isPresent() ? WebhookAddress.DOCKER_HOST : WebhookAddress.LOOPBACK;
+        WebhookAddress defaultAddress = k3s.isPresent() ? WebhookAddress.DOCKER_HOST : WebhookAddress.LOOPBACK;
         return new TestSettings(
                 kubeconfig.orElse(null),
                 k3s.orElse(null),
                 nodes,
                 timeout,
-                address.isPresent() ? webhooks(address.get().strip()) : usual);
+                address.isPresent() ? webhooks(address.get().strip()) : defaultAddress);
     }
 
     private static Optional<String> setting(

@@ -25,7 +25,7 @@ record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> prop
     private static final Logger LOG = LoggerFactory.getLogger(TestWebhooks.class);
 
     /** If the API server cannot reach this JVM within this time, registration fails. */
-    private static final Duration LONGEST_REGISTRATION = Duration.ofSeconds(30);
+    private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(30);
 
     /** Call before the application's auto-configurations are evaluated. */
     void configure() {
@@ -40,7 +40,7 @@ record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> prop
             properties.put("davit.webhook.port", address.port());
         }
         properties.put(
-                "davit.webhook.start-timeout", Collections.min(List.of(cluster.timeout(), LONGEST_REGISTRATION)));
+                "davit.webhook.start-timeout", Collections.min(List.of(cluster.timeout(), REGISTRATION_TIMEOUT)));
     }
 
     /** Skips CRDs that the tests did not install, because a conversion webhook applies to the whole cluster. */

@@ -59,46 +59,47 @@ final class TestedPermissions {
 
     private final String namespace;
     private final List<Class<?>> classes;
-    private final List<Permission> told;
+    private final List<Permission> declared;
     private final List<Permission> granted;
-    private final Map<HeldRule, Permission> held = new HashMap<>();
+    private final Map<HeldRule, Permission> byRule = new HashMap<>();
     private final AccountRequests requests;
     private volatile boolean seesOnlyRequests;
 
-    private TestedPermissions(String namespace, List<Class<?>> classes, RecordedPermissions found) {
+    private TestedPermissions(String namespace, List<Class<?>> classes, RecordedPermissions permissions) {
         this.namespace = namespace;
         this.classes = classes;
-        this.told = RunningOperatorPermissions.of(classes);
-        this.granted = found.applyTo(told);
-        granted.forEach(permission -> held.put(held(permission), permission));
+        this.declared = RunningOperatorPermissions.of(classes);
+        this.granted = permissions.applyTo(declared);
+        granted.forEach(permission -> byRule.put(toHeldRule(permission), permission));
         this.requests = new AccountRequests(
-                namespace, forAccount().stream().map(this::held).toList());
+                namespace, forAccount().stream().map(this::toHeldRule).toList());
     }
 
     /**
      * Computes the permissions of an application.
      *
      * @param watched the only namespace that the operators watch
-     * @param found the permissions recorded by earlier tests, which the chart follows
+     * @param permissions the permissions recorded by earlier tests, which the chart follows
      */
-    static TestedPermissions of(ConfigurableListableBeanFactory beans, String watched, RecordedPermissions found) {
+    static TestedPermissions of(
+            ConfigurableListableBeanFactory beans, String watched, RecordedPermissions permissions) {
         List<Class<?>> classes = new ArrayList<>();
         for (String name : beans.getBeanDefinitionNames()) {
             Class<?> type = beans.getType(name, false);
-            if (type != null && needsRights(ClassUtils.getUserClass(type))) {
+            if (type != null && needsPermissions(ClassUtils.getUserClass(type))) {
                 classes.add(ClassUtils.getUserClass(type));
             }
         }
-        return new TestedPermissions(watched, classes, found);
+        return new TestedPermissions(watched, classes, permissions);
     }
 
-    private static boolean needsRights(Class<?> type) {
+    private static boolean needsPermissions(Class<?> type) {
         return type.isAnnotationPresent(Operator.class)
                 || type.getAnnotationsByType(RbacRule.class).length > 0
                 || Reconciler.class.isAssignableFrom(type);
     }
 
-    private HeldRule held(Permission permission) {
+    private HeldRule toHeldRule(Permission permission) {
         return new HeldRule(
                 new Rule(
                         permission.verbs(),
@@ -127,8 +128,8 @@ final class TestedPermissions {
     }
 
     /** Returns the permissions that the classes declare, unmerged. */
-    List<Permission> told() {
-        return told;
+    List<Permission> declared() {
+        return declared;
     }
 
     AccountRequests requests() {
@@ -145,18 +146,18 @@ final class TestedPermissions {
     Interceptor observer(Class<?> test, String base, boolean decides) {
         seesOnlyRequests = decides;
         Set<CodeSource> homes = Stream.concat(Stream.of(test), classes.stream())
-                .flatMap(type -> home(type).stream())
+                .flatMap(type -> codeSource(type).stream())
                 .collect(Collectors.toSet());
         return new ObservedRequests(
-                requests, base, type -> home(type).filter(homes::contains).isPresent(), decides);
+                requests, base, type -> codeSource(type).filter(homes::contains).isPresent(), decides);
     }
 
-    private static Optional<CodeSource> home(Class<?> type) {
+    private static Optional<CodeSource> codeSource(Class<?> type) {
         return Optional.ofNullable(type.getProtectionDomain().getCodeSource());
     }
 
     /** Returns a message for each request denied since the last call, with the rule that would allow it. */
-    List<String> refusals() {
+    List<String> rejections() {
         return DeniedRequests.describe(requests, () -> PermissionAdvice.in(classes), namespace);
     }
 
@@ -164,7 +165,7 @@ final class TestedPermissions {
     List<Permission> unused() {
         Map<Boolean, List<Permission>> byUnknown = requests.unused().stream()
                 .flatMap(each ->
-                        Stream.ofNullable(held.get(each.held())).map(permission -> permission.only(each.verbs())))
+                        Stream.ofNullable(byRule.get(each.held())).map(permission -> permission.only(each.verbs())))
                 .collect(Collectors.partitioningBy(permission -> seesOnlyRequests && isCheckedInAdmission(permission)));
         List<Permission> unknown = byUnknown.getOrDefault(true, List.of());
         if (!unknown.isEmpty()) {
@@ -181,11 +182,11 @@ final class TestedPermissions {
     }
 
     /** Returns the permissions that requests needed but were not granted. */
-    List<Permission> beyond() {
-        return requests.beyond().stream().map(this::right).toList();
+    List<Permission> ungranted() {
+        return requests.ungranted().stream().map(this::toPermission).toList();
     }
 
-    private Permission right(Action.OnResource action) {
+    private Permission toPermission(Action.OnResource action) {
         PermissionAdvice.Caller by = requests.callerOf(action);
         String name = DeniedRequests.onlyFor(action);
         return new Permission(

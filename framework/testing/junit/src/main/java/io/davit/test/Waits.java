@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** Waits for a test's expectations, and reports the actual state on timeout. */
 final class Waits {
 
-    private static final int FIRST_PAUSE = 2;
-    private static final int PAUSE = 10;
-    private static final int GLANCE = 100;
+    private static final int FIRST_POLL_MILLIS = 2;
+    private static final int POLL_MILLIS = 10;
+    private static final int SHORT_WAIT_MILLIS = 100;
 
     private final TestRun run;
     private final ObjectAccess objects;
@@ -29,48 +29,48 @@ final class Waits {
     /**
      * Watches the object until the expectation is met, and returns its latest state.
      *
-     * @param otherwise completes the failure message "WebPage hello …", such as {@code is not ready}
+     * @param fallback completes the failure message "WebPage hello …", such as {@code is not ready}
      */
     @Nullable
-    GenericKubernetesResource until(ObjectRef objectRef, Expectation expectation, String otherwise) {
-        AtomicReference<String> instead = new AtomicReference<>("its state is unknown");
-        CompletableFuture<List<GenericKubernetesResource>> met = objects.at(objectRef)
-                .informOnCondition(found -> {
-                    Optional<String> unmet = expectation.unmet(found.isEmpty() ? null : found.getFirst());
-                    unmet.ifPresent(instead::set);
+    GenericKubernetesResource until(ObjectRef objectRef, Expectation expectation, String fallback) {
+        AtomicReference<String> actualState = new AtomicReference<>("its state is unknown");
+        CompletableFuture<List<GenericKubernetesResource>> satisfied = objects.at(objectRef)
+                .informOnCondition(objects -> {
+                    Optional<String> unmet = expectation.unmet(objects.isEmpty() ? null : objects.getFirst());
+                    unmet.ifPresent(actualState::set);
                     return unmet.isEmpty();
                 });
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         int times = 1;
         try {
             while (true) {
-                DeniedRequests.refuse(run.operators());
-                Optional<List<GenericKubernetesResource>> found = await(met);
-                if (found.isPresent()) {
-                    return found.get().isEmpty() ? null : found.get().getFirst();
+                DeniedRequests.reject(run.operators());
+                Optional<List<GenericKubernetesResource>> objects = await(satisfied);
+                if (objects.isPresent()) {
+                    return objects.get().isEmpty() ? null : objects.get().getFirst();
                 }
-                if (System.nanoTime() - began > times * run.timeout().toNanos()) {
+                if (System.nanoTime() - startTime > times * run.timeout().toNanos()) {
                     if (!run.operators().help()) {
                         throw new AssertionError("%s %s after %s: %s%s"
                                 .formatted(
                                         objectRef,
-                                        otherwise,
+                                        fallback,
                                         seconds(times),
-                                        instead,
-                                        new FailureDiagnostics(run).about(objectRef)));
+                                        actualState,
+                                        new FailureDiagnostics(run).describe(objectRef)));
                     }
                     times++;
                 }
             }
         } finally {
-            met.cancel(true);
+            satisfied.cancel(true);
         }
     }
 
     /** Waits only briefly, so that a denied operator request fails the test without using up the timeout. */
-    private static <T> Optional<T> await(CompletableFuture<T> met) {
+    private static <T> Optional<T> await(CompletableFuture<T> satisfied) {
         try {
-            return Optional.of(met.get(GLANCE, TimeUnit.MILLISECONDS));
+            return Optional.of(satisfied.get(SHORT_WAIT_MILLIS, TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
             return Optional.empty();
         } catch (InterruptedException e) {
@@ -82,19 +82,21 @@ final class Waits {
     }
 
     /** Polls, because idleness cannot be watched. */
-    void untilQuiet() {
-        untilQuiet(run.operators().looks());
+    void untilIdle() {
+        untilIdle(run.operators().requiredIdleChecks());
     }
 
     /**
-     * @param looks the required number of consecutive idle checks
+     * @param requiredChecks the required number of consecutive idle checks
      */
-    void untilQuiet(int looks) {
-        long began = System.nanoTime();
+    void untilIdle(int requiredChecks) {
+        long startTime = System.nanoTime();
         int times = 1;
-        for (int quiet = 0; quiet < looks; quiet = run.operators().isQuiet() ? quiet + 1 : 0) {
-            DeniedRequests.refuse(run.operators());
-            if (System.nanoTime() - began > times * run.timeout().toNanos()) {
+        for (int idleChecks = 0;
+                idleChecks < requiredChecks;
+                idleChecks = run.operators().isQuiet() ? idleChecks + 1 : 0) {
+            DeniedRequests.reject(run.operators());
+            if (System.nanoTime() - startTime > times * run.timeout().toNanos()) {
                 if (!run.operators().help()) {
                     throw new AssertionError("the operators are still busy after " + seconds(times)
                             + new FailureDiagnostics(run).ofOperators());
@@ -102,7 +104,7 @@ final class Waits {
                 times++;
             }
             try {
-                Thread.sleep(quiet == 0 ? FIRST_PAUSE : PAUSE);
+                Thread.sleep(idleChecks == 0 ? FIRST_POLL_MILLIS : POLL_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new AssertionError("interrupted while waiting for the operators", e);

@@ -22,8 +22,8 @@ class AdmissionPolicyTest {
     private final KubernetesClient client = davit.client();
 
     @Test
-    void refusesWhatAPolicyForbidsAndSaysWhichPolicyItWas() {
-        make("""
+    void deniesAViolationAndNamesThePolicy() {
+        create("""
                 apiVersion: admissionregistration.k8s.io/v1
                 kind: ValidatingAdmissionPolicy
                 metadata: {name: no-secrets-in-config}
@@ -36,7 +36,7 @@ class AdmissionPolicyTest {
                     messageExpression: "request.userInfo.username + ' should use a Secret'"
                     reason: Forbidden
                 """);
-        make("""
+        create("""
                 apiVersion: admissionregistration.k8s.io/v1
                 kind: ValidatingAdmissionPolicyBinding
                 metadata: {name: everywhere}
@@ -51,7 +51,7 @@ class AdmissionPolicyTest {
                                 + " request: ")
                 .hasMessageContaining(" should use a Secret");
         config("fine", "db.user");
-        client.resource(make("""
+        client.resource(create("""
                         apiVersion: v1
                         kind: ConfigMap
                         metadata: {name: unrelated, namespace: default}
@@ -59,8 +59,8 @@ class AdmissionPolicyTest {
     }
 
     @Test
-    void changesCustomResourcesBeforeTheirSchemaJudgesThem() {
-        make("""
+    void mutatesCustomResourcesBeforeSchemaValidation() {
+        create("""
                 apiVersion: apiextensions.k8s.io/v1
                 kind: CustomResourceDefinition
                 metadata: {name: boats.policies.example.com}
@@ -82,7 +82,7 @@ class AdmissionPolicyTest {
                             properties:
                               seats: {type: integer, maximum: 9}
                 """);
-        make("""
+        create("""
                 apiVersion: admissionregistration.k8s.io/v1
                 kind: MutatingAdmissionPolicy
                 metadata: {name: seats}
@@ -97,13 +97,13 @@ class AdmissionPolicyTest {
                       expression: >-
                         has(object.spec) && has(object.spec.seats) ? Object{} : Object{spec: Object.spec{seats: 4}}
                 """);
-        make("""
+        create("""
                 apiVersion: admissionregistration.k8s.io/v1
                 kind: MutatingAdmissionPolicyBinding
                 metadata: {name: seats}
                 spec: {policyName: seats}
                 """);
-        GenericKubernetesResource boat = make("""
+        GenericKubernetesResource boat = create("""
                 apiVersion: policies.example.com/v1
                 kind: Boat
                 metadata: {name: dinghy, namespace: default}
@@ -122,7 +122,7 @@ class AdmissionPolicyTest {
                 .create();
     }
 
-    private GenericKubernetesResource make(String yaml) {
+    private GenericKubernetesResource create(String yaml) {
         GenericKubernetesResource resource = Serialization.unmarshal(yaml, GenericKubernetesResource.class);
         return client.resource(resource).create();
     }

@@ -33,9 +33,9 @@ import tools.jackson.databind.node.ObjectNode;
 class AdmissionWebhookTest {
 
     private final KubernetesClient client;
-    private final List<ObjectNode> asked = Collections.synchronizedList(new ArrayList<>());
+    private final List<ObjectNode> requests = Collections.synchronizedList(new ArrayList<>());
     private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
-    private final WebhookServer webhook = new WebhookServer(List.of("127.0.0.1"), this::answer);
+    private final WebhookServer webhook = new WebhookServer(List.of("127.0.0.1"), this::respond);
     private final List<HasMetadata> configurations = new ArrayList<>();
 
     AdmissionWebhookTest(RunningDavit davit) {
@@ -62,12 +62,12 @@ class AdmissionWebhookTest {
         assertThat(create("fine", Map.of()).getMetadata().getUid()).isNotEmpty();
         assertThatExceptionOfType(KubernetesClientException.class)
                 .isThrownBy(() -> create("wrong", Map.of("deny", "not today")))
-                .satisfies(refusal -> {
-                    assertThat(refusal.getStatus().getMessage())
+                .satisfies(rejection -> {
+                    assertThat(rejection.getStatus().getMessage())
                             .isEqualTo("admission webhook \"judge.example.com\" denied the request: not today");
-                    assertThat(refusal.getCode()).isEqualTo(403);
+                    assertThat(rejection.getCode()).isEqualTo(403);
                 });
-        assertThat(asked).first().satisfies(request -> {
+        assertThat(requests).first().satisfies(request -> {
             assertThat(request.path("operation").asString()).isEqualTo("CREATE");
             assertThat(request.path("kind").path("kind").asString()).isEqualTo("ConfigMap");
             assertThat(request.path("userInfo").path("username").asString()).isEqualTo("admin");
@@ -78,23 +78,23 @@ class AdmissionWebhookTest {
     }
 
     @Test
-    void changesAndSeesAgainWhatOthersHaveChanged() {
+    void mutatesAndIsReinvokedAfterOtherMutations() {
         mutating("first", "IfNeeded");
         mutating("second", "Never");
 
-        ConfigMap made = create("counted", Map.of("count", "0"));
+        ConfigMap created = create("counted", Map.of("count", "0"));
 
-        assertThat(made.getData()).as("first, second, and first again").containsEntry("count", "3");
-        assertThat(asked).hasSize(3);
+        assertThat(created.getData()).as("first, second, and first again").containsEntry("count", "3");
+        assertThat(requests).hasSize(3);
     }
 
     @Test
-    void tellsOfADryRunAndStoresNothing() {
+    void passesDryRunAndStoresNothing() {
         validating("");
 
         client.configMaps().resource(map("dry", Map.of())).dryRun().create();
 
-        assertThat(asked)
+        assertThat(requests)
                 .singleElement()
                 .satisfies(request ->
                         assertThat(request.path("dryRun").asBoolean()).isTrue());
@@ -112,7 +112,7 @@ class AdmissionWebhookTest {
     }
 
     @Test
-    void passesWhatItCannotBeAskedAboutIfItsPolicySaysSo() {
+    void failsOpenWithTheIgnorePolicy() {
         webhook.close();
         validating("\"failurePolicy\":\"Ignore\",");
 
@@ -123,7 +123,7 @@ class AdmissionWebhookTest {
     }
 
     @Test
-    void trustsNobodyButTheBundle() {
+    void trustsOnlyTheCaBundle() {
         Keyring others = Keyring.inMemory(HostNames.of(List.of("127.0.0.1")), Clock.systemUTC());
         configure("Validating", "judge", WebhookServer.bundle(others), "");
 
@@ -133,7 +133,7 @@ class AdmissionWebhookTest {
     }
 
     @Test
-    void cannotKeepItselfFromBeingDeleted() {
+    void cannotBlockItsOwnDeletion() {
         webhook.close();
         HasMetadata everything = configure("Validating", "judge", webhook.bundle(), "");
         assertThatExceptionOfType(KubernetesClientException.class).isThrownBy(() -> create("refused", Map.of()));
@@ -152,15 +152,15 @@ class AdmissionWebhookTest {
     }
 
     private HasMetadata configure(String kind, String name, String bundle, String more) {
-        HasMetadata made = client.resource("""
+        HasMetadata created = client.resource("""
                 {"apiVersion":"admissionregistration.k8s.io/v1","kind":"%sWebhookConfiguration","metadata":{"name":"%s"},
                  "webhooks":[{"name":"%s.example.com","admissionReviewVersions":["v1"],"sideEffects":"None",%s
                   "clientConfig":{"url":"%s","caBundle":"%s"},
                   "rules":[{"apiGroups":["*"],"apiVersions":["*"],"operations":["CREATE","DELETE"],
                    "resources":["configmaps","validatingwebhookconfigurations"]}]}]}""".formatted(kind, name, name, more, webhook.url(), bundle))
                 .create();
-        configurations.add(made);
-        return made;
+        configurations.add(created);
+        return created;
     }
 
     private ConfigMap create(String name, Map<String, String> data) {
@@ -177,8 +177,8 @@ class AdmissionWebhookTest {
                 .build();
     }
 
-    private ObjectNode answer(ObjectNode request) {
-        asked.add(request);
+    private ObjectNode respond(ObjectNode request) {
+        requests.add(request);
         var data = request.path("object").path("data");
         if (data.has("hang")) {
             finished.join();

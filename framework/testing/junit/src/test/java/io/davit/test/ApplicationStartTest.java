@@ -10,7 +10,7 @@ class ApplicationStartTest {
 
     private static final String START = "the application of ApplicationStartTest did not start: ";
 
-    private static IllegalStateException told(Throwable cause) {
+    private static IllegalStateException reportedFailure(Throwable cause) {
         return ApplicationStart.failure(
                 ApplicationStartTest.class,
                 new IllegalStateException(
@@ -18,22 +18,24 @@ class ApplicationStartTest {
     }
 
     @Test
-    void tellsTheCauseInOneLine() {
+    void reportsTheCauseInOneLine() {
         IllegalArgumentException cause = new IllegalArgumentException("two mistakes:\n\n    one\n    two");
-        assertThat(told(new BeanCreationException("operators", "it failed", cause)))
+        assertThat(reportedFailure(new BeanCreationException("operators", "it failed", cause)))
                 .hasMessage(START + "two mistakes: one two")
                 .hasCause(cause);
     }
 
     @Test
-    void addsWhatIsBehindTheCause() {
-        assertThat(told(new IllegalStateException("the cluster cannot be used", new RuntimeException("refused"))))
+    void includesTheRootCause() {
+        assertThat(reportedFailure(
+                        new IllegalStateException("the cluster cannot be used", new RuntimeException("refused"))))
                 .hasMessage(START + "the cluster cannot be used: refused");
     }
 
     @Test
-    void tellsWhatSpringItselfMisses() {
-        assertThat(told(new BeanCreationException("schemas", "it failed", new NoSuchBeanDefinitionException("mysql"))))
+    void reportsMissingSpringDependencies() {
+        assertThat(reportedFailure(
+                        new BeanCreationException("schemas", "it failed", new NoSuchBeanDefinitionException("mysql"))))
                 .hasMessage(START + "No bean named 'mysql' available")
                 .hasNoCause();
     }

@@ -46,7 +46,7 @@ import tools.jackson.databind.node.ObjectNode;
 class ConversionWebhookTest {
 
     private final WebhookServer webhook =
-            new WebhookServer(List.of("127.0.0.1", "converter.default.svc"), ConversionWebhookTest::answer);
+            new WebhookServer(List.of("127.0.0.1", "converter.default.svc"), ConversionWebhookTest::respond);
     private final KubernetesClient client;
 
     ConversionWebhookTest(RunningDavit davit) {
@@ -97,7 +97,7 @@ class ConversionWebhookTest {
     }
 
     @Test
-    void findsAServiceByItsEndpointsAndTrustsItByItsName() throws SocketException {
+    void resolvesAServiceAndVerifiesItsName() throws SocketException {
         client.resource("""
                 {"apiVersion":"v1","kind":"Service","metadata":{"name":"converter","namespace":"default"},
                  "spec":{"ports":[{"name":"https","port":443}]}}""").create();
@@ -105,30 +105,30 @@ class ConversionWebhookTest {
                 {"apiVersion":"discovery.k8s.io/v1","kind":"EndpointSlice","addressType":"IPv4",
                  "metadata":{"name":"converter-1","namespace":"default","labels":{"kubernetes.io/service-name":"converter"}},
                  "ports":[{"name":"https","port":%d,"protocol":"TCP"}],
-                 "endpoints":[{"addresses":["%s"],"conditions":{"ready":true}}]}""".formatted(webhook.port(), ownAddress())).create();
+                 "endpoints":[{"addresses":["%s"],"conditions":{"ready":true}}]}""".formatted(webhook.port(), localAddress())).create();
         define("\"service\":{\"namespace\":\"default\",\"name\":\"converter\",\"path\":\"/convert\"}", bundle());
         create("v2", "a", Map.of("host", "h", "port", "1"));
         assertThat(spec("v1", "a")).isEqualTo("{hostPort=h:1}");
     }
 
     @Test
-    void trustsNobodyButTheBundle() {
+    void trustsOnlyTheCaBundle() {
         Keyring others = Keyring.inMemory(HostNames.of(List.of("127.0.0.1")), Clock.systemUTC());
         define(url(), WebhookServer.bundle(others));
         assertThatThrownBy(() -> create("v2", "a", Map.of("host", "h", "port", "1")))
-                .isInstanceOfSatisfying(KubernetesClientException.class, refusal -> {
-                    assertThat(refusal.getStatus().getMessage())
+                .isInstanceOfSatisfying(KubernetesClientException.class, rejection -> {
+                    assertThat(rejection.getStatus().getMessage())
                             .startsWith(
                                     "conversion webhook for example.com/v2, Kind=Route failed: Post \"https://127.0.0.1:")
                             .endsWith(
                                     "tls: failed to verify certificate: x509: certificate signed by unknown authority");
-                    assertThat(refusal.getStatus().getReason()).isNull();
-                    assertThat(refusal.getCode()).isEqualTo(500);
+                    assertThat(rejection.getStatus().getReason()).isNull();
+                    assertThat(rejection.getCode()).isEqualTo(500);
                 });
     }
 
     @Test
-    void endsAWatchThatCannotBeShown() {
+    void endsAWatchWhenConversionFails() {
         define("\"url\":\"https://127.0.0.1:1/convert\"", bundle());
         create("v1", "a", Map.of("hostPort", "h:1"));
         assertThat(client.raw("/apis/example.com/v2/namespaces/default/routes?watch=true"))
@@ -151,10 +151,10 @@ class ConversionWebhookTest {
                       {"spec":{"type":"object","properties":{"host":{"type":"string"},"port":{"type":"string"}}}}}}}]}}""".formatted(whom, bundle)).create();
         client.resource(crd)
                 .waitUntilCondition(
-                        each -> each instanceof CustomResourceDefinition made
-                                && made.getStatus() != null
-                                && made.getStatus().getConditions() != null
-                                && made.getStatus().getConditions().stream()
+                        each -> each instanceof CustomResourceDefinition created
+                                && created.getStatus() != null
+                                && created.getStatus().getConditions() != null
+                                && created.getStatus().getConditions().stream()
                                         .anyMatch(
                                                 condition -> condition.getType().equals("Established")
                                                         && condition.getStatus().equals("True")),
@@ -163,7 +163,7 @@ class ConversionWebhookTest {
     }
 
     /** An address of this machine that an endpoint may have: loopback ones it may not. */
-    private static String ownAddress() throws SocketException {
+    private static String localAddress() throws SocketException {
         Optional<String> address = NetworkInterface.networkInterfaces()
                 .flatMap(NetworkInterface::inetAddresses)
                 .filter(each -> each instanceof Inet4Address && !each.isLoopbackAddress() && !each.isLinkLocalAddress())
@@ -234,16 +234,16 @@ class ConversionWebhookTest {
         };
     }
 
-    private static ObjectNode answer(ObjectNode request) {
-        String wanted = request.path("desiredAPIVersion").asString();
+    private static ObjectNode respond(ObjectNode request) {
+        String desired = request.path("desiredAPIVersion").asString();
         ObjectNode response = Json.object();
         response.putObject("result").put("status", "Success");
         ArrayNode converted = response.putArray("convertedObjects");
         for (JsonNode each : request.path("objects")) {
             ObjectNode object = (ObjectNode) each.deepCopy();
             ObjectNode spec = (ObjectNode) object.path("spec");
-            object.put("apiVersion", wanted);
-            if (wanted.endsWith("v2")) {
+            object.put("apiVersion", desired);
+            if (desired.endsWith("v2")) {
                 String[] parts = spec.remove("hostPort").asString().split(":", 2);
                 spec.put("host", parts[0]).put("port", parts[1]);
             } else {

@@ -8,17 +8,17 @@ class DockerConditionTest {
 
     @Test
     void skipsTestsOnK3sWithoutDocker() {
-        assertThat(new DockerCondition(() -> "rancher/k3s:v1.35.1-k3s1", () -> false).obstacle())
+        assertThat(new DockerCondition(() -> "rancher/k3s:v1.35.1-k3s1", () -> false).disabledReason())
                 .contains("Docker is not available to run rancher/k3s:v1.35.1-k3s1");
-        assertThat(new DockerCondition(() -> "rancher/k3s:v1.35.1-k3s1", () -> true).obstacle())
+        assertThat(new DockerCondition(() -> "rancher/k3s:v1.35.1-k3s1", () -> true).disabledReason())
                 .isEmpty();
     }
 
     @Test
-    void asksForDockerOnlyWhenItIsNeeded() {
+    void checksForDockerOnlyWhenNeeded() {
         DockerCondition condition = new DockerCondition(() -> null, () -> {
             throw new AssertionError("nobody needs Docker here");
         });
-        assertThat(condition.obstacle()).isEmpty();
+        assertThat(condition.disabledReason()).isEmpty();
     }
 }

@@ -120,7 +120,7 @@ class ExistingClusterTest {
 
     @BeforeEach
     void useTheGivenCluster(@TempDir Path directory) throws IOException {
-        SharedCluster.end();
+        SharedCluster.stop();
         Config config = davit.config("admin");
         Path kubeconfig = Files.writeString(directory.resolve("kubeconfig"), """
                 current-context: given
@@ -135,7 +135,7 @@ class ExistingClusterTest {
     @AfterEach
     void stop() {
         List.of(KUBECONFIG, TIMEOUT, TestSettings.WEBHOOK_ADDRESS).forEach(System::clearProperty);
-        SharedCluster.end();
+        SharedCluster.stop();
         davit.close();
     }
 

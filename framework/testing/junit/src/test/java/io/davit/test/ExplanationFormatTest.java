@@ -20,7 +20,7 @@ class ExplanationFormatTest {
     }
 
     @Test
-    void tellsWhatWasDoneAndWhatIsMissing() {
+    void listsActionsAndProblems() {
         assertThat(of(
                         List.of(new Action("html", "changed", "ConfigMap a/hello", List.of("data.text"))),
                         List.of(new Problem(
@@ -32,7 +32,7 @@ class ExplanationFormatTest {
     }
 
     @Test
-    void saysWhenThereWasNothingToDo() {
+    void reportsANoOpReconciliation() {
         assertThat(of(List.of(), List.of())).endsWith("\n  no changes were needed");
     }
 }

@@ -50,44 +50,43 @@ class HostileTest {
     }
 
     @Test
-    void manyUnknownFieldsAreDroppedOrToldOf() throws Exception {
+    void prunesOrReportsManyUnknownFields() throws Exception {
         define("Unknown", "'spec':{'type':'object','properties':{'a':{'type':'string'}}}");
-        String body = object("Unknown", "{" + joined(100_000, i -> "'f" + i + "':1") + "}");
+        String body = object("Unknown", "{" + join(100_000, i -> "'f" + i + "':1") + "}");
 
-        Reply dropped = meanwhile("POST", OBJECTS + "unknowns", JSON, body);
+        Reply dropped = sendConcurrently("POST", OBJECTS + "unknowns", JSON, body);
         assertThat(dropped.code()).as(dropped.message()).isEqualTo(201);
         assertThat(dropped.body().path("spec")).isEmpty();
 
-        Reply strict = meanwhile("POST", OBJECTS + "unknowns?fieldValidation=Strict", JSON, body);
+        Reply strict = sendConcurrently("POST", OBJECTS + "unknowns?fieldValidation=Strict", JSON, body);
         assertThat(strict.code()).isEqualTo(400);
         assertThat(strict.message()).contains("unknown field \"spec.f0\"");
     }
 
     @Test
-    void keyedListsWithoutEndAreRefused() throws Exception {
+    void rejectsHugeKeyedLists() throws Exception {
         define(
                 "Keyed",
                 "'spec':{'type':'object','properties':{'l':{'type':'array','x-kubernetes-list-type':'map',"
                         + "'x-kubernetes-list-map-keys':['n'],'items':{'type':'object','required':['n'],"
                         + "'properties':{'n':{'type':'string'}}}}}}");
-        String many =
-                object("Keyed", "{'l':[" + joined(40_000, i -> "{'n':'element-of-a-long-list-" + i + "'}") + "]}");
-        String some = object("Keyed", "{'l':[" + joined(3_000, i -> "{'n':'" + i + "'}") + "]}");
+        String many = object("Keyed", "{'l':[" + join(40_000, i -> "{'n':'element-of-a-long-list-" + i + "'}") + "]}");
+        String some = object("Keyed", "{'l':[" + join(3_000, i -> "{'n':'" + i + "'}") + "]}");
 
-        Reply refused = meanwhile("PATCH", OBJECTS + "keyeds/a?fieldManager=one", APPLY, many);
-        assertThat(refused.code()).isEqualTo(413);
-        assertThat(refused.message()).contains("Request entity too large").contains("limit is");
-        assertThat(meanwhile("PATCH", OBJECTS + "keyeds/a?fieldManager=one", APPLY, some)
+        Reply rejected = sendConcurrently("PATCH", OBJECTS + "keyeds/a?fieldManager=one", APPLY, many);
+        assertThat(rejected.code()).isEqualTo(413);
+        assertThat(rejected.message()).contains("Request entity too large").contains("limit is");
+        assertThat(sendConcurrently("PATCH", OBJECTS + "keyeds/a?fieldManager=one", APPLY, some)
                         .code())
                 .isEqualTo(201);
-        assertThat(meanwhile("PATCH", OBJECTS + "keyeds/a?fieldManager=two", APPLY, some)
+        assertThat(sendConcurrently("PATCH", OBJECTS + "keyeds/a?fieldManager=two", APPLY, some)
                         .code())
                 .isEqualTo(200);
     }
 
     /** Texts of one hash: a set that only hashes them compares each with each. */
     @Test
-    void valuesThatCollideAreStillToldApart() throws Exception {
+    void distinguishesValuesWithCollidingHashes() throws Exception {
         define(
                 "Colliding",
                 "'spec':{'type':'object','properties':{'s':{'type':'array','x-kubernetes-list-type':'set',"
@@ -95,7 +94,7 @@ class HostileTest {
         String body = object(
                 "Colliding",
                 "{'s':["
-                        + joined(
+                        + join(
                                 1 << 14,
                                 i -> "'"
                                         + IntStream.range(0, 14)
@@ -104,46 +103,43 @@ class HostileTest {
                                         + "'")
                         + "]}");
 
-        Reply reply = meanwhile("POST", OBJECTS + "collidings", JSON, body);
+        Reply reply = sendConcurrently("POST", OBJECTS + "collidings", JSON, body);
         assertThat(reply.code()).as(reply.message()).isEqualTo(201);
     }
 
     @Test
-    void alternativesThatMultiplyAreGivenUp() throws Exception {
+    void abortsExponentialAlternatives() throws Exception {
         define(
                 "Alternating",
                 "'spec':{'type':'object','properties':{'l':{'type':'array','items':{'type':'integer','allOf':["
-                        + joined(2_000, i -> "{'minimum':" + (1_000_000 + i) + "}") + "]}}}}");
+                        + join(2_000, i -> "{'minimum':" + (1_000_000 + i) + "}") + "]}}}}");
 
-        Reply reply = meanwhile(
-                "POST",
-                OBJECTS + "alternatings",
-                JSON,
-                object("Alternating", "{'l':[" + joined(5_000, i -> "1") + "]}"));
+        Reply reply = sendConcurrently(
+                "POST", OBJECTS + "alternatings", JSON, object("Alternating", "{'l':[" + join(5_000, i -> "1") + "]}"));
 
         assertThat(reply.code()).isEqualTo(413);
         assertThat(reply.message()).startsWith("the object is too large to be validated");
     }
 
     @Test
-    void longEnumerationsAreToldOfWithinReason() throws Exception {
+    void truncatesErrorsForLongEnums() throws Exception {
         define(
                 "Enumerated",
                 "'spec':{'type':'object','properties':{'l':{'type':'array','items':{'type':'string','enum':["
-                        + joined(20_000, i -> "'value-" + i + "'") + "]}}}}");
+                        + join(20_000, i -> "'value-" + i + "'") + "]}}}}");
 
-        Reply fine = meanwhile(
+        Reply fine = sendConcurrently(
                 "POST",
                 OBJECTS + "enumerateds",
                 JSON,
-                object("Enumerated", "{'l':[" + joined(20_000, i -> "'value-19999'") + "]}"));
+                object("Enumerated", "{'l':[" + join(20_000, i -> "'value-19999'") + "]}"));
         assertThat(fine.code()).isEqualTo(201);
 
-        Reply reply = meanwhile(
+        Reply reply = sendConcurrently(
                 "POST",
                 OBJECTS + "enumerateds",
                 JSON,
-                object("Enumerated", "{'l':[" + joined(2_000, i -> "'none'") + "]}")
+                object("Enumerated", "{'l':[" + join(2_000, i -> "'none'") + "]}")
                         .replace("'a'", "'b'"));
         assertThat(reply.code()).isEqualTo(422);
         assertThat(reply.message()).hasSizeLessThan(20_000_000).contains("Unsupported value: \"none\"");
@@ -151,7 +147,7 @@ class HostileTest {
     }
 
     @Test
-    void columnsThatLeadEverywhereShowNothing() throws Exception {
+    void explosiveColumnPathsPrintNothing() throws Exception {
         String columns = IntStream.range(1, 9)
                 .mapToObj(i -> "{'name':'c" + i + "','type':'string','jsonPath':'.spec" + "..b".repeat(i) + "'}")
                 .collect(Collectors.joining(","));
@@ -160,7 +156,7 @@ class HostileTest {
                 "'spec':{'type':'object','x-kubernetes-preserve-unknown-fields':true}",
                 ",'additionalPrinterColumns':[" + columns + "]");
         String nested = "{'a':1,'b':".repeat(60) + "1" + "}".repeat(60);
-        assertThat(meanwhile("POST", OBJECTS + "everywheres", JSON, object("Everywhere", nested))
+        assertThat(sendConcurrently("POST", OBJECTS + "everywheres", JSON, object("Everywhere", nested))
                         .code())
                 .isEqualTo(201);
 
@@ -174,7 +170,7 @@ class HostileTest {
     }
 
     @Test
-    void rulesThatCostTooMuchAreRefused() throws Exception {
+    void rulesThatCostTooMuchAreRejected() throws Exception {
         Reply reply = define(
                 DEFINITIONS + "?dryRun=All",
                 "Costly",
@@ -188,8 +184,8 @@ class HostileTest {
     }
 
     @Test
-    void nestingWithoutEndIsRefused() throws Exception {
-        Reply object = meanwhile(
+    void rejectsExcessiveNesting() throws Exception {
+        Reply object = sendConcurrently(
                 "POST",
                 "/api/v1/namespaces/default/configmaps",
                 JSON,
@@ -199,26 +195,26 @@ class HostileTest {
     }
 
     @Test
-    void patchesThatGrowAreRefused() throws Exception {
+    void rejectsAmplifyingPatches() throws Exception {
         define("Growing", "'spec':{'type':'object','x-kubernetes-preserve-unknown-fields':true}");
-        assertThat(meanwhile("POST", OBJECTS + "growings", JSON, object("Growing", "{'a':{'x':'yyyyyyyyyy'}}"))
+        assertThat(sendConcurrently("POST", OBJECTS + "growings", JSON, object("Growing", "{'a':{'x':'yyyyyyyyyy'}}"))
                         .code())
                 .isEqualTo(201);
-        String patch = "[" + joined(40, i -> "{'op':'copy','from':'/spec','path':'/spec/c" + i + "'}") + "]";
+        String patch = "[" + join(40, i -> "{'op':'copy','from':'/spec','path':'/spec/c" + i + "'}") + "]";
 
-        assertThat(meanwhile("PATCH", OBJECTS + "growings/a", "application/json-patch+json", patch)
+        assertThat(sendConcurrently("PATCH", OBJECTS + "growings/a", "application/json-patch+json", patch)
                         .code())
                 .isEqualTo(422);
     }
 
     @Test
-    void portsThatRepeatByTheThousandAreWarnedOf() throws Exception {
-        String containers = joined(
+    void warnsOfThousandsOfDuplicatePorts() throws Exception {
+        String containers = join(
                 1_000,
                 i -> "{'name':'c" + i + "','image':'i','ports':["
-                        + joined(5, port -> "{'containerPort':" + (port + 1) + "}") + "]}");
+                        + join(5, port -> "{'containerPort':" + (port + 1) + "}") + "]}");
 
-        Reply reply = meanwhile(
+        Reply reply = sendConcurrently(
                 "POST",
                 "/apis/apps/v1/namespaces/default/deployments?dryRun=All",
                 JSON,
@@ -229,10 +225,10 @@ class HostileTest {
     }
 
     @Test
-    void longTextsMeetExponentialPatterns() throws Exception {
+    void matchesLongStringsAgainstExponentialPatterns() throws Exception {
         define("Patterned", "'spec':{'type':'object','properties':{'s':{'type':'string','pattern':'^(a+)+$'}}}");
 
-        Reply reply = meanwhile(
+        Reply reply = sendConcurrently(
                 "POST", OBJECTS + "patterneds", JSON, object("Patterned", "{'s':'" + "a".repeat(500_000) + "!'}"));
 
         assertThat(reply.code()).isEqualTo(422);
@@ -240,8 +236,8 @@ class HostileTest {
     }
 
     /** The answer to a request, while another one is answered too. */
-    private Reply meanwhile(String method, String path, String type, String body) throws Exception {
-        CompletableFuture<HttpResponse<byte[]>> answer =
+    private Reply sendConcurrently(String method, String path, String type, String body) throws Exception {
+        CompletableFuture<HttpResponse<byte[]>> result =
                 http.sendAsync(request(method, path, type, body).build(), BodyHandlers.ofByteArray());
         assertThat(http.send(
                                 request("GET", "/api/v1/namespaces/default", JSON, "")
@@ -249,7 +245,7 @@ class HostileTest {
                                 BodyHandlers.ofByteArray())
                         .statusCode())
                 .isEqualTo(200);
-        HttpResponse<byte[]> response = answer.get();
+        HttpResponse<byte[]> response = result.get();
         return new Reply(response.statusCode(), Json.parse(response.body()));
     }
 
@@ -290,7 +286,7 @@ class HostileTest {
                 .add(Json.parse(("{'name':'v1','served':true,'storage':true,'schema':{'openAPIV3Schema':"
                                 + "{'type':'object','properties':{" + properties + "}}}" + more + "}")
                         .replace('\'', '"')));
-        return meanwhile("POST", path, JSON, Json.text(definition));
+        return sendConcurrently("POST", path, JSON, Json.text(definition));
     }
 
     private static String plural(String kind) {
@@ -302,7 +298,7 @@ class HostileTest {
                 + "}";
     }
 
-    private static String joined(int count, IntFunction<String> each) {
+    private static String join(int count, IntFunction<String> each) {
         return IntStream.range(0, count).mapToObj(each).collect(Collectors.joining(","));
     }
 }

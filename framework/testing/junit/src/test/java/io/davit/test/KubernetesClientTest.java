@@ -42,27 +42,27 @@ class KubernetesClientTest {
     private String namespace;
 
     @BeforeEach
-    void makeANamespace(TestInfo test) {
+    void createNamespace(TestInfo test) {
         namespace = test.getTestMethod().orElseThrow().getName().toLowerCase(Locale.ROOT);
-        Namespace made = new NamespaceBuilder()
+        Namespace created = new NamespaceBuilder()
                 .withNewMetadata()
                 .withName(namespace)
                 .endMetadata()
                 .build();
-        client.resource(made).create();
+        client.resource(created).create();
     }
 
     @Test
     void createsReadsChangesAndDeletes() {
-        ConfigMap made = client.resource(configMap("a", "1")).create();
-        assertThat(made.getMetadata().getUid()).isNotBlank();
+        ConfigMap created = client.resource(configMap("a", "1")).create();
+        assertThat(created.getMetadata().getUid()).isNotBlank();
         assertThat(named("a").getData()).containsEntry("k", "1");
 
         ConfigMap updated = client.resource(named("a"))
-                .edit(present ->
-                        new ConfigMapBuilder(present).addToData("k", "2").build());
+                .edit(existing ->
+                        new ConfigMapBuilder(existing).addToData("k", "2").build());
         assertThat(updated.getMetadata().getResourceVersion())
-                .isNotEqualTo(made.getMetadata().getResourceVersion());
+                .isNotEqualTo(created.getMetadata().getResourceVersion());
         client.configMaps()
                 .inNamespace(namespace)
                 .withName("a")
@@ -75,7 +75,7 @@ class KubernetesClientTest {
     }
 
     @Test
-    void refusesAStaleVersion() {
+    void rejectsAStaleVersion() {
         ConfigMap first = client.resource(configMap("a", "1")).create();
         client.resource(new ConfigMapBuilder(first).addToData("k", "2").build()).update();
         assertThatThrownBy(() -> client.resource(
@@ -88,7 +88,7 @@ class KubernetesClientTest {
     }
 
     @Test
-    void refusesUsersWithoutRights() {
+    void rejectsUsersWithoutPermissions() {
         KubernetesClient alice = davit.running().client("alice");
         assertThatThrownBy(() -> alice.configMaps().inNamespace(namespace).list())
                 .isInstanceOfSatisfying(
@@ -173,7 +173,7 @@ class KubernetesClientTest {
     }
 
     @Test
-    void informersGoOnAfterTheServerRestarts() throws Exception {
+    void informersResumeAfterAServerRestart() throws Exception {
         BlockingQueue<String> added = new LinkedBlockingQueue<>();
         client.resource(configMap("before", "1")).create();
         try (SharedIndexInformer<ConfigMap> informer = client.configMaps()
@@ -185,9 +185,9 @@ class KubernetesClientTest {
                     }
 
                     @Override
-                    public void onUpdate(ConfigMap old, ConfigMap present) {
-                        added.add(present.getMetadata().getName() + "="
-                                + present.getData().get("k"));
+                    public void onUpdate(ConfigMap old, ConfigMap existing) {
+                        added.add(existing.getMetadata().getName() + "="
+                                + existing.getData().get("k"));
                     }
 
                     @Override

@@ -56,7 +56,7 @@ class OperatorRightsTest {
                             .get())
                     .isInstanceOfSatisfying(
                             KubernetesClientException.class,
-                            refused -> assertThat(refused.getCode()).isEqualTo(403));
+                            rejection -> assertThat(rejection.getCode()).isEqualTo(403));
         }
 
         void look() {
@@ -74,15 +74,15 @@ class OperatorRightsTest {
             + " or add @RbacRule\\(resources = \"endpoints\", verbs = \"get\"\\) to Curious";
 
     @Test
-    void namesTheRightThatWouldHaveAllowedARequest(@Autowired Curious curious, @Autowired TestRun run) {
+    void namesTheMissingPermission(@Autowired Curious curious, @Autowired TestRun run) {
         curious.look();
 
-        assertThat(run.operators().refusals()).singleElement().asString().matches(SENTENCE);
-        assertThat(run.operators().refusals()).isEmpty();
+        assertThat(run.operators().rejections()).singleElement().asString().matches(SENTENCE);
+        assertThat(run.operators().rejections()).isEmpty();
     }
 
     @Test
-    void waitsEndWithTheFirstRefusal(@Autowired Curious curious, TestCluster cluster) {
+    void waitsFailOnTheFirstDeniedRequest(@Autowired Curious curious, TestCluster cluster) {
         curious.look();
 
         assertThatThrownBy(() -> cluster.await(Secret.class, "nobody-makes-it"))
@@ -91,19 +91,19 @@ class OperatorRightsTest {
     }
 
     @Test
-    void exploredRunsLeaveNoRightsBehind(
+    void exploredRunsLeaveNoPermissionsBehind(
             @Autowired Curious curious, @Autowired TestRun run, @Autowired ConfigurableApplicationContext context) {
         ExploredApplication.of(OperatorRightsTest.class, context).close();
 
         curious.lookElsewhere();
-        assertThat(run.operators().refusals())
+        assertThat(run.operators().rejections())
                 .singleElement()
                 .asString()
                 .contains("may not get services outside of the watched namespaces");
     }
 
     @Test
-    void testsMayDoEverything(KubernetesClient client, TestCluster cluster) {
+    void testsHaveFullAccess(KubernetesClient client, TestCluster cluster) {
         assertThat(client.endpoints().inAnyNamespace().list().getItems()).isNotNull();
         cluster.apply("""
                 apiVersion: v1
@@ -116,7 +116,7 @@ class OperatorRightsTest {
     }
 
     @AfterAll
-    static void tellsWhatWasNotNeeded(TestCluster cluster) {
+    static void reportsUnusedPermissions(TestCluster cluster) {
         assertThat(cluster.unusedPermissions())
                 .contains("list services (Curious, @RbacRule)", "delete secrets (Logins.login)")
                 .noneMatch(right -> right.startsWith("create secrets") || right.contains("get services"));

@@ -38,11 +38,11 @@ class TestClusterTest {
 
     @AfterAll
     static void end() {
-        SharedCluster.end();
+        SharedCluster.stop();
     }
 
     @BeforeEach
-    void makeANamespace(TestInfo test) {
+    void createNamespace(TestInfo test) {
         String name = test.getTestMethod().orElseThrow().getName().toLowerCase(java.util.Locale.ROOT);
         cluster = cluster(name, Duration.ofSeconds(10));
         cluster.apply("apiVersion: v1\nkind: Namespace\nmetadata: {name: " + name + "}");
@@ -52,7 +52,7 @@ class TestClusterTest {
         RunningOperators none = new RunningOperators() {
             @Override
             public boolean isQuiet() {
-                return SharedCluster.get().isQuiet();
+                return SharedCluster.get().isIdle();
             }
 
             @Override
@@ -112,7 +112,7 @@ class TestClusterTest {
     }
 
     @Test
-    void refusesWhatIsMisspelt() {
+    void rejectsUnknownFields() {
         assertThatThrownBy(() -> cluster.apply(SETTINGS + "dota: {colour: blue}"))
                 .isInstanceOf(KubernetesClientException.class)
                 .hasMessageContaining("dota");
@@ -122,7 +122,7 @@ class TestClusterTest {
     }
 
     @Test
-    void namesWhatIsThereInstead() {
+    void listsExistingObjectsWhenOneIsMissing() {
         cluster.apply("settings.yaml");
         assertThatThrownBy(() -> cluster.get(ConfigMap.class, "setings"))
                 .hasMessage("ConfigMap setings does not exist."
@@ -141,7 +141,7 @@ class TestClusterTest {
     }
 
     @Test
-    void tellsWhyAWaitFailed() {
+    void reportsWhyAWaitFailed() {
         cluster.apply(SETTINGS);
         TestCluster impatient = cluster("tellswhyawaitfailed", Duration.ofMillis(300));
         assertThatThrownBy(() -> impatient.await(ConfigMap.class, "settings", it -> false))
@@ -158,7 +158,7 @@ class TestClusterTest {
     }
 
     @Test
-    void pretendsToRunWorkloads() {
+    void simulatesWorkloadReadiness() {
         String pods = """
                 selector: {matchLabels: {app: web}}
                   template:

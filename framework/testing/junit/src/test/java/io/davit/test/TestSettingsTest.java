@@ -37,7 +37,7 @@ class TestSettingsTest {
     }
 
     @Test
-    void takesNodesByNumberOrFromAFile(@TempDir Path directory) throws IOException {
+    void readsNodesAsACountOrAFile(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("nodes.yaml"), "kind: Node");
         assertThat(of(Map.of("davit.test.nodes", "3")).nodes()).isEqualTo(new TestNodes(3, ""));
         assertThat(of(Map.of("davit.test.nodes", file.toString())).nodes()).isEqualTo(new TestNodes(0, "kind: Node"));
@@ -61,7 +61,7 @@ class TestSettingsTest {
     }
 
     @Test
-    void refusesWhatCannotBeMeant() {
+    void rejectsInvalidSettings() {
         assertThatThrownBy(() -> of(Map.of("davit.test.kubeconfig", "no/such/file")))
                 .hasMessageContaining("davit.test.kubeconfig is 'no/such/file': no readable file at /");
         assertThatThrownBy(() -> of(Map.of("davit.test.timeout", "soon")))

@@ -17,36 +17,38 @@ class TestedPermissionsTest {
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final String CERTIFICATES = "certificates.k8s.io";
 
-    private final TestedPermissions rights =
+    private final TestedPermissions permissions =
             TestedPermissions.of(new DefaultListableBeanFactory(), HOME, RecordedPermissions.NONE);
 
-    private static Permission found(
+    private static Permission recorded(
             PermissionScope scope, String group, String resource, List<String> names, String verb) {
         return new Permission(scope, group, resource, names, List.of(verb), Set.of("requests of tests"));
     }
 
     @Test
-    void findsTheRightToBindOneRoleOnly() {
-        rights.requests().allowed(new Action.OnResource("bind", RBAC, "clusterroles", "", HOME, "view"));
-        rights.requests().allowed(new Action.OnResource("sign", CERTIFICATES, "signers", "", "", "example.com/web"));
-        rights.requests().allowed(new Action.OnResource("get", "", "secrets", "", HOME, "login"));
+    void recordsBindPermissionForOneRoleOnly() {
+        permissions.requests().allowed(new Action.OnResource("bind", RBAC, "clusterroles", "", HOME, "view"));
+        permissions
+                .requests()
+                .allowed(new Action.OnResource("sign", CERTIFICATES, "signers", "", "", "example.com/web"));
+        permissions.requests().allowed(new Action.OnResource("get", "", "secrets", "", HOME, "login"));
 
-        assertThat(rights.beyond())
+        assertThat(permissions.ungranted())
                 .containsExactlyInAnyOrder(
-                        found(PermissionScope.WATCHED, RBAC, "clusterroles", List.of("view"), "bind"),
-                        found(PermissionScope.CLUSTER, CERTIFICATES, "signers", List.of("example.com/web"), "sign"),
-                        found(PermissionScope.WATCHED, "", "secrets", List.of(), "get"));
+                        recorded(PermissionScope.WATCHED, RBAC, "clusterroles", List.of("view"), "bind"),
+                        recorded(PermissionScope.CLUSTER, CERTIFICATES, "signers", List.of("example.com/web"), "sign"),
+                        recorded(PermissionScope.WATCHED, "", "secrets", List.of(), "get"));
     }
 
     @Test
-    void takesAnExploredRunForTheClassItself() {
-        rights.requests().alsoIn("webpagestest-2b4d8e");
-        rights.requests().allowed(new Action.OnResource("get", "", "secrets", "", "webpagestest-2b4d8e", "login"));
-        rights.requests().allowed(new Action.OnResource("get", "", "services", "", "elsewhere", "web"));
+    void attributesAnExploredRunToItsTestClass() {
+        permissions.requests().addNamespace("webpagestest-2b4d8e");
+        permissions.requests().allowed(new Action.OnResource("get", "", "secrets", "", "webpagestest-2b4d8e", "login"));
+        permissions.requests().allowed(new Action.OnResource("get", "", "services", "", "elsewhere", "web"));
 
-        assertThat(rights.beyond())
+        assertThat(permissions.ungranted())
                 .containsExactlyInAnyOrder(
-                        found(PermissionScope.WATCHED, "", "secrets", List.of(), "get"),
-                        found(PermissionScope.CLUSTER, "", "services", List.of(), "get"));
+                        recorded(PermissionScope.WATCHED, "", "secrets", List.of(), "get"),
+                        recorded(PermissionScope.CLUSTER, "", "services", List.of(), "get"));
     }
 }

@@ -30,7 +30,7 @@ class ViolationsTest {
     }
 
     @Test
-    void areThoseOfTheApiServer() {
+    void violationsMatchTheApiServers() {
         assertThat(Violations.of(poster("Ahoy", 5))).isEmpty();
         assertThat(Violations.of(poster("Ahoy", 6)))
                 .containsExactly(

@@ -30,7 +30,7 @@ class WatchFormsTest {
 
     @Test
     @Timeout(60)
-    void eachWatcherGetsEveryEventInOrderAndInItsOwnForm(RunningDavit davit, KubernetesClient client) throws Exception {
+    void eachWatcherGetsEveryEventInOrderAndInItsFormat(RunningDavit davit, KubernetesClient client) throws Exception {
         HttpClient http = HttpClient.newBuilder()
                 .sslContext(ClientTls.trustingAnybody(null))
                 .build();

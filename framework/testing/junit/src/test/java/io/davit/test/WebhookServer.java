@@ -27,17 +27,17 @@ import tools.jackson.databind.node.ObjectNode;
 final class WebhookServer implements AutoCloseable {
 
     private final Keyring keyring;
-    private final Function<ObjectNode, ObjectNode> answer;
+    private final Function<ObjectNode, ObjectNode> result;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpsServer server;
 
     /**
      * @param hosts whom its certificate is for
-     * @param answer makes the {@code response} to a review's {@code request}
+     * @param result makes the {@code response} to a review's {@code request}
      */
-    WebhookServer(List<String> hosts, Function<ObjectNode, ObjectNode> answer) {
+    WebhookServer(List<String> hosts, Function<ObjectNode, ObjectNode> result) {
         this.keyring = Keyring.inMemory(HostNames.of(hosts), Clock.systemUTC());
-        this.answer = answer;
+        this.result = result;
         try {
             server = HttpsServer.create(new InetSocketAddress(0), 0);
             server.setHttpsConfigurator(new HttpsConfigurator(tls()));
@@ -92,7 +92,7 @@ final class WebhookServer implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         ObjectNode review = Json.parseObject(exchange.getRequestBody().readAllBytes());
         ObjectNode request = (ObjectNode) review.path("request");
-        ObjectNode response = answer.apply(request);
+        ObjectNode response = result.apply(request);
         response.put("uid", request.path("uid").asString());
         ObjectNode whole = Json.object()
                 .put("kind", review.path("kind").asString())

@@ -46,7 +46,7 @@ enum AddOn {
     /** Returns a pass if the add-on is running, otherwise {@code missing}. */
     Outcome or(Cluster cluster, Outcome missing) {
         return in(cluster)
-                .<Outcome>map(found -> new Outcome.Passed("found " + found.title()))
+                .<Outcome>map(object -> new Outcome.Passed("found " + object.title()))
                 .orElse(missing);
     }
 }

@@ -74,7 +74,7 @@ enum AuditedResource {
     }
 
     /** Returns the qualified name for kubectl, such as {@code deployments.apps}. */
-    String qualified() {
+    String qualifiedName() {
         int slash = apiVersion.indexOf('/');
         return slash < 0 ? plural : plural + "." + apiVersion.substring(0, slash);
     }

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Checks that the cluster survives the loss of a machine or a zone. */
 final class AvailabilityChecks {
 
-    private static final int LEAST = 3;
+    private static final int MIN_COUNT = 3;
     private static final String ZONE = "topology.kubernetes.io/zone";
 
     static final List<Check> POINTS = List.of(
@@ -25,13 +25,13 @@ final class AvailabilityChecks {
     private static Outcome controlPlaneNodes(Cluster cluster) {
         long nodes =
                 cluster.all(AuditedResource.NODES).filter(ControlPlane::hosts).count();
-        long servers = nodes >= LEAST ? nodes : Math.max(nodes, ControlPlane.apiServers(cluster));
+        long servers = nodes >= MIN_COUNT ? nodes : Math.max(nodes, ControlPlane.apiServers(cluster));
         if (servers == 0) {
             return new Outcome.Question(
                     "The control plane is not visible in any Node or Lease. Does it run on at least 3 machines?",
                     "kubectl cluster-info");
         }
-        return servers >= LEAST
+        return servers >= MIN_COUNT
                 ? new Outcome.Passed("the control plane runs on " + servers + " machines")
                 : Outcome.failed(
                         "the control plane runs on only " + servers + (servers == 1 ? " machine" : " machines"),
@@ -49,7 +49,7 @@ final class AvailabilityChecks {
             return new Outcome.Question(
                     "etcd is not visible in any Pod or Node. Does it have 3, 5 or 7 members?", "etcdctl member list");
         }
-        return members >= LEAST && members % 2 == 1
+        return members >= MIN_COUNT && members % 2 == 1
                 ? new Outcome.Passed(members + " members")
                 : Outcome.failed(
                         "etcd has " + members + (members == 1 ? " member" : " members") + ", of which "
@@ -98,7 +98,7 @@ final class AvailabilityChecks {
                         .map(each -> each.item()
                                 .finding(
                                         "has neither podAntiAffinity nor topologySpreadConstraints, so all replicas may share a node",
-                                        each.item().kubectl("patch") + " -p " + ClusterObject.quoted(spread(each)))),
+                                        each.item().kubectl("patch") + " -p " + ClusterObject.quote(spread(each)))),
                 "every replicated workload has anti-affinity or a topology spread constraint");
     }
 

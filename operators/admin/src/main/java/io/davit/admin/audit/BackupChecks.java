@@ -19,7 +19,7 @@ final class BackupChecks {
             new Check("etcd-backup", "etcd is backed up regularly", BackupChecks::etcd),
             new Check("data-backup", "Application data is backed up", BackupChecks::data),
             new Check("restore-tested", "A restore has been tested", BackupChecks::restores),
-            Check.question(
+            Check.manual(
                     "recovery-plan",
                     "A written recovery plan",
                     "Is there a recovery plan, stored outside the cluster, that says who restores what and where the keys are?",
@@ -99,10 +99,11 @@ final class BackupChecks {
                                         && covers(cluster, source, backup.namespace(), claim.namespace())));
     }
 
-    private static boolean covers(Cluster cluster, JsonNode source, String home, String namespace) {
+    private static boolean covers(Cluster cluster, JsonNode source, String homeNamespace, String namespace) {
         JsonNode names = source.path("namespaces");
         JsonNode selector = source.path("namespaceSelector");
-        boolean named = names.isEmpty() ? selector.isObject() || namespace.equals(home) : matches(names, namespace);
+        boolean named =
+                names.isEmpty() ? selector.isObject() || namespace.equals(homeNamespace) : matches(names, namespace);
         return (named || source.path("cluster").asBoolean(false))
                 && !matches(source.path("excludedNamespaces"), namespace)
                 && (!selector.isObject()
@@ -122,7 +123,7 @@ final class BackupChecks {
 
     static Outcome volumes(Cluster cluster) {
         return Outcome.of(
-                cluster.judged(AuditedResource.CLAIMS)
+                cluster.audited(AuditedResource.CLAIMS)
                         .filter(claim ->
                                 !veleroCopiesVolumes(cluster, claim.namespace()) && !isDiscovered(cluster, claim))
                         .filter(claim -> sources(cluster, "volume", claim.namespace())
@@ -164,7 +165,7 @@ final class BackupChecks {
                 .or(() -> scheduled(cluster, AuditedResource.VELERO_SCHEDULES)
                         .filter(each -> includes(each, "*"))
                         .findFirst())
-                .<Outcome>map(found -> new Outcome.Passed("found " + found.title()))
+                .<Outcome>map(object -> new Outcome.Passed("found " + object.title()))
                 .orElseGet(() -> AddOn.GITOPS.or(
                         cluster,
                         Outcome.failed(

@@ -35,7 +35,7 @@ final class CapacityChecks {
         Map<String, List<ClusterObject>> ranges =
                 cluster.all(AuditedResource.LIMIT_RANGES).collect(Collectors.groupingBy(ClusterObject::namespace));
         return Outcome.of(
-                Workload.judged(cluster)
+                Workload.audited(cluster)
                         .flatMap(each -> each.ofContainers(
                                 container -> missing(
                                         each,
@@ -74,7 +74,7 @@ final class CapacityChecks {
     }
 
     private static Outcome quotas(Cluster cluster) {
-        Set<String> unlimited = Workload.judged(cluster)
+        Set<String> unlimited = Workload.audited(cluster)
                 .map(each -> each.item().namespace())
                 .collect(Collectors.toCollection(HashSet::new));
         cluster.all(AuditedResource.QUOTAS).forEach(quota -> unlimited.remove(quota.namespace()));
@@ -90,7 +90,7 @@ final class CapacityChecks {
 
     private static Outcome autoscalers(Cluster cluster) {
         List<ClusterObject> autoscalers =
-                cluster.judged(AuditedResource.AUTOSCALERS).toList();
+                cluster.audited(AuditedResource.AUTOSCALERS).toList();
         Optional<Workload> any = Workload.replicated(cluster).findFirst();
         if (autoscalers.isEmpty()) {
             return any.isEmpty()
@@ -114,7 +114,7 @@ final class CapacityChecks {
     }
 
     private static Outcome priorities(Cluster cluster) {
-        List<Workload> workloads = Workload.judged(cluster).toList();
+        List<Workload> workloads = Workload.audited(cluster).toList();
         if (workloads.isEmpty()) {
             return new Outcome.Passed("there are no workloads to prioritize");
         }

@@ -10,7 +10,7 @@ import java.util.function.Function;
 record Check(String id, String title, Function<Cluster, Outcome> check) {
 
     /** Creates a check that can only be answered manually. */
-    static Check question(String id, String title, String question, String command) {
+    static Check manual(String id, String title, String question, String command) {
         return new Check(id, title, _ -> new Outcome.Question(question, command));
     }
 }

@@ -21,8 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class Cluster {
 
-    private static final int PAGE = 500;
-    private static final int TRIES = 3;
+    private static final int PAGE_SIZE = 500;
+    private static final int MAX_ATTEMPTS = 3;
     private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
     private static final int EXPIRED = 410;
@@ -44,11 +44,11 @@ final class Cluster {
         }
     }
 
-    private final Function<String, RawApiClient.Answer> server;
+    private final Function<String, RawApiClient.ApiResponse> server;
     private final Set<String> excluded;
     private final Instant now;
-    private final Map<AuditedResource, Optional<List<ClusterObject>>> listed = new EnumMap<>(AuditedResource.class);
-    private final Map<AuditedResource, Unreadable> refused = new EnumMap<>(AuditedResource.class);
+    private final Map<AuditedResource, Optional<List<ClusterObject>>> listCache = new EnumMap<>(AuditedResource.class);
+    private final Map<AuditedResource, Unreadable> rejected = new EnumMap<>(AuditedResource.class);
     private final String version;
     private final boolean davit;
 
@@ -57,15 +57,15 @@ final class Cluster {
      * @param excluded namespaces to exclude from workload checks, in addition to the system namespaces
      * @throws ClientException if the server's version cannot be read
      */
-    Cluster(Function<String, RawApiClient.Answer> server, Set<String> excluded, Instant now) {
+    Cluster(Function<String, RawApiClient.ApiResponse> server, Set<String> excluded, Instant now) {
         this.server = server;
         this.excluded = Set.copyOf(excluded);
         this.now = now;
-        RawApiClient.Answer answer = get("/version");
-        this.version = answer.body().path("gitVersion").asString("");
-        this.davit = answer.body().path("compiler").asString("").startsWith("java");
-        if (!answer.ok() || ComponentVersion.of(version).isEmpty()) {
-            throw new ClientException("cannot read the cluster's version: " + answer.message());
+        RawApiClient.ApiResponse response = get("/version");
+        this.version = response.body().path("gitVersion").asString("");
+        this.davit = response.body().path("compiler").asString("").startsWith("java");
+        if (!response.ok() || ComponentVersion.of(version).isEmpty()) {
+            throw new ClientException("cannot read the cluster's version: " + response.message());
         }
     }
 
@@ -88,7 +88,7 @@ final class Cluster {
     }
 
     /** Returns whether workloads in this namespace are audited. */
-    boolean judges(String namespace) {
+    boolean isAudited(String namespace) {
         return !SYSTEM_NAMESPACES.contains(namespace) && !excluded.contains(namespace);
     }
 
@@ -96,27 +96,27 @@ final class Cluster {
      * @throws Unreadable if the list request is denied or fails
      */
     Stream<ClusterObject> all(AuditedResource resource) {
-        return listing(resource).orElse(List.of()).stream();
+        return tryList(resource).orElse(List.of()).stream();
     }
 
     /** Returns the objects in the audited namespaces. */
-    Stream<ClusterObject> judged(AuditedResource resource) {
-        return all(resource).filter(each -> judges(each.namespace()));
+    Stream<ClusterObject> audited(AuditedResource resource) {
+        return all(resource).filter(each -> isAudited(each.namespace()));
     }
 
     boolean serves(AuditedResource resource) {
-        return listing(resource).isPresent();
+        return tryList(resource).isPresent();
     }
 
-    private Optional<List<ClusterObject>> listing(AuditedResource resource) {
-        Unreadable earlier = refused.get(resource);
-        if (earlier != null) {
-            throw earlier;
+    private Optional<List<ClusterObject>> tryList(AuditedResource resource) {
+        Unreadable previous = rejected.get(resource);
+        if (previous != null) {
+            throw previous;
         }
         try {
-            return listed.computeIfAbsent(resource, this::list);
+            return listCache.computeIfAbsent(resource, this::list);
         } catch (Unreadable e) {
-            refused.put(resource, e);
+            rejected.put(resource, e);
             throw e;
         }
     }
@@ -124,10 +124,10 @@ final class Cluster {
     private Optional<List<ClusterObject>> list(AuditedResource resource) {
         List<ClusterObject> items = new ArrayList<>();
         String next = "";
-        for (int tries = 1; ; ) {
-            RawApiClient.Answer page = get(resource.path() + "?limit=" + PAGE
+        for (int attempts = 1; ; ) {
+            RawApiClient.ApiResponse page = get(resource.path() + "?limit=" + PAGE_SIZE
                     + (next.isEmpty() ? "" : "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8)));
-            if (page.code() == EXPIRED && tries++ < TRIES) {
+            if (page.code() == EXPIRED && attempts++ < MAX_ATTEMPTS) {
                 items.clear();
                 next = "";
                 continue;
@@ -136,13 +136,13 @@ final class Cluster {
                 return Optional.empty();
             }
             if (!page.ok()) {
-                throw new Unreadable(resource.qualified(), page.message());
+                throw new Unreadable(resource.qualifiedName(), page.message());
             }
             page.body()
                     .path("items")
                     .valueStream()
                     .map(each -> new ClusterObject(resource, each))
-                    .filter(Cluster::matters)
+                    .filter(Cluster::isRelevant)
                     .forEach(each -> items.add(slim(each)));
             next = page.body().at("/metadata/continue").asString("");
             if (next.isEmpty()) {
@@ -151,22 +151,22 @@ final class Cluster {
         }
     }
 
-    private RawApiClient.Answer get(String path) {
-        RawApiClient.Answer answer = server.apply(path);
-        if (answer.code() == UNAUTHORIZED) {
-            throw new ClientException("the server rejected the kubeconfig's credentials: " + answer.message());
+    private RawApiClient.ApiResponse get(String path) {
+        RawApiClient.ApiResponse response = server.apply(path);
+        if (response.code() == UNAUTHORIZED) {
+            throw new ClientException("the server rejected the kubeconfig's credentials: " + response.message());
         }
-        return answer;
+        return response;
     }
 
     /**
      * Filters out objects created from a pod template, which make up most of a large cluster. The template is audited
      * instead.
      */
-    private static boolean matters(ClusterObject clusterObject) {
+    private static boolean isRelevant(ClusterObject clusterObject) {
         return switch (clusterObject.resource()) {
-            case PODS -> clusterObject.namespace().equals("kube-system") || !Workload.isCopy(clusterObject);
-            case REPLICA_SETS, JOBS -> !Workload.isCopy(clusterObject);
+            case PODS -> clusterObject.namespace().equals("kube-system") || !Workload.isFromTemplate(clusterObject);
+            case REPLICA_SETS, JOBS -> !Workload.isFromTemplate(clusterObject);
             case LEASES -> clusterObject.namespace().equals("kube-system");
             default -> true;
         };

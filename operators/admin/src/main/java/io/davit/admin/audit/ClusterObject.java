@@ -53,18 +53,18 @@ record ClusterObject(AuditedResource resource, JsonNode json) {
 
     /** Returns a kubectl command for this object. The name is quoted, because role names may contain any character. */
     String kubectl(String verb) {
-        return "kubectl " + verb + " " + resource.qualified() + "/" + quoted(name()) + namespaceFlag();
+        return "kubectl " + verb + " " + resource.qualifiedName() + "/" + quote(name()) + namespaceFlag();
     }
 
     String namespaceFlag() {
-        return namespace().isEmpty() ? "" : " -n " + quoted(namespace());
+        return namespace().isEmpty() ? "" : " -n " + quote(namespace());
     }
 
     Finding finding(String message, String command) {
         return new Finding(this, message, command);
     }
 
-    static String quoted(String word) {
+    static String quote(String word) {
         return SHELL_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 

@@ -15,14 +15,14 @@ record ComponentVersion(int major, int minor, int patch) implements Comparable<C
 
     /** Parses versions such as {@code v1.33.4-eks-1} and {@code 3.5.21-0}. */
     static Optional<ComponentVersion> of(String text) {
-        Matcher found = VERSION.matcher(text);
-        if (!found.lookingAt()) {
+        Matcher matcher = VERSION.matcher(text);
+        if (!matcher.lookingAt()) {
             return Optional.empty();
         }
         return Optional.of(new ComponentVersion(
-                Integer.parseInt(found.group(1)),
-                Integer.parseInt(found.group(2)),
-                found.group(3) == null ? 0 : Integer.parseInt(found.group(3))));
+                Integer.parseInt(matcher.group(1)),
+                Integer.parseInt(matcher.group(2)),
+                matcher.group(3) == null ? 0 : Integer.parseInt(matcher.group(3))));
     }
 
     /** Returns the minor release, such as {@code 1.33}. */

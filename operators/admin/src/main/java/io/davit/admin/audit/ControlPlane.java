@@ -34,9 +34,9 @@ final class ControlPlane {
         List<String> words = Stream.concat(pod.each("/spec/containers/0/command"), pod.each("/spec/containers/0/args"))
                 .map(word -> word.asString(""))
                 .toList();
-        int alone = words.indexOf(flag);
-        if (alone >= 0 && alone + 1 < words.size()) {
-            return Optional.of(words.get(alone + 1));
+        int flagIndex = words.indexOf(flag);
+        if (flagIndex >= 0 && flagIndex + 1 < words.size()) {
+            return Optional.of(words.get(flagIndex + 1));
         }
         return words.stream()
                 .filter(word -> word.startsWith(flag + "="))

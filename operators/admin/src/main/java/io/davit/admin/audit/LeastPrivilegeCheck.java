@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class LeastPrivilegeCheck {
 
-    private static final Set<String> EVERYBODY =
+    private static final Set<String> PUBLIC_SUBJECTS =
             Set.of("system:anonymous", "system:unauthenticated", "system:authenticated", "system:serviceaccounts");
 
     private LeastPrivilegeCheck() {}
@@ -44,7 +44,7 @@ final class LeastPrivilegeCheck {
     }
 
     private static Stream<Finding> excess(Cluster cluster, ClusterObject binding, ClusterObject role) {
-        boolean everything = role.each("/rules")
+        boolean isWildcard = role.each("/rules")
                 .anyMatch(rule -> ClusterObject.has(rule.path("verbs"), "*")
                         && ClusterObject.has(rule.path("resources"), "*")
                         && ClusterObject.has(rule.path("apiGroups"), "*", ""));
@@ -52,15 +52,15 @@ final class LeastPrivilegeCheck {
         return binding.each("/subjects").flatMap(subject -> {
             String name = subject.path("name").asString("");
             String account = account(subject, binding);
-            if (account.isEmpty() && EVERYBODY.contains(name) && sensitive) {
+            if (account.isEmpty() && PUBLIC_SUBJECTS.contains(name) && sensitive) {
                 return Stream.of(binding.finding(
                         "lets " + name + " write objects or read Secrets through " + role.title(),
                         binding.kubectl("edit")));
             }
-            if (!account.isEmpty() && everything && cluster.judges(account.substring(0, account.indexOf('/')))) {
+            if (!account.isEmpty() && isWildcard && cluster.isAudited(account.substring(0, account.indexOf('/')))) {
                 return Stream.of(binding.finding(
                         "grants service account " + account + " full permissions through " + role.title(),
-                        "davit permissions compare " + ClusterObject.quoted(account) + " AUDIT_LOG"));
+                        "davit permissions compare " + ClusterObject.quote(account) + " AUDIT_LOG"));
             }
             return Stream.empty();
         });

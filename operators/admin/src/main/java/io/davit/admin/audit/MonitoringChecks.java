@@ -64,7 +64,7 @@ final class MonitoringChecks {
                         .map(rule -> rule.path("expr").asString("").toLowerCase(Locale.ROOT))
                         .anyMatch(expression -> Stream.of(words).anyMatch(expression::contains)))
                 .findFirst()
-                .<Outcome>map(found -> new Outcome.Passed("found " + found.title()))
+                .<Outcome>map(object -> new Outcome.Passed("found " + object.title()))
                 .orElseGet(() -> Outcome.failed("no PrometheusRule has an alert for " + subject, RULES));
     }
 }

@@ -38,7 +38,7 @@ final class NetworkChecks {
     private static Outcome cni(Cluster cluster) {
         List<ClusterObject> nodes = cluster.all(AuditedResource.NODES).toList();
         String plugin =
-                AddOn.CNI.in(cluster).map(found -> " (" + found.title() + ")").orElse("");
+                AddOn.CNI.in(cluster).map(object -> " (" + object.title() + ")").orElse("");
         return Outcome.of(
                 nodes.stream()
                         .flatMap(node -> node
@@ -117,7 +117,7 @@ final class NetworkChecks {
 
     private static Outcome ingress(Cluster cluster) {
         List<ClusterObject> ingresses =
-                cluster.judged(AuditedResource.INGRESSES).toList();
+                cluster.audited(AuditedResource.INGRESSES).toList();
         if (ingresses.isEmpty()) {
             return new Outcome.Question(
                     "There is no Ingress. Does external traffic use TLS?", "kubectl get services -A");
@@ -131,13 +131,13 @@ final class NetworkChecks {
     }
 
     private static Stream<Finding> withoutController(ClusterObject ingress, List<ClusterObject> classes) {
-        String wanted = ingress.text("/spec/ingressClassName");
+        String desired = ingress.text("/spec/ingressClassName");
         boolean served = !ingress.at("/status/loadBalancer/ingress").isEmpty()
                 || classes.stream()
-                        .anyMatch(each -> wanted.isEmpty()
+                        .anyMatch(each -> desired.isEmpty()
                                 ? each.text("/metadata/annotations/ingressclass.kubernetes.io~1is-default-class")
                                         .equals("true")
-                                : each.name().equals(wanted));
+                                : each.name().equals(desired));
         return served
                 ? Stream.empty()
                 : Stream.of(

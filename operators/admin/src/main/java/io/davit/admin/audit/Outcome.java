@@ -21,10 +21,10 @@ sealed interface Outcome {
     /** The user skipped the check. */
     record Skipped() implements Outcome {}
 
-    /** Returns a failure with the findings, or {@code otherwise} if there are none. */
-    static Outcome of(Stream<Finding> findings, Outcome otherwise) {
+    /** Returns a failure with the findings, or {@code fallback} if there are none. */
+    static Outcome of(Stream<Finding> findings, Outcome fallback) {
         List<Finding> all = findings.toList();
-        return all.isEmpty() ? otherwise : new Failed(all);
+        return all.isEmpty() ? fallback : new Failed(all);
     }
 
     static Outcome of(Stream<Finding> findings, String evidence) {

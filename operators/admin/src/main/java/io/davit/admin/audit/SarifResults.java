@@ -36,7 +36,7 @@ final class SarifResults {
                 : Stream.of(
                                 "cluster",
                                 clusterObject.namespace(),
-                                clusterObject.resource().qualified(),
+                                clusterObject.resource().qualifiedName(),
                                 clusterObject.name())
                         .filter(segment -> !segment.isEmpty());
         String message = finding.text() + "\nCommand: " + finding.command();

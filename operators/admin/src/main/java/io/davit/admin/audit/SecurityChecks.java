@@ -33,7 +33,7 @@ final class SecurityChecks {
                 .filter(policy -> ClusterObject.has(policy.at("/spec/policyTypes"), "Ingress"))
                 .collect(Collectors.groupingBy(ClusterObject::namespace));
         return Outcome.of(
-                Workload.judged(cluster)
+                Workload.audited(cluster)
                         .filter(each -> policies.getOrDefault(each.item().namespace(), List.of()).stream()
                                 .noneMatch(policy -> each.isSelectedBy(policy, "/spec/podSelector")))
                         .map(each -> each.item()
@@ -46,7 +46,7 @@ final class SecurityChecks {
 
     private static Outcome securityContexts(Cluster cluster) {
         return Outcome.of(
-                Workload.judged(cluster)
+                Workload.audited(cluster)
                         .flatMap(each -> each.ofContainers(
                                 container -> risks(each.pod(), container.path("securityContext")),
                                 _ -> each.item().kubectl("edit"))),
@@ -104,7 +104,7 @@ final class SecurityChecks {
                                 + " upgrade one minor version at a time, to " + MAINTAINED.line() + " or later",
                         "kubeadm upgrade plan"))
                 : Stream.empty();
-        Stream<Finding> images = Workload.judged(cluster)
+        Stream<Finding> images = Workload.audited(cluster)
                 .flatMap(each -> each.ofContainers(
                         container -> ImageReference.of(container.path("image").asString(""))
                                         .version()
@@ -122,7 +122,7 @@ final class SecurityChecks {
 
     private static Outcome admissionControl(Cluster cluster) {
         Set<String> used =
-                Workload.judged(cluster).map(each -> each.item().namespace()).collect(Collectors.toSet());
+                Workload.audited(cluster).map(each -> each.item().namespace()).collect(Collectors.toSet());
         Stream<Finding> open = checksPods(cluster)
                 ? Stream.empty()
                 : cluster.all(AuditedResource.NAMESPACES)
@@ -143,7 +143,7 @@ final class SecurityChecks {
     }
 
     private static boolean checksPods(Cluster cluster) {
-        Predicate<JsonNode> aboutPods = rule -> ClusterObject.has(rule.path("resources"), "pods", "*", "*/*")
+        Predicate<JsonNode> matchesPods = rule -> ClusterObject.has(rule.path("resources"), "pods", "*", "*/*")
                 && ClusterObject.has(rule.path("apiGroups"), "", "*")
                 && ClusterObject.has(rule.path("operations"), "CREATE", "*");
         Set<String> enforced = cluster.all(AuditedResource.POLICY_BINDINGS)
@@ -153,10 +153,10 @@ final class SecurityChecks {
         return cluster.all(AuditedResource.POLICIES)
                         .filter(policy -> enforced.contains(policy.name()))
                         .flatMap(policy -> policy.each("/spec/matchConstraints/resourceRules"))
-                        .anyMatch(aboutPods)
+                        .anyMatch(matchesPods)
                 || cluster.all(AuditedResource.WEBHOOKS)
                         .flatMap(configuration -> configuration.each("/webhooks"))
                         .flatMap(webhook -> webhook.path("rules").valueStream())
-                        .anyMatch(aboutPods);
+                        .anyMatch(matchesPods);
     }
 }

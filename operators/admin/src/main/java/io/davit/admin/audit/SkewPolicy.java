@@ -25,7 +25,7 @@ final class SkewPolicy {
                 : Optional.empty();
     }
 
-    static Optional<String> ofProxyBeside(ComponentVersion proxy, ComponentVersion kubelet) {
+    static Optional<String> ofProxyAndKubelet(ComponentVersion proxy, ComponentVersion kubelet) {
         return Math.abs(proxy.minor() - kubelet.minor()) > allowedSkew(proxy)
                 ? Optional.of(proxy + " is more than " + allowedSkew(proxy) + " minor versions from its node's kubelet "
                         + kubelet)
@@ -53,16 +53,16 @@ final class SkewPolicy {
 
     /** Checks etcd. Since 1.31, kubeadm requires 3.5.11 for its health checks. */
     static Optional<String> ofEtcd(ComponentVersion etcd, ComponentVersion kubernetes) {
-        ComponentVersion least = kubernetes.minor() >= 31
+        ComponentVersion min = kubernetes.minor() >= 31
                 ? new ComponentVersion(3, 5, 11)
                 : kubernetes.minor() >= 22 ? new ComponentVersion(3, 5, 0) : new ComponentVersion(3, 4, 13);
-        return atLeast("etcd", etcd, least, kubernetes);
+        return atLeast("etcd", etcd, min, kubernetes);
     }
 
     /** @param runtime as a node reports it: {@code containerd}, {@code cri-o} or {@code docker} */
     static Optional<String> ofRuntime(String runtime, ComponentVersion version, ComponentVersion kubelet) {
         return switch (runtime) {
-            case "containerd" -> atLeast(runtime, version, leastContainerd(kubelet.minor()), kubelet);
+            case "containerd" -> atLeast(runtime, version, minContainerd(kubelet.minor()), kubelet);
             case "cri-o" -> atLeast(runtime, version, new ComponentVersion(1, kubelet.minor(), 0), kubelet);
             default ->
                 kubelet.minor() >= 24
@@ -72,7 +72,7 @@ final class SkewPolicy {
         };
     }
 
-    private static ComponentVersion leastContainerd(int minor) {
+    private static ComponentVersion minContainerd(int minor) {
         return switch (Math.clamp(minor, 21, 36)) {
             case 21 -> new ComponentVersion(1, 4, 0);
             case 22, 23 -> new ComponentVersion(1, 5, 0);
@@ -88,10 +88,10 @@ final class SkewPolicy {
     }
 
     private static Optional<String> atLeast(
-            String name, ComponentVersion version, ComponentVersion least, ComponentVersion kubernetes) {
-        return version.isBefore(least)
-                ? Optional.of(name + " " + version + " is too old: Kubernetes " + kubernetes.line() + " requires "
-                        + least + " or later")
+            String name, ComponentVersion version, ComponentVersion min, ComponentVersion kubernetes) {
+        return version.isBefore(min)
+                ? Optional.of(name + " " + version + " is too old: Kubernetes " + kubernetes.line() + " requires " + min
+                        + " or later")
                 : Optional.empty();
     }
 }

@@ -14,7 +14,7 @@ final class StorageChecks {
             new Check("storage-fit", "Storage suited to the workload", StorageChecks::fit),
             new Check("storage-classes", "StorageClasses, including a default", StorageChecks::classes),
             new Check("volume-backups", "Backups of volumes", BackupChecks::volumes),
-            Check.question(
+            Check.manual(
                     "storage-performance",
                     "Storage performance was tested",
                     "Have latency and throughput been measured for each StorageClass and for etcd's disks?",
@@ -31,21 +31,21 @@ final class StorageChecks {
         Set<String> classes = cluster.all(AuditedResource.STORAGE_CLASSES)
                 .map(ClusterObject::name)
                 .collect(Collectors.toSet());
-        Stream<Finding> claims = cluster.judged(AuditedResource.CLAIMS).flatMap(claim -> {
-            String wanted = claim.text("/spec/storageClassName");
+        Stream<Finding> claims = cluster.audited(AuditedResource.CLAIMS).flatMap(claim -> {
+            String desired = claim.text("/spec/storageClassName");
             String phase = claim.text("/status/phase");
             if (phase.equals("Lost")) {
                 return Stream.of(claim.finding("has lost its volume", claim.kubectl("describe")));
             }
-            return !phase.equals("Bound") && !wanted.isEmpty() && !classes.contains(wanted)
+            return !phase.equals("Bound") && !desired.isEmpty() && !classes.contains(desired)
                     ? Stream.of(claim.finding(
-                            "is waiting for StorageClass " + wanted + ", which does not exist",
+                            "is waiting for StorageClass " + desired + ", which does not exist",
                             "kubectl get storageclasses"))
                     : Stream.empty();
         });
         Stream<Finding> volumes = cluster.all(AuditedResource.VOLUMES)
                 .filter(volume -> volume.at("/spec/hostPath").isObject()
-                        && cluster.judges(volume.text("/spec/claimRef/namespace")))
+                        && cluster.isAudited(volume.text("/spec/claimRef/namespace")))
                 .map(volume ->
                         volume.finding("is a hostPath, whose data is lost with its node", volume.kubectl("describe")));
         return Outcome.of(

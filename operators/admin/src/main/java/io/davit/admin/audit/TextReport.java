@@ -12,7 +12,7 @@ final class TextReport {
 
     private TextReport() {}
 
-    static List<String> lines(String server, String version, List<CheckResult> results, int most) {
+    static List<String> lines(String server, String version, List<CheckResult> results, int max) {
         List<String> lines = new ArrayList<>(List.of("Audit of " + server + ", Kubernetes " + version));
         String area = "";
         for (CheckResult result : results) {
@@ -23,14 +23,14 @@ final class TextReport {
                 area = result.area();
                 lines.addAll(List.of("", area));
             }
-            add(lines, result, most);
+            add(lines, result, max);
         }
         List<CheckResult> questions = results.stream()
                 .filter(each -> each.outcome() instanceof Outcome.Question)
                 .toList();
         if (!questions.isEmpty()) {
             lines.addAll(List.of("", "Manual checks"));
-            questions.forEach(question -> add(lines, question, most));
+            questions.forEach(request -> add(lines, request, max));
         }
         Function<String, Long> count = status -> results.stream()
                 .filter(each -> each.outcome().status().equals(status))
@@ -46,7 +46,7 @@ final class TextReport {
         return lines;
     }
 
-    private static void add(List<String> lines, CheckResult result, int most) {
+    private static void add(List<String> lines, CheckResult result, int max) {
         lines.add("  %-8s %s (%s)"
                 .formatted(
                         result.outcome().status().toUpperCase(Locale.ROOT),
@@ -57,12 +57,12 @@ final class TextReport {
             lines.add(INDENT + result.message());
             result.command().ifPresent(command -> lines.add(INDENT + "  $ " + command));
         }
-        findings.stream().limit(most).forEach(finding -> {
+        findings.stream().limit(max).forEach(finding -> {
             lines.add(INDENT + finding.text());
             lines.add(INDENT + "  $ " + finding.command());
         });
-        if (findings.size() > most) {
-            lines.add(INDENT + "and " + (findings.size() - most) + " more; --all shows them");
+        if (findings.size() > max) {
+            lines.add(INDENT + "and " + (findings.size() - max) + " more; --all shows them");
         }
     }
 }

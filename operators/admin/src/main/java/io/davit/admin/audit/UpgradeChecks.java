@@ -10,12 +10,12 @@ import tools.jackson.databind.JsonNode;
 final class UpgradeChecks {
 
     static final List<Check> POINTS = List.of(
-            Check.question(
+            Check.manual(
                     "upgrade-plan",
                     "An upgrade plan",
                     "Is there a plan to upgrade one minor version at a time, control plane first?",
                     "kubeadm upgrade plan"),
-            Check.question(
+            Check.manual(
                     "upgrade-trial",
                     "Upgrades are rehearsed in a test environment",
                     "Is each upgrade rehearsed on a test cluster, and are deprecated APIs still in use?",
@@ -46,11 +46,11 @@ final class UpgradeChecks {
                                 "kubectl create poddisruptionbudget "
                                         + each.item().name() + each.item().namespaceFlag()
                                         + " --max-unavailable=1 --selector="
-                                        + ClusterObject.quoted(
+                                        + ClusterObject.quote(
                                                 LabelSelector.of(each.item().at("/spec/selector"))
                                                         .toString())));
         Stream<Finding> blocking = budgets.stream()
-                .filter(budget -> allowsNothing(
+                .filter(budget -> allowsNoDisruption(
                         budget,
                         workloads.stream()
                                 .filter(each -> each.isSelectedBy(budget, "/spec/selector"))
@@ -63,14 +63,15 @@ final class UpgradeChecks {
                 "every replicated workload has a PodDisruptionBudget, and none blocks a drain");
     }
 
-    private static boolean allowsNothing(ClusterObject budget, int replicas) {
-        JsonNode least = budget.at("/spec/minAvailable");
-        String text = least.asString("");
+    private static boolean allowsNoDisruption(ClusterObject budget, int replicas) {
+        JsonNode min = budget.at("/spec/minAvailable");
+        String text = min.asString("");
         // A percentage is rounded up.
-        long needed = text.endsWith("%")
+        long required = text.endsWith("%")
                 ? Math.ceilDiv(Long.parseLong(text.substring(0, text.length() - 1)) * replicas, 100)
-                : least.asLong(0);
-        return replicas > 0 && (needed >= replicas || Set.of("0", "0%").contains(budget.text("/spec/maxUnavailable")));
+                : min.asLong(0);
+        return replicas > 0
+                && (required >= replicas || Set.of("0", "0%").contains(budget.text("/spec/maxUnavailable")));
     }
 
     private static Outcome rollback(Cluster cluster) {

@@ -50,7 +50,7 @@ final class VersionChecks {
                 .flatMap(component -> ControlPlane.pods(cluster, component).stream())
                 .toList();
         List<ComponentVersion> versions = apiServers(cluster);
-        return judge(
+        return evaluate(
                 pods,
                 VersionChecks::ofImage,
                 (pod, version) -> SkewPolicy.ofControlPlane(
@@ -64,11 +64,11 @@ final class VersionChecks {
 
     private static Outcome kubelets(Cluster cluster) {
         List<ComponentVersion> servers = apiServers(cluster);
-        return judge(
+        return evaluate(
                 cluster.all(AuditedResource.NODES).toList(),
                 VersionChecks::ofKubelet,
                 (_, version) -> SkewPolicy.ofNodeAgent(version, servers.getFirst(), servers.getLast())
-                        .map(wrong -> "kubelet " + wrong),
+                        .map(problem -> "kubelet " + problem),
                 "kubeadm upgrade node",
                 new Outcome.Question(
                         "Not every kubelet reports a version. Is each at most 3 minor versions older than the API server?",
@@ -80,12 +80,12 @@ final class VersionChecks {
         Map<String, ComponentVersion> kubelets = new HashMap<>();
         cluster.all(AuditedResource.NODES)
                 .forEach(node -> ofKubelet(node).ifPresent(version -> kubelets.put(node.name(), version)));
-        return judge(
+        return evaluate(
                 ControlPlane.pods(cluster, "kube-proxy"),
                 VersionChecks::ofImage,
                 (pod, version) -> SkewPolicy.ofNodeAgent(version, servers.getFirst(), servers.getLast())
                         .or(() -> Optional.ofNullable(kubelets.get(pod.text("/spec/nodeName")))
-                                .flatMap(kubelet -> SkewPolicy.ofProxyBeside(version, kubelet))),
+                                .flatMap(kubelet -> SkewPolicy.ofProxyAndKubelet(version, kubelet))),
                 "kubectl set image daemonset/kube-proxy -n kube-system kube-proxy=IMAGE:v" + servers.getFirst(),
                 new Outcome.Question(
                         "If kube-proxy runs, is it at most 3 minor versions older than the API server?",
@@ -94,7 +94,7 @@ final class VersionChecks {
 
     private static Outcome etcd(Cluster cluster) {
         ComponentVersion newest = apiServers(cluster).getLast();
-        return judge(
+        return evaluate(
                 ControlPlane.pods(cluster, "etcd"),
                 VersionChecks::ofImage,
                 (_, version) -> SkewPolicy.ofEtcd(version, newest),
@@ -108,7 +108,7 @@ final class VersionChecks {
     private static Outcome runtimes(Cluster cluster) {
         Function<ClusterObject, String[]> runtime =
                 node -> node.text("/status/nodeInfo/containerRuntimeVersion").split("://", 2);
-        return judge(
+        return evaluate(
                 cluster.all(AuditedResource.NODES).toList(),
                 node -> Optional.of(runtime.apply(node))
                         .filter(parts -> parts.length == 2 && RUNTIMES.contains(parts[0]))
@@ -121,7 +121,7 @@ final class VersionChecks {
                         NODES));
     }
 
-    private static Outcome judge(
+    private static Outcome evaluate(
             List<ClusterObject> components,
             Function<ClusterObject, Optional<ComponentVersion>> version,
             BiFunction<ClusterObject, ComponentVersion, Optional<String>> rule,
@@ -140,7 +140,7 @@ final class VersionChecks {
                         .flatMap(each -> version
                                 .apply(each)
                                 .flatMap(componentVersion -> rule.apply(each, componentVersion))
-                                .map(wrong -> each.finding(wrong, command))
+                                .map(problem -> each.finding(problem, command))
                                 .stream()),
                 seen ? new Outcome.Passed(found) : unseen);
     }

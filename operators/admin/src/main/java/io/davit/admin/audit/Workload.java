@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 /** A workload resource with its pod template, or a standalone pod. */
 record Workload(ClusterObject item, JsonNode template) {
 
-    private static final Set<String> WITH_TEMPLATE =
+    private static final Set<String> TEMPLATE_KINDS =
             Set.of("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob");
 
     /** Returns the workloads in all namespaces, excluding finished pods and Jobs. */
@@ -26,20 +26,20 @@ record Workload(ClusterObject item, JsonNode template) {
                 AuditedResource.PODS);
     }
 
-    static Stream<Workload> judged(Cluster cluster) {
-        return all(cluster).filter(each -> cluster.judges(each.item.namespace()));
+    static Stream<Workload> audited(Cluster cluster) {
+        return all(cluster).filter(each -> cluster.isAudited(each.item.namespace()));
     }
 
     /** Returns the audited Deployments and StatefulSets that are not scaled to zero. */
     static Stream<Workload> replicated(Cluster cluster) {
         return of(cluster, AuditedResource.DEPLOYMENTS, AuditedResource.STATEFUL_SETS)
-                .filter(each -> cluster.judges(each.item.namespace()) && each.replicas() > 0);
+                .filter(each -> cluster.isAudited(each.item.namespace()) && each.replicas() > 0);
     }
 
     static Stream<Workload> of(Cluster cluster, AuditedResource... resources) {
         return Stream.of(resources)
                 .flatMap(cluster::all)
-                .filter(each -> !isCopy(each) && !isOver(each))
+                .filter(each -> !isFromTemplate(each) && !isFinished(each))
                 .map(each -> new Workload(
                         each,
                         switch (each.resource()) {
@@ -50,16 +50,16 @@ record Workload(ClusterObject item, JsonNode template) {
     }
 
     /** Returns whether the object was created from another workload's template. */
-    static boolean isCopy(ClusterObject clusterObject) {
+    static boolean isFromTemplate(ClusterObject clusterObject) {
         return clusterObject
                 .each("/metadata/ownerReferences")
                 .anyMatch(owner -> owner.path("controller").asBoolean(false)
                         && Set.of("apps/v1", "batch/v1")
                                 .contains(owner.path("apiVersion").asString(""))
-                        && WITH_TEMPLATE.contains(owner.path("kind").asString("")));
+                        && TEMPLATE_KINDS.contains(owner.path("kind").asString("")));
     }
 
-    private static boolean isOver(ClusterObject clusterObject) {
+    private static boolean isFinished(ClusterObject clusterObject) {
         return switch (clusterObject.resource()) {
             case PODS -> Set.of("Succeeded", "Failed").contains(clusterObject.text("/status/phase"));
             case JOBS ->
@@ -92,14 +92,15 @@ record Workload(ClusterObject item, JsonNode template) {
                 && LabelSelector.of(other.at(pointer)).matches(ClusterObject.strings(template.at("/metadata/labels")));
     }
 
-    /** Returns a finding for each container for which {@code complaints} reports problems. */
-    Stream<Finding> ofContainers(Function<JsonNode, List<String>> complaints, Function<String, String> command) {
+    /** Returns a finding for each container for which {@code errors} reports problems. */
+    Stream<Finding> ofContainers(Function<JsonNode, List<String>> errors, Function<String, String> command) {
         return containers().flatMap(container -> {
             String name = container.path("name").asString("");
-            List<String> said = complaints.apply(container);
-            return said.isEmpty()
+            List<String> messages = errors.apply(container);
+            return messages.isEmpty()
                     ? Stream.empty()
-                    : Stream.of(item.finding("container " + name + " " + String.join(", ", said), command.apply(name)));
+                    : Stream.of(
+                            item.finding("container " + name + " " + String.join(", ", messages), command.apply(name)));
         });
     }
 }

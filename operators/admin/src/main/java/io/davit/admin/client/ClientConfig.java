@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * A server's address and a user's credentials at one time. Those from a kubeconfig can be {@linkplain #refreshed
  * refreshed}.
  *
- * @param authorities the trusted CA certificates; empty for the JDK's trust store
+ * @param caCertificates the trusted CA certificates; empty for the JDK's trust store
  * @param insecure whether to skip server certificate verification
  * @param token the bearer token, or empty
  * @param namespace the context's namespace, or {@code default}
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClientConfig(
         URI server,
-        List<X509Certificate> authorities,
+        List<X509Certificate> caCertificates,
         boolean insecure,
         @Nullable Credential credential,
         String token,
@@ -45,17 +45,17 @@ public record ClientConfig(
     public record Origin(KubeconfigContext context, UserCredentials credentials) {}
 
     public ClientConfig {
-        authorities = List.copyOf(authorities);
+        caCertificates = List.copyOf(caCertificates);
     }
 
     public ClientConfig(
             URI server,
-            List<X509Certificate> authorities,
+            List<X509Certificate> caCertificates,
             boolean insecure,
             @Nullable Credential credential,
             String token,
             String namespace) {
-        this(server, authorities, insecure, credential, token, namespace, null);
+        this(server, caCertificates, insecure, credential, token, namespace, null);
     }
 
     /**
@@ -108,12 +108,12 @@ public record ClientConfig(
         if (origin == null) {
             return this;
         }
-        UserCredentials now = Kubeconfigs.reading(origin.context()::credentials);
+        UserCredentials now = Kubeconfigs.translateErrors(origin.context()::credentials);
         return now.equals(origin.credentials())
                 ? this
                 : new ClientConfig(
                         server,
-                        authorities,
+                        caCertificates,
                         insecure,
                         Kubeconfigs.certificate(now, origin.context().user()),
                         now.token(),
@@ -126,7 +126,7 @@ public record ClientConfig(
         KubeconfigContext context = origin == null ? null : origin.context().withToken(bearerToken);
         return new ClientConfig(
                 server,
-                authorities,
+                caCertificates,
                 insecure,
                 null,
                 bearerToken,
@@ -135,9 +135,9 @@ public record ClientConfig(
     }
 
     /** Reports a 401 response, so that {@link #refreshed} obtains new credentials. Does not block. */
-    public void rejected() {
+    public void onUnauthorized() {
         if (origin != null) {
-            origin.context().rejected(origin.credentials());
+            origin.context().onUnauthorized(origin.credentials());
         }
     }
 
@@ -165,13 +165,13 @@ public record ClientConfig(
 
     /** Returns a context with the CAs and the client certificate, but without the {@link #serverName}. */
     public SSLContext tls() {
-        return insecure ? ClientTls.trustingAnybody(credential) : ClientTls.trusting(authorities, credential);
+        return insecure ? ClientTls.trustingAnybody(credential) : ClientTls.trusting(caCertificates, credential);
     }
 
     /** Returns the configuration for fabric8's client. */
     public Config fabric8() {
         if (origin != null) {
-            return Kubeconfigs.reading(() -> origin.context().config(_ -> {}));
+            return Kubeconfigs.translateErrors(() -> origin.context().config(_ -> {}));
         }
         Config config = connection();
         if (!token.isEmpty()) {
@@ -186,8 +186,8 @@ public record ClientConfig(
                 .withMasterUrl(server.toString())
                 .withTrustCerts(insecure)
                 .withDisableHostnameVerification(insecure);
-        if (!authorities.isEmpty()) {
-            builder.withCaCertData(base64(Pem.certificates(authorities)));
+        if (!caCertificates.isEmpty()) {
+            builder.withCaCertData(base64(Pem.certificates(caCertificates)));
         }
         if (credential != null) {
             builder.withClientCertData(base64(credential.certificatePem()))

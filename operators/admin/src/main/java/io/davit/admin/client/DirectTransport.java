@@ -17,13 +17,13 @@ final class DirectTransport implements Transport {
 
     /** @param tls null for plain HTTP */
     DirectTransport(@Nullable SSLContext tls) {
-        HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(PATIENCE);
+        HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(TIMEOUT);
         this.client = (tls == null ? builder : builder.sslContext(tls)).build();
     }
 
     @Override
     public Response send(Request request) throws IOException, InterruptedException {
-        HttpRequest.Builder builder = HttpRequest.newBuilder(request.url()).timeout(PATIENCE);
+        HttpRequest.Builder builder = HttpRequest.newBuilder(request.url()).timeout(TIMEOUT);
         request.headers().forEach((name, values) -> values.forEach(value -> builder.header(name, value)));
         Body body = request.body();
         if (body != null) {

@@ -33,7 +33,7 @@ public final class Kubeconfigs {
      * @param as the user to impersonate instead of the kubeconfig's {@code as}, or empty
      */
     public static ClientConfig forUser(List<Path> files, @Nullable String context, String as, Clock clock) {
-        return reading(() -> {
+        return translateErrors(() -> {
             KubeconfigFiles merged = read(files);
             return config(merged, merged.context(context, as, clock));
         });
@@ -41,14 +41,14 @@ public final class Kubeconfigs {
 
     /** Like {@link #forUser}, but reads no credentials and runs no credential plugin. */
     public static ClientConfig withoutCredentials(List<Path> files, @Nullable String context, String as) {
-        return reading(() -> {
+        return translateErrors(() -> {
             KubeconfigFiles merged = read(files);
             return config(merged, merged.context(context, as, Clock.systemUTC()).withToken(""));
         });
     }
 
     static ClientConfig forServer(Path file) {
-        return reading(() -> {
+        return translateErrors(() -> {
             KubeconfigFiles one = read(List.of(file));
             KubeconfigContext context = one.context(null, "", Clock.systemUTC());
             requireNoPlugin(context.user());
@@ -64,7 +64,7 @@ public final class Kubeconfigs {
      * *}, unless another user has that name.
      */
     public static Map<String, WebhookUsers.User> webhookUsers(Path file) {
-        return reading(() -> {
+        return translateErrors(() -> {
             KubeconfigFiles one = read(List.of(file));
             Map<String, WebhookUsers.User> users = new HashMap<>();
             one.users().forEach((name, user) -> {
@@ -89,11 +89,11 @@ public final class Kubeconfigs {
     private static ClientConfig config(KubeconfigFiles files, KubeconfigContext context) {
         requireNoAuthProvider(context.user());
         KubeconfigCluster cluster = context.cluster();
-        List<X509Certificate> authorities = authorities(cluster, files);
+        List<X509Certificate> caCertificates = caCertificates(cluster, files);
         UserCredentials credentials = context.credentials();
         return new ClientConfig(
                 cluster.server(),
-                authorities,
+                caCertificates,
                 cluster.insecure(),
                 certificate(credentials, context.user()),
                 credentials.token(),
@@ -117,8 +117,8 @@ public final class Kubeconfigs {
         }
     }
 
-    private static List<X509Certificate> authorities(KubeconfigCluster cluster, KubeconfigFiles files) {
-        String pem = cluster.authorities();
+    private static List<X509Certificate> caCertificates(KubeconfigCluster cluster, KubeconfigFiles files) {
+        String pem = cluster.caCertificates();
         try {
             return pem.isEmpty() ? List.of() : Pem.certificates(pem.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
@@ -140,7 +140,7 @@ public final class Kubeconfigs {
         }
     }
 
-    static <T> T reading(Supplier<T> step) {
+    static <T> T translateErrors(Supplier<T> step) {
         try {
             return step.get();
         } catch (KubeconfigException e) {

@@ -59,7 +59,7 @@ public final class RawApiClient implements AutoCloseable {
     }
 
     /** A response. The body is a JSON object for every status code. */
-    public record Answer(int code, ObjectNode body) {
+    public record ApiResponse(int code, ObjectNode body) {
 
         public boolean ok() {
             return code == 200;
@@ -78,41 +78,41 @@ public final class RawApiClient implements AutoCloseable {
     /**
      * @throws ClientException if no response is received
      */
-    public Answer get(String path, String accept) {
-        return answer(send("GET", path, accept, null));
+    public ApiResponse get(String path, String accept) {
+        return readResponse(send("GET", path, accept, null));
     }
 
-    public Answer get(String path) {
+    public ApiResponse get(String path) {
         return get(path, JSON);
     }
 
     /** Creates or updates the object with server-side apply. */
-    public Answer apply(String path, ObjectNode object) {
+    public ApiResponse apply(String path, ObjectNode object) {
         Body body = new Body("application/apply-patch+yaml", Json.text(object));
-        return answer(send("PATCH", path + "?fieldManager=davit&force=true", JSON, body));
+        return readResponse(send("PATCH", path + "?fieldManager=davit&force=true", JSON, body));
     }
 
     /** Sends a POST request without a body. */
-    public Answer post(String path) {
-        return answer(send("POST", path, JSON, null));
+    public ApiResponse post(String path) {
+        return readResponse(send("POST", path, JSON, null));
     }
 
     /** Creates an object in the collection at the path. */
-    public Answer create(String path, ObjectNode object) {
-        return answer(send("POST", path + "?fieldManager=davit", JSON, new Body(JSON, Json.text(object))));
+    public ApiResponse create(String path, ObjectNode object) {
+        return readResponse(send("POST", path + "?fieldManager=davit", JSON, new Body(JSON, Json.text(object))));
     }
 
-    private Answer answer(Response response) {
+    private ApiResponse readResponse(Response response) {
         try (InputStream in = response.body()) {
             if (Json.parse(in.readAllBytes()) instanceof ObjectNode body) {
-                return new Answer(response.code(), body);
+                return new ApiResponse(response.code(), body);
             }
         } catch (IOException e) {
             throw failure(e);
         } catch (ApiException e) {
             if (response.code() == NOT_FOUND) {
                 // API servers respond like this for API groups that they do not serve
-                return new Answer(
+                return new ApiResponse(
                         NOT_FOUND, Json.object().put("message", "the server could not find the requested resource"));
             }
         }
@@ -132,9 +132,9 @@ public final class RawApiClient implements AutoCloseable {
         if (response.code() == 200) {
             return response.body();
         }
-        try (InputStream refusal = response.body()) {
+        try (InputStream rejection = response.body()) {
             throw new ClientException(server() + " answered " + response.code() + ": "
-                    + Json.parse(refusal.readAllBytes()).path("message").asString(""));
+                    + Json.parse(rejection.readAllBytes()).path("message").asString(""));
         } catch (IOException | ApiException e) {
             throw withoutJson(response.code());
         }
@@ -149,13 +149,13 @@ public final class RawApiClient implements AutoCloseable {
         boolean reauthenticated = false;
         try {
             for (int retries = 0; ; retries++) {
-                ClientConfig used = refreshed();
+                ClientConfig used = refreshConfig();
                 Response response = transport(used).send(request(used, method, path, accept, body));
                 Optional<Duration> delay = retries < MAX_RETRIES ? delay(response) : Optional.empty();
                 if (response.code() == UNAUTHORIZED && !reauthenticated) {
                     reauthenticated = true;
-                    used.rejected();
-                    delay = refreshed().equals(used) ? Optional.empty() : Optional.of(Duration.ZERO);
+                    used.onUnauthorized();
+                    delay = refreshConfig().equals(used) ? Optional.empty() : Optional.of(Duration.ZERO);
                 }
                 if (delay.isEmpty()) {
                     return response;
@@ -171,7 +171,7 @@ public final class RawApiClient implements AutoCloseable {
         }
     }
 
-    private ClientConfig refreshed() {
+    private ClientConfig refreshConfig() {
         ClientConfig now = clientConfig.refreshed();
         clientConfig = now;
         return now;
@@ -196,7 +196,7 @@ public final class RawApiClient implements AutoCloseable {
         return Optional.of(response.retryAfter().strip())
                 .filter(seconds -> response.code() == TOO_MANY_REQUESTS && seconds.matches("[0-9]{1,9}"))
                 .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
-                .filter(delay -> delay.compareTo(Transport.PATIENCE) <= 0);
+                .filter(delay -> delay.compareTo(Transport.TIMEOUT) <= 0);
     }
 
     private ClientException failure(IOException e) {
@@ -206,7 +206,7 @@ public final class RawApiClient implements AutoCloseable {
                 "TLS handshake with " + server() + " failed: does the kubeconfig belong to this server? ("
                         + e.getMessage() + ")";
             case HttpTimeoutException _ ->
-                "no response from " + server() + " within " + Transport.PATIENCE.toSeconds() + " seconds";
+                "no response from " + server() + " within " + Transport.TIMEOUT.toSeconds() + " seconds";
             case ConnectException _
             when proxy != null ->
                 "cannot reach " + server() + " through the proxy " + proxy.getHost() + ":" + proxy.getPort() + ": "

@@ -41,7 +41,7 @@ final class RoutedTransport implements Transport {
         BodySubscriber<InputStream> stream = BodySubscribers.ofInputStream();
         try {
             HttpResponse<AsyncBody> response = client.consumeBytes(builder.build(), (bytes, _) -> stream.onNext(bytes))
-                    .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             connect(response.body(), stream);
             return new Response(
                     response.code(),

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 sealed interface Transport extends AutoCloseable permits DirectTransport, RoutedTransport {
 
     /** How long to wait for a connection, and for the headers of a response. */
-    Duration PATIENCE = Duration.ofSeconds(30);
+    Duration TIMEOUT = Duration.ofSeconds(30);
 
     record Request(
             String method,

@@ -43,8 +43,8 @@ record Author(String manager, String operation, String subresource, String time)
                     .orElseThrow();
         }
         return now.stream()
-                .filter(entry -> owned(entry, changes) > 0)
-                .max(Comparator.<JsonNode>comparingLong(entry -> owned(entry, changes))
+                .filter(entry -> countOwned(entry, changes) > 0)
+                .max(Comparator.<JsonNode>comparingLong(entry -> countOwned(entry, changes))
                         .thenComparing(entry -> text(entry, "time")))
                 .map(Author::of)
                 .orElse(null);
@@ -67,7 +67,7 @@ record Author(String manager, String operation, String subresource, String time)
                 .allMatch(field -> text(entry, field).equals(text(other, field)));
     }
 
-    private static long owned(JsonNode entry, List<FieldChange> changes) {
+    private static long countOwned(JsonNode entry, List<FieldChange> changes) {
         return changes.stream()
                 .filter(change -> change.after() != null && owns(entry.path("fieldsV1"), change.path()))
                 .count();
@@ -90,11 +90,11 @@ record Author(String manager, String operation, String subresource, String time)
         return switch (fieldPathSegment) {
             case FieldPathSegment.Member member -> fields.path("f:" + member.name());
             case FieldPathSegment.Index index -> fields.path("i:" + index.at());
-            case FieldPathSegment.Keyed keyed -> keyed(fields, keyed.element());
+            case FieldPathSegment.Keyed keyed -> fieldsOfElement(fields, keyed.element());
         };
     }
 
-    private static JsonNode keyed(JsonNode fields, ObjectNode element) {
+    private static JsonNode fieldsOfElement(JsonNode fields, ObjectNode element) {
         for (Map.Entry<String, JsonNode> field : fields.properties()) {
             if (field.getKey().startsWith("k:")
                     && hasKeys(element, field.getKey().substring(2))) {

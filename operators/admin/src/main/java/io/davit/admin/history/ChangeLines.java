@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ChangeLines {
 
-    private static final int LONGEST = 100;
+    private static final int MAX_LENGTH = 100;
 
     private final CharsetEncoder encoder;
     private final String arrow;
@@ -35,7 +35,7 @@ public final class ChangeLines {
      */
     public List<String> between(ObjectNode before, ObjectNode after, boolean secret) {
         List<FieldChange> changes = FieldDiff.between(before, after);
-        return (secret ? SecretRedaction.keep(changes) : changes)
+        return (secret ? SecretRedaction.redactChanges(changes) : changes)
                 .stream().map(this::line).toList();
     }
 
@@ -47,8 +47,9 @@ public final class ChangeLines {
     }
 
     String line(FieldChange change) {
-        String values =
-                change.secret() ? "(secret) " + what(change) : shown(change.before()) + arrow + shown(change.after());
+        String values = change.secret()
+                ? "(secret) " + changeType(change)
+                : format(change.before()) + arrow + format(change.after());
         return printable(FieldPathSegment.text(change.path()) + ": ") + printable(values);
     }
 
@@ -66,16 +67,18 @@ public final class ChangeLines {
         return printable.toString();
     }
 
-    private static String what(FieldChange change) {
+    private static String changeType(FieldChange change) {
         return change.before() == null ? "added" : change.after() == null ? "removed" : "changed";
     }
 
-    private static String shown(@Nullable JsonNode value) {
+    private static String format(@Nullable JsonNode value) {
         if (value == null) {
             return "<none>";
         }
         String text = Json.text(value);
-        return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "... (" + text.length() + " characters)";
+        return text.length() <= MAX_LENGTH
+                ? text
+                : text.substring(0, MAX_LENGTH) + "... (" + text.length() + " characters)";
     }
 
     private static boolean isPlain(int point) {

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 record DiscoveredResource(String group, String version, String plural, String kind, boolean namespaced) {
 
     /** Returns the qualified name as kubectl prints it, such as {@code deployments.apps}. */
-    String qualified() {
+    String qualifiedName() {
         return group.isEmpty() ? plural : plural + "." + group;
     }
 

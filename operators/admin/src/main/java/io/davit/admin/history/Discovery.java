@@ -2,7 +2,7 @@ package io.davit.admin.history;
 
 import io.davit.admin.client.ClientException;
 import io.davit.admin.client.RawApiClient;
-import io.davit.admin.client.RawApiClient.Answer;
+import io.davit.admin.client.RawApiClient.ApiResponse;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,32 +19,32 @@ final class Discovery {
     private static final String ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
     private final RawApiClient api;
-    private final ResourceNameMatcher word;
+    private final ResourceNameMatcher matcher;
     private @Nullable DiscoveredResource best;
     private int bestRank = ResourceNameMatcher.NO_MATCH;
 
-    private Discovery(RawApiClient api, String asked) {
+    private Discovery(RawApiClient api, String requested) {
         this.api = api;
-        this.word = new ResourceNameMatcher(asked);
+        this.matcher = new ResourceNameMatcher(requested);
     }
 
-    static DiscoveredResource find(RawApiClient api, String asked) {
-        Discovery discovery = new Discovery(api, asked);
+    static DiscoveredResource find(RawApiClient api, String requested) {
+        Discovery discovery = new Discovery(api, requested);
         discovery.read("/api");
         discovery.read("/apis");
-        DiscoveredResource found = discovery.best;
-        if (found == null) {
-            throw new ClientException("the server doesn't have a resource type \"" + asked + "\"");
+        DiscoveredResource resource = discovery.best;
+        if (resource == null) {
+            throw new ClientException("the server doesn't have a resource type \"" + requested + "\"");
         }
-        return found;
+        return resource;
     }
 
     private void read(String path) {
-        Answer answer = api.get(path, ACCEPT);
-        if (!answer.ok()) {
-            throw new ClientException("API discovery on " + api.server() + " failed: " + answer.message());
+        ApiResponse response = api.get(path, ACCEPT);
+        if (!response.ok()) {
+            throw new ClientException("API discovery on " + api.server() + " failed: " + response.message());
         }
-        for (JsonNode group : answer.body().path("items")) {
+        for (JsonNode group : response.body().path("items")) {
             String name = group.path("metadata").path("name").asString("");
             for (JsonNode version : group.path("versions")) {
                 for (JsonNode resource : version.path("resources")) {
@@ -55,7 +55,7 @@ final class Discovery {
     }
 
     private void consider(String group, String version, JsonNode resource) {
-        if (!word.allows(group, version)) {
+        if (!matcher.allows(group, version)) {
             return;
         }
         int rank = rank(resource);
@@ -73,7 +73,7 @@ final class Discovery {
     private int rank(JsonNode resource) {
         List<String> shortNames = new ArrayList<>();
         resource.path("shortNames").forEach(name -> shortNames.add(name.asString("")));
-        return word.rank(
+        return matcher.rank(
                 resource.path("resource").asString(""),
                 resource.path("singularResource").asString(""),
                 resource.path("responseKind").path("kind").asString(""),

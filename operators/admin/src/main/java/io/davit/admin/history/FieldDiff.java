@@ -40,7 +40,7 @@ final class FieldDiff {
             List.of("host"),
             List.of("path"));
 
-    private final List<FieldChange> found = new ArrayList<>();
+    private final List<FieldChange> changes = new ArrayList<>();
     private final List<FieldPathSegment> path = new ArrayList<>();
 
     private FieldDiff() {}
@@ -48,7 +48,7 @@ final class FieldDiff {
     static List<FieldChange> between(ObjectNode before, ObjectNode after) {
         FieldDiff fieldDiff = new FieldDiff();
         fieldDiff.compare(withoutBookkeeping(before), withoutBookkeeping(after));
-        return List.copyOf(fieldDiff.found);
+        return List.copyOf(fieldDiff.changes);
     }
 
     private static ObjectNode withoutBookkeeping(ObjectNode object) {
@@ -61,63 +61,63 @@ final class FieldDiff {
 
     private void compare(@Nullable JsonNode before, @Nullable JsonNode after) {
         if (before instanceof ObjectNode left && after instanceof ObjectNode right) {
-            members(left, right);
+            diffMembers(left, right);
         } else if (before instanceof ArrayNode left && after instanceof ArrayNode right) {
-            elements(left, right);
+            diffElements(left, right);
         } else if (before == null || after == null || !Json.same(before, after)) {
-            found.add(new FieldChange(path, before, after, false));
+            changes.add(new FieldChange(path, before, after, false));
         }
     }
 
-    private void members(ObjectNode before, ObjectNode after) {
+    private void diffMembers(ObjectNode before, ObjectNode after) {
         Set<String> names = new LinkedHashSet<>(before.propertyNames());
         names.addAll(after.propertyNames());
         for (String name : names) {
             if (before.has(name) || after.has(name)) {
-                at(new FieldPathSegment.Member(name), before.get(name), after.get(name));
+                diffAt(new FieldPathSegment.Member(name), before.get(name), after.get(name));
             }
         }
     }
 
-    private void elements(ArrayNode before, ArrayNode after) {
+    private void diffElements(ArrayNode before, ArrayNode after) {
         if (Json.same(before, after)) {
             return;
         }
         List<String> keys = keys(before, after);
         if (keys != null) {
-            keyed(keys, before, after);
+            diffByKey(keys, before, after);
         } else if (before.isEmpty()
                 || after.isEmpty()
                 || !(before.get(0).isContainer() && after.get(0).isContainer())) {
-            found.add(new FieldChange(path, before, after, false));
+            changes.add(new FieldChange(path, before, after, false));
         } else {
             for (int i = 0; i < Math.max(before.size(), after.size()); i++) {
-                at(new FieldPathSegment.Index(i), before.get(i), after.get(i));
+                diffAt(new FieldPathSegment.Index(i), before.get(i), after.get(i));
             }
         }
     }
 
-    private void keyed(List<String> keys, ArrayNode before, ArrayNode after) {
+    private void diffByKey(List<String> keys, ArrayNode before, ArrayNode after) {
         Map<List<JsonNode>, ObjectNode> old = byKey(keys, before);
         Map<List<JsonNode>, ObjectNode> now = byKey(keys, after);
-        int known = found.size();
+        int previousSize = changes.size();
         for (JsonNode element : before) {
             if (element instanceof ObjectNode object) {
-                at(new FieldPathSegment.Keyed(keys, object), object, now.get(key(keys, object)));
+                diffAt(new FieldPathSegment.Keyed(keys, object), object, now.get(key(keys, object)));
             }
         }
         for (JsonNode element : after) {
             if (element instanceof ObjectNode object && !old.containsKey(key(keys, object))) {
-                at(new FieldPathSegment.Keyed(keys, object), null, object);
+                diffAt(new FieldPathSegment.Keyed(keys, object), null, object);
             }
         }
-        if (found.size() == known) {
+        if (changes.size() == previousSize) {
             // The same elements in another order.
-            found.add(new FieldChange(path, before, after, false));
+            changes.add(new FieldChange(path, before, after, false));
         }
     }
 
-    private void at(FieldPathSegment fieldPathSegment, @Nullable JsonNode before, @Nullable JsonNode after) {
+    private void diffAt(FieldPathSegment fieldPathSegment, @Nullable JsonNode before, @Nullable JsonNode after) {
         path.add(fieldPathSegment);
         compare(before, after);
         path.removeLast();
@@ -125,12 +125,12 @@ final class FieldDiff {
 
     private static @Nullable List<String> keys(ArrayNode before, ArrayNode after) {
         return KEYS.stream()
-                .filter(keys -> tellsApart(keys, before) && tellsApart(keys, after))
+                .filter(keys -> areUniqueKeys(keys, before) && areUniqueKeys(keys, after))
                 .findFirst()
                 .orElse(null);
     }
 
-    private static boolean tellsApart(List<String> keys, ArrayNode list) {
+    private static boolean areUniqueKeys(List<String> keys, ArrayNode list) {
         for (JsonNode element : list) {
             if (keys.stream().anyMatch(key -> !element.path(key).isValueNode())) {
                 return false;

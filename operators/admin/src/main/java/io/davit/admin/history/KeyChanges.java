@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
 /** Collects the keys written to a store between two revisions, without their values. */
 final class KeyChanges implements WatchListener {
 
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
     private final long upTo;
-    private final List<Written> found = new ArrayList<>();
+    private final List<Written> writes = new ArrayList<>();
     private final CompletableFuture<List<Written>> done = new CompletableFuture<>();
 
     record Written(String key, long revision, boolean created, boolean deleted) {}
@@ -29,7 +29,7 @@ final class KeyChanges implements WatchListener {
     static List<Written> read(Store store, String prefix, long after, long upTo) {
         KeyChanges changes = new KeyChanges(upTo);
         try (Subscription _ = store.watch(prefix, after, changes)) {
-            return changes.done.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+            return changes.done.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
         } catch (CompletionException e) {
             throw new StoreException("cannot read the store's history: try again", e);
         }
@@ -38,14 +38,14 @@ final class KeyChanges implements WatchListener {
     @Override
     public void changed(io.davit.storage.Change change) {
         if (change.revision() <= upTo && !done.isDone()) {
-            found.add(new Written(change.key(), change.revision(), change.isCreate(), change.isDelete()));
+            writes.add(new Written(change.key(), change.revision(), change.isCreate(), change.isDelete()));
         }
     }
 
     @Override
     public void progress(long revision) {
         if (revision >= upTo) {
-            done.complete(found);
+            done.complete(writes);
         }
     }
 

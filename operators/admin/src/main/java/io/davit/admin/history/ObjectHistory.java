@@ -3,7 +3,7 @@ package io.davit.admin.history;
 import io.davit.admin.client.ClientConfig;
 import io.davit.admin.client.ClientException;
 import io.davit.admin.client.RawApiClient;
-import io.davit.admin.client.RawApiClient.Answer;
+import io.davit.admin.client.RawApiClient.ApiResponse;
 import io.davit.admin.history.Revision.Event;
 import io.davit.model.meta.Meta;
 import java.util.List;
@@ -73,7 +73,7 @@ public final class ObjectHistory implements AutoCloseable {
      * @param limit the maximum number of revisions; 0 for all
      * @return true if the walk reached the object's creation or the limit, false if it reached compacted history
      */
-    boolean tell(long at, int limit, Consumer<Revision> to) {
+    boolean emit(long at, int limit, Consumer<Revision> to) {
         int left = limit == 0 ? Integer.MAX_VALUE : limit;
         ObjectNode state = at == 0 ? newest() : stateAt(at);
         if (state == null) {
@@ -83,16 +83,16 @@ public final class ObjectHistory implements AutoCloseable {
             state = deletion.last();
         }
         while (left-- > 0) {
-            Past past = before(state);
-            to.accept(revision(state, past));
-            switch (past) {
-                case Past.None none -> {
+            Predecessor previous = before(state);
+            to.accept(revision(state, previous));
+            switch (previous) {
+                case Predecessor.None none -> {
                     return true;
                 }
-                case Past.Forgotten forgotten -> {
+                case Predecessor.Forgotten forgotten -> {
                     return false;
                 }
-                case Past.State before -> state = before.object();
+                case Predecessor.State before -> state = before.object();
             }
         }
         return true;
@@ -104,25 +104,25 @@ public final class ObjectHistory implements AutoCloseable {
     }
 
     /** The result of looking up the previous revision. */
-    private sealed interface Past {
+    private sealed interface Predecessor {
 
-        record State(ObjectNode object) implements Past {}
+        record State(ObjectNode object) implements Predecessor {}
 
-        record None() implements Past {}
+        record None() implements Predecessor {}
 
-        record Forgotten() implements Past {}
+        record Forgotten() implements Predecessor {}
     }
 
     private record Deletion(Revision revision, ObjectNode last) {}
 
-    private Revision revision(ObjectNode state, Past past) {
-        ObjectNode before = past instanceof Past.State known ? known.object() : null;
+    private Revision revision(ObjectNode state, Predecessor previous) {
+        ObjectNode before = previous instanceof Predecessor.State known ? known.object() : null;
         List<FieldChange> changes = before == null ? List.of() : changes(before, state);
         Author author = Author.of(before, state, changes);
-        Event event = switch (past) {
-            case Past.State known -> Event.CHANGED;
-            case Past.None none -> Event.CREATED;
-            case Past.Forgotten forgotten -> Event.OLDEST_KEPT;
+        Event event = switch (previous) {
+            case Predecessor.State known -> Event.CHANGED;
+            case Predecessor.None none -> Event.CREATED;
+            case Predecessor.Forgotten forgotten -> Event.OLDEST_KEPT;
         };
         String time = event == Event.CREATED ? Meta.of(state).creationTimestamp() : author == null ? "" : author.time();
         String notBefore = time.isEmpty() ? Author.lastTime(before == null ? state : before) : "";
@@ -131,78 +131,78 @@ public final class ObjectHistory implements AutoCloseable {
 
     private List<FieldChange> changes(ObjectNode before, ObjectNode after) {
         List<FieldChange> changes = FieldDiff.between(before, after);
-        return resource.isSecret() ? SecretRedaction.keep(changes) : changes;
+        return resource.isSecret() ? SecretRedaction.redactChanges(changes) : changes;
     }
 
-    private Past before(ObjectNode state) {
+    private Predecessor before(ObjectNode state) {
         long revision = revision(state);
         if (revision <= 1) {
-            return new Past.None();
+            return new Predecessor.None();
         }
-        Answer answer = api.get(exactly(revision - 1));
-        return switch (answer.code()) {
-            case 404 -> new Past.None();
-            case 410 -> new Past.Forgotten();
+        ApiResponse response = api.get(exactly(revision - 1));
+        return switch (response.code()) {
+            case 404 -> new Predecessor.None();
+            case 410 -> new Predecessor.Forgotten();
             case 200 -> {
-                if (revision(answer.body()) >= revision) {
+                if (revision(response.body()) >= revision) {
                     throw new ClientException(
                             api.server()
                                     + " cannot show the past revisions of a single object: it returned the latest state (Davit supports this)");
                 }
-                yield new Past.State(answer.body());
+                yield new Predecessor.State(response.body());
             }
-            default -> throw new ClientException(answer.message());
+            default -> throw new ClientException(response.message());
         };
     }
 
     /** Returns the current object, or null if it does not exist. */
     private @Nullable ObjectNode newest() {
-        Answer answer = api.get(resource.path(namespace, name));
-        if (!answer.ok() && answer.code() != 404) {
-            throw new ClientException(answer.message());
+        ApiResponse response = api.get(resource.path(namespace, name));
+        if (!response.ok() && response.code() != 404) {
+            throw new ClientException(response.message());
         }
-        return answer.ok() ? answer.body() : null;
+        return response.ok() ? response.body() : null;
     }
 
     private ObjectNode stateAt(long revision) {
-        Answer answer = api.get(exactly(revision));
-        if (answer.code() == 404) {
-            throw new ClientException(what() + " did not exist at resourceVersion " + revision);
+        ApiResponse response = api.get(exactly(revision));
+        if (response.code() == 404) {
+            throw new ClientException(displayName() + " did not exist at resourceVersion " + revision);
         }
-        if (answer.code() == 410) {
-            throw new ClientException("resourceVersion " + revision + " has been compacted" + oldest(answer));
+        if (response.code() == 410) {
+            throw new ClientException("resourceVersion " + revision + " has been compacted" + oldest(response));
         }
-        if (answer.code() == 504) {
+        if (response.code() == 504) {
             throw new ClientException("resourceVersion " + revision + " is in the future");
         }
-        if (!answer.ok()) {
-            throw new ClientException(answer.message());
+        if (!response.ok()) {
+            throw new ClientException(response.message());
         }
-        if (revision(answer.body()) > revision) {
+        if (revision(response.body()) > revision) {
             throw new ClientException(
                     api.server()
                             + " cannot show the past revisions of a single object: it returned the latest state (Davit supports this)");
         }
-        return answer.body();
+        return response.body();
     }
 
     /** Finds the object's most recent deletion by watching from the oldest available revision. */
     private Deletion deletion() {
-        Answer answer = api.get(exactly(1));
-        Matcher oldest = OLDEST.matcher(answer.message());
-        long from = answer.code() == 410 && oldest.find() ? Math.max(1, Long.parseLong(oldest.group(1)) - 1) : 1;
-        ObjectNode gone = null;
+        ApiResponse response = api.get(exactly(1));
+        Matcher oldest = OLDEST.matcher(response.message());
+        long from = response.code() == 410 && oldest.find() ? Math.max(1, Long.parseLong(oldest.group(1)) - 1) : 1;
+        ObjectNode deleted = null;
         for (JsonNode event : api.stream(resource.path(namespace) + "?watch=true&timeoutSeconds=1&resourceVersion="
                 + from + "&fieldSelector=metadata.name%3D" + DiscoveredResource.segment(name))) {
             if (event.path("type").asString("").equals("DELETED")
                     && event.path("object") instanceof ObjectNode object) {
-                gone = object;
+                deleted = object;
             }
         }
-        if (gone == null) {
-            throw new ClientException(what() + " not found, now or in the retained history");
+        if (deleted == null) {
+            throw new ClientException(displayName() + " not found, now or in the retained history");
         }
-        long revision = revision(gone);
+        long revision = revision(deleted);
         ObjectNode last = stateAt(revision - 1);
         String time = Meta.of(last).deletionTimestamp();
         String notBefore = time.isEmpty() ? Author.lastTime(last) : "";
@@ -213,11 +213,11 @@ public final class ObjectHistory implements AutoCloseable {
         return resource.path(namespace, name) + "?resourceVersion=" + revision + "&resourceVersionMatch=Exact";
     }
 
-    private String what() {
-        return resource.qualified() + " \"" + name + "\"" + (resource.namespaced() ? " in " + namespace : "");
+    private String displayName() {
+        return resource.qualifiedName() + " \"" + name + "\"" + (resource.namespaced() ? " in " + namespace : "");
     }
 
-    private static String oldest(Answer expired) {
+    private static String oldest(ApiResponse expired) {
         Matcher oldest = OLDEST.matcher(expired.message());
         return oldest.find() ? ": the oldest available is " + oldest.group(1) : "";
     }

@@ -16,9 +16,9 @@ public enum OutputFormat {
      * @param limit the maximum number of revisions; 0 for all
      * @param charset the writer's charset; characters outside it are escaped
      */
-    public void tell(ObjectHistory history, long at, int limit, PrintWriter out, Charset charset) {
+    public void print(ObjectHistory history, long at, int limit, PrintWriter out, Charset charset) {
         Report report = this == TEXT ? new TextReport(history, out, charset) : new StructuredReport(history, this, out);
-        report.end(history.tell(at, limit, report));
+        report.finish(history.emit(at, limit, report));
         out.flush();
     }
 }

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 interface Report extends Consumer<Revision> {
 
     /**
-     * @param whole false if older revisions have been compacted
+     * @param complete false if older revisions have been compacted
      */
-    void end(boolean whole);
+    void finish(boolean complete);
 }

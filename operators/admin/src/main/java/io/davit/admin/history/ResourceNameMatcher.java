@@ -15,10 +15,10 @@ public final class ResourceNameMatcher {
     private final String name;
     private final String group;
 
-    public ResourceNameMatcher(String asked) {
-        int dot = asked.indexOf('.');
-        this.name = (dot < 0 ? asked : asked.substring(0, dot)).toLowerCase(Locale.ROOT);
-        this.group = dot < 0 ? "" : asked.substring(dot + 1);
+    public ResourceNameMatcher(String requested) {
+        int dot = requested.indexOf('.');
+        this.name = (dot < 0 ? requested : requested.substring(0, dot)).toLowerCase(Locale.ROOT);
+        this.group = dot < 0 ? "" : requested.substring(dot + 1);
     }
 
     /** Returns whether the name can refer to a resource in this group and version. */

@@ -16,23 +16,23 @@ final class SecretRedaction {
 
     private SecretRedaction() {}
 
-    static List<FieldChange> keep(List<FieldChange> changes) {
-        List<FieldChange> kept = new ArrayList<>();
+    static List<FieldChange> redactChanges(List<FieldChange> changes) {
+        List<FieldChange> retained = new ArrayList<>();
         for (FieldChange change : changes) {
             String root = name(change.path(), 0);
             if (SECRET.contains(root)) {
-                eachKey(change, kept);
+                redactEachKey(change, retained);
             } else if (root.equals("metadata") && name(change.path(), 1).equals("annotations")) {
-                annotations(change, kept);
+                redactAnnotations(change, retained);
             } else {
-                kept.add(change);
+                retained.add(change);
             }
         }
-        return kept;
+        return retained;
     }
 
     /** Splits an added or removed data map into one change per key. */
-    private static void eachKey(FieldChange change, List<FieldChange> to) {
+    private static void redactEachKey(FieldChange change, List<FieldChange> to) {
         if (change.path().size() > 1 || !(isMap(change.before()) && isMap(change.after()))) {
             to.add(change.kept());
             return;
@@ -43,7 +43,7 @@ final class SecretRedaction {
     }
 
     /** The last-applied-configuration annotation also contains the data. */
-    private static void annotations(FieldChange change, List<FieldChange> to) {
+    private static void redactAnnotations(FieldChange change, List<FieldChange> to) {
         List<FieldChange> each = change.path().size() == 2 && isMap(change.before()) && isMap(change.after())
                 ? members(change)
                 : List.of(change);

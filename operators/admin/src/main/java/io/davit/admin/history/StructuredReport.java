@@ -19,14 +19,14 @@ final class StructuredReport implements Report {
 
     private final ObjectNode root = Json.object();
     private final ArrayNode revisions;
-    private final OutputFormat form;
+    private final OutputFormat format;
     private final PrintWriter out;
 
-    StructuredReport(ObjectHistory history, OutputFormat form, PrintWriter out) {
-        this.form = form;
+    StructuredReport(ObjectHistory history, OutputFormat format, PrintWriter out) {
+        this.format = format;
         this.out = out;
         DiscoveredResource resource = history.resource();
-        root.put("resource", resource.qualified());
+        root.put("resource", resource.qualifiedName());
         root.put("kind", resource.kind());
         if (!history.namespace().isEmpty()) {
             root.put("namespace", history.namespace());
@@ -55,9 +55,9 @@ final class StructuredReport implements Report {
     }
 
     @Override
-    public void end(boolean whole) {
-        root.put("complete", whole);
-        Encoding encoding = form == OutputFormat.YAML ? Encoding.YAML : Encoding.JSON;
+    public void finish(boolean complete) {
+        root.put("complete", complete);
+        Encoding encoding = format == OutputFormat.YAML ? Encoding.YAML : Encoding.JSON;
         byte[] bytes = ResponseSerializer.bytes(root, new NegotiatedFormat(encoding, Transform.NONE, true));
         out.print(new String(bytes, StandardCharsets.UTF_8));
         if (encoding == Encoding.JSON) {

@@ -9,7 +9,7 @@ final class TextReport implements Report {
     private final ObjectHistory history;
     private final PrintWriter out;
     private final ChangeLines lines;
-    private boolean begun;
+    private boolean started;
 
     TextReport(ObjectHistory history, PrintWriter out, Charset charset) {
         this.history = history;
@@ -19,10 +19,10 @@ final class TextReport implements Report {
 
     @Override
     public void accept(Revision revision) {
-        if (!begun) {
-            begun = true;
+        if (!started) {
+            started = true;
             String namespace = history.namespace();
-            out.println(lines.printable(history.resource().qualified() + "/" + history.name()
+            out.println(lines.printable(history.resource().qualifiedName() + "/" + history.name()
                     + (namespace.isEmpty() ? "" : " in " + namespace)));
         }
         out.println();
@@ -37,8 +37,8 @@ final class TextReport implements Report {
     }
 
     @Override
-    public void end(boolean whole) {
-        if (!whole) {
+    public void finish(boolean complete) {
+        if (!complete) {
             out.println();
             out.println("Older revisions have been compacted.");
         }
@@ -54,25 +54,25 @@ final class TextReport implements Report {
     }
 
     private static String head(Revision revision) {
-        return revision.resourceVersion() + "  " + when(revision) + who(revision);
+        return revision.resourceVersion() + "  " + formatTime(revision) + formatAuthor(revision);
     }
 
-    private static String when(Revision revision) {
+    private static String formatTime(Revision revision) {
         return !revision.time().isEmpty()
                 ? revision.time()
                 : revision.notBefore().isEmpty() ? "(time unknown)" : revision.notBefore() + " or later";
     }
 
     /** Returns the manager to display. The API does not record who deleted an object. */
-    private static String who(Revision revision) {
+    private static String formatAuthor(Revision revision) {
         Author author = revision.author();
         if (author != null) {
-            return "  " + who(author);
+            return "  " + formatAuthor(author);
         }
         return revision.event() == Revision.Event.DELETED ? "" : "  (manager not recorded)";
     }
 
-    private static String who(Author author) {
+    private static String formatAuthor(Author author) {
         String subresource = author.subresource().isEmpty() ? "" : " of " + author.subresource();
         return author.manager() + " (" + author.operation() + subresource + ")";
     }

@@ -30,8 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Timeline {
 
     private static final String ALL_KEYS = "/registry/";
-    private static final int PAGE = 100;
-    private static final int FIELDS = 4;
+    private static final int PAGE_SIZE = 100;
+    private static final int MAX_FIELDS = 4;
 
     /** The size of the first revision window that a request scans. Later windows grow. */
     private static final int FIRST_WINDOW = 1_000;
@@ -39,7 +39,7 @@ public final class Timeline {
     private static final int LAST_WINDOW = 64_000;
 
     /** A revision without a timestamp inherits that of a revision at most this far before it. */
-    private static final int NEARBY = 100;
+    private static final int MAX_TIMESTAMP_DISTANCE = 100;
 
     /** Leases are renewed every few seconds, so they are only shown on explicit request. */
     private static final String LEASES = "leases.coordination.k8s.io";
@@ -71,24 +71,24 @@ public final class Timeline {
      * @param resource a qualified resource name, such as {@code deployments.apps}
      * @param people whether to exclude writes by controllers and service accounts
      */
-    private record Wanted(String namespace, String resource, String name, boolean people) {}
+    private record Filter(String namespace, String resource, String name, boolean people) {}
 
-    private record Place(StoredResource stored, String resource, String namespace, String name) {}
+    private record ObjectKey(StoredResource stored, String resource, String namespace, String name) {}
 
     /**
      * Returns the {@code oldest} and {@code newest} readable revisions, and the {@code time} of revision {@code at} if
      * known.
      */
     public JsonNode revisions(Query query) {
-        ObjectNode answer =
+        ObjectNode response =
                 Json.object().put("oldest", store.compactedRevision() + 1).put("newest", store.revision());
         long at = revision(query, "at", 0);
-        LongStream.range(0, NEARBY)
-                .mapToObj(back -> registry.authors().of(at - back))
+        LongStream.range(0, MAX_TIMESTAMP_DISTANCE)
+                .mapToObj(lookback -> registry.authors().of(at - lookback))
                 .flatMap(Optional::stream)
                 .findFirst()
-                .ifPresent(write -> answer.put("time", write.time().toString()));
-        return answer;
+                .ifPresent(write -> response.put("time", write.time().toString()));
+        return response;
     }
 
     /**
@@ -96,68 +96,71 @@ public final class Timeline {
      * read. If there may be older changes, {@code next} is the {@code to} value for the next page.
      */
     public JsonNode changes(Query query, Caller caller) {
-        Wanted wanted = new Wanted(
+        Filter filter = new Filter(
                 query.first("namespace"), query.first("resource"), query.first("name"), query.flag("people"));
         long from = Math.max(revision(query, "from", 0), store.compactedRevision());
         long to = Math.min(revision(query, "to", Long.MAX_VALUE), store.revision());
-        ObjectNode answer = Json.object().put("to", to);
-        ArrayNode items = answer.putArray("items");
+        ObjectNode response = Json.object().put("to", to);
+        ArrayNode items = response.putArray("items");
         try {
-            for (int window = FIRST_WINDOW; to > from && window <= LAST_WINDOW && items.size() < PAGE; window *= 4) {
-                to = fill(items, wanted, caller, Math.max(from, to - window), to);
+            for (int window = FIRST_WINDOW;
+                    to > from && window <= LAST_WINDOW && items.size() < PAGE_SIZE;
+                    window *= 4) {
+                to = fill(items, filter, caller, Math.max(from, to - window), to);
             }
-        } catch (CompactedException meanwhile) {
-            return answer;
+        } catch (CompactedException e) {
+            return response;
         }
-        return to > from ? answer.put("next", to) : answer;
+        return to > from ? response.put("next", to) : response;
     }
 
     /** Adds changes until the page is full, and returns the newest revision not yet scanned. */
-    private long fill(ArrayNode items, Wanted wanted, Caller caller, long after, long upTo) {
+    private long fill(ArrayNode items, Filter filter, Caller caller, long after, long upTo) {
         for (Written written :
-                KeyChanges.read(store, prefix(wanted), after, upTo).reversed()) {
-            if (items.size() == PAGE) {
+                KeyChanges.read(store, prefix(filter), after, upTo).reversed()) {
+            if (items.size() == PAGE_SIZE) {
                 return written.revision();
             }
-            Place place = place(written.key());
-            if (place != null && matches(wanted, place, written) && mayRead(caller, wanted, place)) {
-                items.add(describe(place, written));
+            ObjectKey objectKey = parseKey(written.key());
+            if (objectKey != null && matches(filter, objectKey, written) && canRead(caller, filter, objectKey)) {
+                items.add(describe(objectKey, written));
             }
         }
         return after;
     }
 
-    private String prefix(Wanted wanted) {
+    private String prefix(Filter filter) {
         return byPrefix.values().stream()
-                .filter(stored -> nameOf(stored).equals(wanted.resource()))
-                .map(stored -> stored.under(wanted.namespace()))
+                .filter(stored -> nameOf(stored).equals(filter.resource()))
+                .map(stored -> stored.keyPrefix(filter.namespace()))
                 .findFirst()
                 .orElse(ALL_KEYS);
     }
 
     /** Resolves a storage key, or returns null if it does not belong to a served resource. */
-    private @Nullable Place place(String key) {
+    private @Nullable ObjectKey parseKey(String key) {
         Map.Entry<String, StoredResource> found = byPrefix.floorEntry(key);
         if (found == null || !key.startsWith(found.getKey())) {
             return null;
         }
         StoredResource stored = found.getValue();
         String namespace = stored.namespaceOf(key);
-        return new Place(
+        return new ObjectKey(
                 stored,
                 nameOf(stored),
                 namespace,
-                key.substring(stored.under(namespace).length()));
+                key.substring(stored.keyPrefix(namespace).length()));
     }
 
-    private boolean matches(Wanted wanted, Place place, Written written) {
+    private boolean matches(Filter filter, ObjectKey objectKey, Written written) {
         boolean isTheNamespace =
-                place.resource().equals("namespaces") && place.name().equals(wanted.namespace());
-        boolean isNoise = place.resource().equals(LEASES) || (place.resource().equals(EVENTS) && !written.created());
-        return (wanted.namespace().isEmpty() || wanted.namespace().equals(place.namespace()) || isTheNamespace)
-                && (wanted.resource().isEmpty() ? !isNoise : wanted.resource().equals(place.resource()))
-                && (wanted.name().isEmpty() || wanted.name().equals(place.name()))
-                && (!wanted.people() || isByPerson(written));
+                objectKey.resource().equals("namespaces") && objectKey.name().equals(filter.namespace());
+        boolean isNoise =
+                objectKey.resource().equals(LEASES) || (objectKey.resource().equals(EVENTS) && !written.created());
+        return (filter.namespace().isEmpty() || filter.namespace().equals(objectKey.namespace()) || isTheNamespace)
+                && (filter.resource().isEmpty() ? !isNoise : filter.resource().equals(objectKey.resource()))
+                && (filter.name().isEmpty() || filter.name().equals(objectKey.name()))
+                && (!filter.people() || isByPerson(written));
     }
 
     private boolean isByPerson(Written written) {
@@ -171,44 +174,45 @@ public final class Timeline {
      * Requires the permission needed to read the same data directly: {@code get} for a single object, otherwise {@code
      * list}.
      */
-    private boolean mayRead(Caller caller, Wanted wanted, Place place) {
+    private boolean canRead(Caller caller, Filter filter, ObjectKey objectKey) {
         Action action = new Action.OnResource(
-                wanted.name().isEmpty() ? "list" : "get",
-                place.stored().resource().group(),
-                place.stored().resource().resource(),
+                filter.name().isEmpty() ? "list" : "get",
+                objectKey.stored().resource().group(),
+                objectKey.stored().resource().resource(),
                 "",
-                place.namespace(),
-                wanted.name());
+                objectKey.namespace(),
+                filter.name());
         return allowed.computeIfAbsent(
                 action, _ -> registry.authorizer().decide(caller, action).allowed());
     }
 
-    private ObjectNode describe(Place place, Written written) {
-        ObjectNode before = written.created() ? null : state(place, written.key(), written.revision() - 1);
-        ObjectNode after = written.deleted() ? null : state(place, written.key(), written.revision());
+    private ObjectNode describe(ObjectKey objectKey, Written written) {
+        ObjectNode before = written.created() ? null : state(objectKey, written.key(), written.revision() - 1);
+        ObjectNode after = written.deleted() ? null : state(objectKey, written.key(), written.revision());
         ObjectNode item = Json.object()
                 .put("revision", written.revision())
                 .put("verb", verb(written, before, after))
-                .put("resource", place.resource())
-                .put("namespace", place.namespace())
-                .put("name", place.name());
+                .put("resource", objectKey.resource())
+                .put("namespace", objectKey.namespace())
+                .put("name", objectKey.name());
         if (after != null) {
-            describeState(item, place, before, after);
+            describeState(item, objectKey, before, after);
         }
         registry.authors().of(written.revision()).ifPresent(write -> describeAuthor(item, write));
         return item;
     }
 
-    private void describeState(ObjectNode item, Place place, @Nullable ObjectNode before, ObjectNode after) {
+    private void describeState(ObjectNode item, ObjectKey objectKey, @Nullable ObjectNode before, ObjectNode after) {
         List<FieldChange> changes = before == null ? List.of() : FieldDiff.between(before, after);
         Author author = Author.of(before, after, changes);
         if (author != null) {
             item.put("manager", author.manager()).put("time", author.time());
         }
-        List<FieldChange> shown = place.resource().equals(SECRETS) ? SecretRedaction.keep(changes) : changes;
-        shown.stream().limit(FIELDS).map(lines::line).forEach(item.putArray("fields")::add);
-        item.put("moreFields", Math.max(0, shown.size() - FIELDS));
-        if (place.resource().equals(EVENTS)) {
+        List<FieldChange> fieldChanges =
+                objectKey.resource().equals(SECRETS) ? SecretRedaction.redactChanges(changes) : changes;
+        fieldChanges.stream().limit(MAX_FIELDS).map(lines::line).forEach(item.putArray("fields")::add);
+        item.put("moreFields", Math.max(0, fieldChanges.size() - MAX_FIELDS));
+        if (objectKey.resource().equals(EVENTS)) {
             item.set("event", after.retain(Set.of("type", "reason", "message", "involvedObject")));
         }
     }
@@ -230,9 +234,10 @@ public final class Timeline {
     }
 
     /** Returns the object at a revision, or null if it was compacted or cannot be decrypted. */
-    private static @Nullable ObjectNode state(Place place, String key, long revision) {
+    private static @Nullable ObjectNode state(ObjectKey objectKey, String key, long revision) {
         try {
-            return place.stored()
+            return objectKey
+                    .stored()
                     .store()
                     .get(key, revision)
                     .filter(entry -> entry.unreadable() == null)
@@ -248,10 +253,10 @@ public final class Timeline {
         return stored.resource().resource() + (group.isEmpty() ? "" : "." + group);
     }
 
-    private static long revision(Query query, String parameter, long otherwise) {
+    private static long revision(Query query, String parameter, long fallback) {
         String text = query.first(parameter);
         try {
-            return text.isEmpty() ? otherwise : Math.max(0, Long.parseLong(text));
+            return text.isEmpty() ? fallback : Math.max(0, Long.parseLong(text));
         } catch (NumberFormatException e) {
             throw ApiException.badRequest(parameter + " must be a revision, not " + Json.quote(text));
         }

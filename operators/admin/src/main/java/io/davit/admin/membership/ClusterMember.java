@@ -24,30 +24,30 @@ public final class ClusterMember implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
 
-    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
     /** The renewal interval. Certificates are valid for a year, and etcd reloads them on each handshake. */
-    private static final Duration RENEWAL = Duration.ofDays(30);
+    private static final Duration RENEWAL_INTERVAL = Duration.ofDays(30);
 
     private static final String REMOVED =
             "this server was removed from its cluster: to rejoin, start with an empty data directory";
 
     private final MemberSettings settings;
     private final MemberDirectory directory;
-    private final Consumer<String> tell;
-    private final CompletableFuture<StoreException> lost = new CompletableFuture<>();
-    private final Thread keeper = Thread.ofVirtual().name("etcd").unstarted(this::keep);
+    private final Consumer<String> reporter;
+    private final CompletableFuture<StoreException> failure = new CompletableFuture<>();
+    private final Thread keeper = Thread.ofVirtual().name("etcd").unstarted(this::supervise);
     private final Thread renewal = Thread.ofVirtual().name("etcd-certificates").unstarted(this::renew);
 
     private volatile EtcdProcess process;
     private volatile boolean closed;
 
-    private ClusterMember(MemberSettings settings, MemberDirectory directory, Consumer<String> tell)
+    private ClusterMember(MemberSettings settings, MemberDirectory directory, Consumer<String> reporter)
             throws IOException {
         this.settings = settings;
         this.directory = directory;
-        this.tell = tell;
+        this.reporter = reporter;
         this.process = run(firstCommand());
     }
 
@@ -56,18 +56,18 @@ public final class ClusterMember implements AutoCloseable {
      * a quorum.
      *
      * @param data the data directory, which no other process may use meanwhile
-     * @param tell receives progress messages for slow steps
+     * @param reporter receives progress messages for slow steps
      * @throws ClusterException if the member cannot start
      */
-    public static ClusterMember start(MemberSettings settings, Path data, Consumer<String> tell) {
+    public static ClusterMember start(MemberSettings settings, Path data, Consumer<String> reporter) {
         MemberDirectory directory = new MemberDirectory(data);
-        if (!MemberDirectory.isOne(data)) {
-            MemberInitializer.make(settings, directory);
+        if (!MemberDirectory.isMemberDirectory(data)) {
+            MemberInitializer.initialize(settings, directory);
         }
-        directory.makeCertificates(settings.hosts());
+        directory.generateCertificates(settings.hosts());
         ClusterMember member;
         try {
-            member = new ClusterMember(settings, directory, tell);
+            member = new ClusterMember(settings, directory, reporter);
         } catch (IOException e) {
             throw new ClusterException("cannot start etcd: " + e.getMessage(), e);
         }
@@ -84,7 +84,7 @@ public final class ClusterMember implements AutoCloseable {
 
     /** Returns the etcd connection settings for the local API server. */
     public EtcdOptions etcd() {
-        return directory.etcdHere();
+        return directory.localEtcd();
     }
 
     /**
@@ -101,8 +101,8 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     /** Registers a callback for when the running member fails permanently. */
-    public void whenLost(Consumer<StoreException> then) {
-        var _ = lost.thenAccept(then);
+    public void onFailure(Consumer<StoreException> callback) {
+        var _ = failure.thenAccept(callback);
     }
 
     private EtcdCommandLine commandLine() {
@@ -111,30 +111,32 @@ public final class ClusterMember implements AutoCloseable {
 
     private List<String> firstCommand() throws IOException {
         if (directory.isImportPending()) {
-            EtcdProcess.endLeftover(commandLine().data(), directory.home());
+            EtcdProcess.endLeftover(commandLine().data(), directory.etcdDirectory());
             forget(commandLine().dataDirectory());
         }
         if (Files.exists(commandLine().dataDirectory().resolve("member"))) {
-            return settings.alone() ? commandLine().alone() : commandLine().again();
+            return settings.forceNewCluster()
+                    ? commandLine().forNewCluster()
+                    : commandLine().forRestart();
         }
         MemberFile member = directory.member();
         if (!member.hasJoined()) {
             return commandLine().first(UUID.randomUUID().toString());
         }
-        try (Membership others = Membership.of(directory.etcdAt(member.others()))) {
-            LearnerJoin learnerJoin = new LearnerJoin(others, member.peer(), directory::answers);
-            if (!settings.replaced().isEmpty()) {
-                learnerJoin.replace(settings.replaced());
+        try (Membership others = Membership.of(directory.etcdAt(member.otherMembers()))) {
+            LearnerJoin learnerJoin = new LearnerJoin(others, member.peer(), directory::isReachable);
+            if (!settings.replacedMember().isEmpty()) {
+                learnerJoin.replace(settings.replacedMember());
             }
             Optional<String> conflict = learnerJoin.conflict();
             if (conflict.isPresent()) {
-                MemberFile.delete(directory.home()); // the next start chooses another address
+                MemberFile.delete(directory.etcdDirectory()); // the next start chooses another address
                 throw new ClusterException(conflict.get());
             }
-            learnerJoin.add(tell);
+            learnerJoin.add(reporter);
             String name = learnerJoin.name(member.name());
-            member.named(name).write(directory.home());
-            return commandLine().joining(learnerJoin.initialCluster(name));
+            member.withName(name).write(directory.etcdDirectory());
+            return commandLine().forJoin(learnerJoin.initialCluster(name));
         }
     }
 
@@ -150,32 +152,33 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     private EtcdProcess run(List<String> command) throws IOException {
-        return EtcdProcess.start(command, commandLine().data(), directory.home());
+        return EtcdProcess.start(command, commandLine().data(), directory.etcdDirectory());
     }
 
     private void awaitVote() {
-        try (Membership here = Membership.of(etcd())) {
-            if (!awaitAnswer(here)) {
+        try (Membership local = Membership.of(etcd())) {
+            if (!awaitResponse(local)) {
                 return;
             }
         }
         try (Membership others =
-                Membership.of(directory.etcdAt(directory.member().others()))) {
-            new LearnerJoin(others, directory.member().peer(), directory::answers).promote(this::requireRunning, tell);
+                Membership.of(directory.etcdAt(directory.member().otherMembers()))) {
+            new LearnerJoin(others, directory.member().peer(), directory::isReachable)
+                    .promote(this::requireRunning, reporter);
         }
     }
 
     /** Waits until etcd responds, and returns whether this member is still a learner. */
-    private boolean awaitAnswer(Membership here) {
-        boolean told = false;
+    private boolean awaitResponse(Membership local) {
+        boolean reported = false;
         while (true) {
             requireRunning();
             try {
-                return here.isLearner();
+                return local.isLearner();
             } catch (UnavailableException e) {
-                if (!told) {
-                    tell.accept("Waiting for etcd quorum: more than half of the cluster's servers must be running");
-                    told = true;
+                if (!reported) {
+                    reporter.accept("Waiting for etcd quorum: more than half of the cluster's servers must be running");
+                    reported = true;
                 }
             }
         }
@@ -185,44 +188,44 @@ public final class ClusterMember implements AutoCloseable {
         if (!process.isAlive()) {
             EtcdLog log = process.log();
             throw new ClusterException(
-                    log.saysRemoved() ? REMOVED : "etcd exited: " + log.reason() + " (see " + log.file() + ")");
+                    log.showsMemberRemoved() ? REMOVED : "etcd exited: " + log.reason() + " (see " + log.file() + ")");
         }
     }
 
-    private void keep() {
-        Duration pause = SHORTEST_PAUSE;
+    private void supervise() {
+        Duration delay = MIN_BACKOFF;
         try {
             while (true) {
-                long began = System.nanoTime();
+                long startTime = System.nanoTime();
                 process.await();
                 if (closed) {
                     return;
                 }
-                if (process.log().saysRemoved()) {
-                    lost.complete(new StoreException(REMOVED));
+                if (process.log().showsMemberRemoved()) {
+                    failure.complete(new StoreException(REMOVED));
                     return;
                 }
-                boolean lasted = System.nanoTime() - began > LONGEST_PAUSE.toNanos();
-                pause = lasted ? SHORTEST_PAUSE : pause.multipliedBy(2);
-                pause = pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause;
+                boolean elapsed = System.nanoTime() - startTime > MAX_BACKOFF.toNanos();
+                delay = elapsed ? MIN_BACKOFF : delay.multipliedBy(2);
+                delay = delay.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : delay;
                 LOG.warn(
                         "etcd exited; restarting it in {} s: {}",
-                        pause.toSeconds(),
+                        delay.toSeconds(),
                         process.log().reason());
-                Thread.sleep(pause);
-                startAgain();
+                Thread.sleep(delay);
+                restart();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private synchronized void startAgain() {
+    private synchronized void restart() {
         if (closed) {
             return;
         }
         try {
-            process = run(commandLine().again());
+            process = run(commandLine().forRestart());
         } catch (IOException e) {
             LOG.warn("etcd cannot be started: {}", e.getMessage());
         }
@@ -231,8 +234,8 @@ public final class ClusterMember implements AutoCloseable {
     private void renew() {
         try {
             while (true) {
-                Thread.sleep(RENEWAL);
-                directory.makeCertificates(settings.hosts());
+                Thread.sleep(RENEWAL_INTERVAL);
+                directory.generateCertificates(settings.hosts());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -13,7 +13,7 @@ import java.util.Set;
 final class EtcdCommandLine {
 
     /** The backend quota. Above this size, etcd warns of slow startup. */
-    private static final long QUOTA = 8L << 30;
+    private static final long QUOTA_BYTES = 8L << 30;
 
     private final Path program;
     private final MemberFile member;
@@ -33,11 +33,11 @@ final class EtcdCommandLine {
     }
 
     Path dataDirectory() {
-        return directory.home().resolve("data").toAbsolutePath().normalize();
+        return directory.etcdDirectory().resolve("data").toAbsolutePath().normalize();
     }
 
     /** Returns the command that restarts etcd with its existing data. */
-    List<String> again() {
+    List<String> forRestart() {
         List<String> line = new ArrayList<>(List.of(
                 program.toString(),
                 data(),
@@ -49,13 +49,13 @@ final class EtcdCommandLine {
         line.addAll(security("", "etcd/server"));
         line.addAll(security("peer-", "etcd/peer"));
         line.addAll(List.of(
-                "--logger=zap", "--log-level=warn", "--snapshot-count=10000", "--quota-backend-bytes=" + QUOTA));
+                "--logger=zap", "--log-level=warn", "--snapshot-count=10000", "--quota-backend-bytes=" + QUOTA_BYTES));
         return line;
     }
 
     /** Returns the command that keeps the existing data but drops all other members. */
-    List<String> alone() {
-        List<String> line = again();
+    List<String> forNewCluster() {
+        List<String> line = forRestart();
         line.add("--force-new-cluster");
         return line;
     }
@@ -68,12 +68,12 @@ final class EtcdCommandLine {
     /**
      * @param members the existing cluster's members with their peer URLs
      */
-    List<String> joining(String members) {
+    List<String> forJoin(String members) {
         return with("existing", members);
     }
 
     private List<String> with(String state, String members, String... more) {
-        List<String> line = again();
+        List<String> line = forRestart();
         line.add("--initial-cluster-state=" + state);
         line.add("--initial-cluster=" + members);
         line.addAll(List.of(more));
@@ -84,8 +84,8 @@ final class EtcdCommandLine {
     private String clients() {
         int port = member.client().getPort();
         URI all = MemberSettings.url(bind, port);
-        boolean reachesHere = Set.of("127.0.0.1", "0.0.0.0", "::", "::1").contains(bind);
-        return reachesHere ? all.toString() : all + "," + MemberSettings.url("127.0.0.1", port);
+        boolean coversLoopback = Set.of("127.0.0.1", "0.0.0.0", "::", "::1").contains(bind);
+        return coversLoopback ? all.toString() : all + "," + MemberSettings.url("127.0.0.1", port);
     }
 
     private List<String> security(String prefix, String pair) {

@@ -15,8 +15,8 @@ import tools.jackson.databind.node.MissingNode;
 /** The log output of etcd since its last start. */
 final class EtcdLog {
 
-    private static final long LONGEST = 8L << 20;
-    private static final int TAIL = 64 << 10;
+    private static final long MAX_BYTES = 8L << 20;
+    private static final int TAIL_BYTES = 64 << 10;
 
     private final Path file;
     private final long start;
@@ -29,7 +29,7 @@ final class EtcdLog {
     /** Appends to the log file, or rotates it first if it is large. The previous file is kept. */
     static EtcdLog after(Path file) throws IOException {
         long size = Files.exists(file) ? Files.size(file) : 0;
-        if (size > LONGEST) {
+        if (size > MAX_BYTES) {
             Files.move(file, file.resolveSibling(file.getFileName() + ".old"), StandardCopyOption.REPLACE_EXISTING);
             size = 0;
         }
@@ -41,7 +41,7 @@ final class EtcdLog {
     }
 
     /** Returns whether the log shows that this member was permanently removed from the cluster. */
-    boolean saysRemoved() {
+    boolean showsMemberRemoved() {
         return lines().stream().anyMatch(line -> line.contains("permanently removed"));
     }
 
@@ -68,7 +68,7 @@ final class EtcdLog {
 
     private List<String> lines() {
         try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
-            long from = Math.max(start, log.length() - TAIL);
+            long from = Math.max(start, log.length() - TAIL_BYTES);
             byte[] tail = new byte[(int) Math.max(0, log.length() - from)];
             log.seek(from);
             log.readFully(tail);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class EtcdProcess implements AutoCloseable {
 
     /* Ctrl-C is for this process: it still needs etcd to say goodbye. */
-    private static final String WITH_US = """
+    private static final String EXIT_WITH_PARENT = """
             trap '' INT HUP
             exec 3<&0
             "$@" </dev/null 3<&- >&2 &
@@ -34,7 +34,7 @@ final class EtcdProcess implements AutoCloseable {
             """;
 
     private static final String NUMBER = "pid";
-    private static final long PATIENCE = 15;
+    private static final long TIMEOUT = 15;
 
     private final Process shell;
     private final Optional<ProcessHandle> etcd;
@@ -55,7 +55,7 @@ final class EtcdProcess implements AutoCloseable {
         endLeftover(data, home);
         List<String> line = new ArrayList<>();
         Executables.find("setsid").ifPresent(own -> line.add(own.toString()));
-        line.addAll(List.of("sh", "-c", WITH_US, "etcd"));
+        line.addAll(List.of("sh", "-c", EXIT_WITH_PARENT, "etcd"));
         line.addAll(command);
         EtcdLog log = EtcdLog.after(home.resolve("etcd.log"));
         Process shell = new ProcessBuilder(line)
@@ -80,15 +80,15 @@ final class EtcdProcess implements AutoCloseable {
             ProcessHandle.of(Long.parseLong(pid))
                     .filter(process -> Stream.of(process.info().arguments().orElse(new String[0]))
                             .anyMatch(data::equals))
-                    .ifPresent(EtcdProcess::end);
+                    .ifPresent(EtcdProcess::terminate);
         }
         Files.delete(number);
     }
 
-    private static void end(ProcessHandle process) {
+    private static void terminate(ProcessHandle process) {
         process.destroy();
         try {
-            process.onExit().get(PATIENCE, TimeUnit.SECONDS);
+            process.onExit().get(TIMEOUT, TimeUnit.SECONDS);
         } catch (TimeoutException frozen) {
             process.destroyForcibly();
             process.onExit().join();
@@ -117,7 +117,7 @@ final class EtcdProcess implements AutoCloseable {
     public void close() {
         try {
             shell.getOutputStream().close();
-            if (!shell.waitFor(PATIENCE, TimeUnit.SECONDS)) {
+            if (!shell.waitFor(TIMEOUT, TimeUnit.SECONDS)) {
                 etcd.ifPresent(ProcessHandle::destroyForcibly);
                 shell.waitFor();
             }

@@ -17,15 +17,15 @@ public final class Executables {
     /**
      * Returns the path of the etcd executable.
      *
-     * @param named the path given by the user; null to search the PATH
+     * @param configured the path given by the user; null to search the PATH
      * @throws ClusterException if it is not found; the message explains how to install it
      */
-    public static Path etcd(@Nullable Path named) {
-        if (named != null) {
-            if (!Files.isExecutable(named) || Files.isDirectory(named)) {
-                throw new ClusterException("--etcd-program: " + named + " is not an executable file");
+    public static Path etcd(@Nullable Path configured) {
+        if (configured != null) {
+            if (!Files.isExecutable(configured) || Files.isDirectory(configured)) {
+                throw new ClusterException("--etcd-program: " + configured + " is not an executable file");
             }
-            return named.toAbsolutePath();
+            return configured.toAbsolutePath();
         }
         return find("etcd", PATH)
                 .orElseThrow(() ->

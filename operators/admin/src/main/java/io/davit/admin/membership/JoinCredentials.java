@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
  *
  * @param server the URL of a server in the cluster
  * @param token the bootstrap token that grants access to the shared credentials
- * @param authority the hash of the cluster's CA, which prevents man-in-the-middle attacks
+ * @param caHash the hash of the cluster's CA, which prevents man-in-the-middle attacks
  * @param key the key that decrypts the shared credentials; the cluster does not store it
  */
-public record JoinCredentials(URI server, String token, String authority, String key) {
+public record JoinCredentials(URI server, String token, String caHash, String key) {
 
     /**
      * The environment variable for the key. Other local users can read a process's arguments, but not its environment.
@@ -22,7 +22,7 @@ public record JoinCredentials(URI server, String token, String authority, String
     public static final String KEY_VARIABLE = "DAVIT_CERTIFICATE_KEY";
 
     private static final Pattern TOKEN = Pattern.compile("[a-z0-9]{6}\\.[a-z0-9]{16}");
-    private static final Pattern AUTHORITY = Pattern.compile("sha256:[0-9a-f]{64}");
+    private static final Pattern CA_HASH = Pattern.compile("sha256:[0-9a-f]{64}");
     private static final Pattern KEY = Pattern.compile("[0-9a-f]{64}");
 
     /**
@@ -31,16 +31,16 @@ public record JoinCredentials(URI server, String token, String authority, String
      * @param server a host and a port, such as {@code 10.0.0.1:6443}
      * @throws ClusterException if a value is malformed; the message never contains secrets
      */
-    public static JoinCredentials of(String server, String token, String authority, String key) {
+    public static JoinCredentials of(String server, String token, String caHash, String key) {
         require(TOKEN, token, "--token");
-        require(AUTHORITY, authority, "--discovery-token-ca-cert-hash");
+        require(CA_HASH, caHash, "--discovery-token-ca-cert-hash");
         require(KEY, key, "the certificate key");
         try {
             URI uri = new URI("https://" + server);
             if (uri.getHost() != null
                     && uri.getPort() > 0
                     && uri.getRawAuthority().equals(server)) {
-                return new JoinCredentials(uri, token, authority, key);
+                return new JoinCredentials(uri, token, caHash, key);
             }
         } catch (URISyntaxException e) {
             // reported below
@@ -48,8 +48,8 @@ public record JoinCredentials(URI server, String token, String authority, String
         throw new ClusterException("--join must be a host and a port such as 10.0.0.1:6443, not " + server);
     }
 
-    private static void require(Pattern form, String text, String flag) {
-        if (!form.matcher(text).matches()) {
+    private static void require(Pattern pattern, String text, String flag) {
+        if (!pattern.matcher(text).matches()) {
             throw new ClusterException(
                     text.isEmpty()
                             ? "--join needs " + flag + ": copy the full join command that the other server printed"
@@ -65,7 +65,7 @@ public record JoinCredentials(URI server, String token, String authority, String
     /** Returns the join command for a shell. More flags may be appended. */
     public String command() {
         return KEY_VARIABLE + "=" + key + " ./davit up --join " + server.getRawAuthority() + " --token " + token
-                + " --discovery-token-ca-cert-hash " + authority;
+                + " --discovery-token-ca-cert-hash " + caHash;
     }
 
     /** Omits the secrets. */

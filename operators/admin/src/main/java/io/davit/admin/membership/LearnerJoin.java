@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
  */
 final class LearnerJoin {
 
-    private static final Duration PAUSE = Duration.ofMillis(300);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Membership cluster;
     private final URI peer;
@@ -73,7 +73,7 @@ final class LearnerJoin {
      * Adds the new member as a learner, unless it was already added. An earlier learner at the same address is assumed
      * to have lost its data.
      */
-    void add(Consumer<String> tell) {
+    void add(Consumer<String> reporter) {
         Optional<Belonging> before = find();
         if (before.isPresent()) {
             if (!before.get().hasStarted()) {
@@ -83,8 +83,8 @@ final class LearnerJoin {
         }
         await(
                 () -> cluster.addLearner(peer),
-                PATIENCE,
-                () -> tell.accept("Waiting for the cluster to accept a new member"),
+                TIMEOUT,
+                () -> reporter.accept("Waiting for the cluster to accept a new member"),
                 this::hindrance);
     }
 
@@ -102,33 +102,33 @@ final class LearnerJoin {
             return "another server has not finished joining: restart it, or remove it with ./davit member" + " remove "
                     + learners;
         }
-        String away = all.stream()
+        String unavailable = all.stream()
                 .filter(each -> !isRunning.test(each))
                 .map(Belonging::name)
                 .collect(Collectors.joining(" and "));
-        return away.isEmpty()
+        return unavailable.isEmpty()
                 ? "the cluster cannot accept a new member right now: try again"
-                : "no server can join while a member is unreachable: start " + away
+                : "no server can join while a member is unreachable: start " + unavailable
                         + ", or remove lost members with ./davit member remove";
     }
 
     /** Returns a unique member name based on the preferred one. */
     String name(String wished) {
-        Set<String> taken = cluster.list().stream()
+        Set<String> used = cluster.list().stream()
                 .filter(each -> !each.peer().equals(peer))
                 .map(Belonging::name)
                 .collect(Collectors.toSet());
         String name = wished;
-        for (int number = 2; taken.contains(name); number++) {
+        for (int number = 2; used.contains(name); number++) {
             name = wished + "-" + number;
         }
         return name;
     }
 
     /** Returns all members in the format of etcd's {@code --initial-cluster} flag. */
-    String initialCluster(String own) {
+    String initialCluster(String ownName) {
         return cluster.list().stream()
-                .map(each -> (each.peer().equals(peer) ? own : nameOf(each)) + "=" + each.peer())
+                .map(each -> (each.peer().equals(peer) ? ownName : nameOf(each)) + "=" + each.peer())
                 .collect(Collectors.joining(","));
     }
 
@@ -137,7 +137,7 @@ final class LearnerJoin {
     }
 
     /** Promotes the learner to a voting member as soon as it has caught up. */
-    void promote(Runnable requireRunning, Consumer<String> tell) {
+    void promote(Runnable requireRunning, Consumer<String> reporter) {
         long id = find().orElseThrow(
                         () -> new ClusterException(
                                 "this server was removed from its cluster before it finished joining: delete its data directory and join again"))
@@ -148,7 +148,7 @@ final class LearnerJoin {
                     return cluster.promote(id);
                 },
                 Duration.ofDays(1),
-                () -> tell.accept("Replicating data from the other servers"),
+                () -> reporter.accept("Replicating data from the other servers"),
                 () -> "the new member is not catching up with the others");
     }
 
@@ -156,20 +156,20 @@ final class LearnerJoin {
         return cluster.list().stream().filter(each -> each.peer().equals(peer)).findFirst();
     }
 
-    private static void await(BooleanSupplier done, Duration patience, Runnable waiting, Supplier<String> late) {
-        long began = System.nanoTime();
-        boolean told = false;
+    private static void await(BooleanSupplier done, Duration timeout, Runnable waiting, Supplier<String> late) {
+        long startTime = System.nanoTime();
+        boolean reported = false;
         while (!isDone(done)) {
-            long waited = System.nanoTime() - began;
-            if (waited > patience.toNanos()) {
+            long waited = System.nanoTime() - startTime;
+            if (waited > timeout.toNanos()) {
                 throw new ClusterException(late.get());
             }
-            if (!told && waited > Duration.ofSeconds(3).toNanos()) {
+            if (!reported && waited > Duration.ofSeconds(3).toNanos()) {
                 waiting.run();
-                told = true;
+                reported = true;
             }
             try {
-                Thread.sleep(PAUSE);
+                Thread.sleep(POLL_INTERVAL);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new ClusterException("interrupted", e);

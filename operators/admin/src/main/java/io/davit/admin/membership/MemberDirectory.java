@@ -25,11 +25,11 @@ import java.util.List;
 public record MemberDirectory(Path data) {
 
     /** Returns whether the directory belongs to a cluster member. */
-    public static boolean isOne(Path data) {
-        return MemberFile.isIn(new MemberDirectory(data).home());
+    public static boolean isMemberDirectory(Path data) {
+        return MemberFile.existsIn(new MemberDirectory(data).etcdDirectory());
     }
 
-    Path home() {
+    Path etcdDirectory() {
         return data.resolve("etcd");
     }
 
@@ -38,7 +38,7 @@ public record MemberDirectory(Path data) {
     }
 
     MemberFile member() {
-        return MemberFile.read(home());
+        return MemberFile.read(etcdDirectory());
     }
 
     /** Returns the IP address at which the other members reach this one. */
@@ -47,7 +47,7 @@ public record MemberDirectory(Path data) {
     }
 
     /** Generates the etcd certificates, renewing any that exist. */
-    void makeCertificates(HostNames hosts) {
+    void generateCertificates(HostNames hosts) {
         CertificateDirectory.open(certificates(), Clock.systemUTC()).makeForEtcd(hosts);
     }
 
@@ -63,30 +63,30 @@ public record MemberDirectory(Path data) {
     /** Records that the embedded store still has to be imported into the cluster. */
     void markImportPending() {
         try {
-            Files.createDirectories(home());
-            Files.writeString(bringing(), "");
+            Files.createDirectories(etcdDirectory());
+            Files.writeString(copyMarker(), "");
         } catch (IOException e) {
-            throw new ClusterException("cannot write " + bringing() + ": " + e.getMessage(), e);
+            throw new ClusterException("cannot write " + copyMarker() + ": " + e.getMessage(), e);
         }
     }
 
-    private Path bringing() {
-        return home().resolve("copying");
+    private Path copyMarker() {
+        return etcdDirectory().resolve("copying");
     }
 
     /** Returns whether the embedded store still has to be imported. */
     boolean isImportPending() {
-        return Files.exists(bringing());
+        return Files.exists(copyMarker());
     }
 
     /** Records that the import has finished. The embedded store is moved aside, not deleted. */
     void finishImport() {
-        Path kept = data.resolve("store-before-cluster");
+        Path retained = data.resolve("store-before-cluster");
         try {
-            Files.delete(bringing());
-            Files.move(store(), kept, StandardCopyOption.ATOMIC_MOVE);
+            Files.delete(copyMarker());
+            Files.move(store(), retained, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new ClusterException("cannot move " + store() + " to " + kept + ": " + e.getMessage(), e);
+            throw new ClusterException("cannot move " + store() + " to " + retained + ": " + e.getMessage(), e);
         }
     }
 
@@ -102,7 +102,7 @@ public record MemberDirectory(Path data) {
     }
 
     /** Returns the settings for the local API server, which only connects to its own etcd member. */
-    EtcdOptions etcdHere() {
+    EtcdOptions localEtcd() {
         URI client = member().client();
         boolean six = client.getHost().equals("[::1]");
         return etcdAt(List.of(MemberSettings.url(six ? "::1" : "127.0.0.1", client.getPort())));
@@ -110,12 +110,12 @@ public record MemberDirectory(Path data) {
 
     /** Returns the cluster membership as seen by the local member, which must be running. */
     public Membership membership() {
-        if (!isOne(data)) {
+        if (!isMemberDirectory(data)) {
             throw new ClusterException(
                     data
                             + " is not the data directory of a cluster member: create one with ./davit up --cluster, or specify another with --data");
         }
-        return Membership.of(etcdHere());
+        return Membership.of(localEtcd());
     }
 
     /**
@@ -138,12 +138,12 @@ public record MemberDirectory(Path data) {
     }
 
     /** Returns whether the given member responds to a direct request. */
-    public boolean answers(Belonging member) {
+    public boolean isReachable(Belonging member) {
         if (member.clients().isEmpty()) {
             return false;
         }
-        try (Membership itself = Membership.of(etcdAt(member.clients()))) {
-            var _ = itself.isLearner();
+        try (Membership direct = Membership.of(etcdAt(member.clients()))) {
+            var _ = direct.isLearner();
             return true;
         } catch (UnavailableException e) {
             return false;

@@ -19,13 +19,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param name the member name, unique within the cluster
  * @param peer the etcd peer URL
  * @param client the etcd client URL
- * @param others the members' URLs at the time of joining; empty for the first member
+ * @param otherMembers the members' URLs at the time of joining; empty for the first member
  */
-record MemberFile(String name, URI peer, URI client, List<URI> others) {
+record MemberFile(String name, URI peer, URI client, List<URI> otherMembers) {
 
     private static final String FILE = "member.json";
 
-    static boolean isIn(Path home) {
+    static boolean existsIn(Path home) {
         return Files.exists(home.resolve(FILE));
     }
 
@@ -33,13 +33,13 @@ record MemberFile(String name, URI peer, URI client, List<URI> others) {
         Path file = home.resolve(FILE);
         try {
             JsonNode content = Json.parse(Files.readAllBytes(file));
-            List<URI> others = new ArrayList<>();
-            content.path("others").forEach(each -> others.add(URI.create(each.asString())));
+            List<URI> otherMembers = new ArrayList<>();
+            content.path("others").forEach(each -> otherMembers.add(URI.create(each.asString())));
             return new MemberFile(
                     content.path("name").asString(),
                     URI.create(content.path("peer").asString()),
                     URI.create(content.path("client").asString()),
-                    others);
+                    otherMembers);
         } catch (IOException e) {
             throw new ClusterException("cannot read " + file + ": " + e.getMessage(), e);
         } catch (ApiException | IllegalArgumentException e) {
@@ -52,7 +52,7 @@ record MemberFile(String name, URI peer, URI client, List<URI> others) {
         ObjectNode content =
                 Json.object().put("name", name).put("peer", peer.toString()).put("client", client.toString());
         ArrayNode list = content.putArray("others");
-        others.forEach(each -> list.add(each.toString()));
+        otherMembers.forEach(each -> list.add(each.toString()));
         Path file = home.resolve(FILE);
         Path prepared = home.resolve(FILE + ".new");
         try {
@@ -73,11 +73,11 @@ record MemberFile(String name, URI peer, URI client, List<URI> others) {
         }
     }
 
-    MemberFile named(String other) {
-        return new MemberFile(other, peer, client, others);
+    MemberFile withName(String other) {
+        return new MemberFile(other, peer, client, otherMembers);
     }
 
     boolean hasJoined() {
-        return !others.isEmpty();
+        return !otherMembers.isEmpty();
     }
 }

@@ -22,7 +22,7 @@ final class MemberInitializer {
     private MemberInitializer() {}
 
     /** Initializes the directory, reusing any files left by a crashed attempt. */
-    static void make(MemberSettings settings, MemberDirectory directory) {
+    static void initialize(MemberSettings settings, MemberDirectory directory) {
         JoinCredentials joinCredentials = settings.invitation();
         if (joinCredentials != null && directory.hasStore()) {
             throw new ClusterException(
@@ -45,13 +45,13 @@ final class MemberInitializer {
                         MemberSettings.url(settings.address(), port + 1),
                         MemberSettings.url(settings.address(), port),
                         others)
-                .write(directory.home());
+                .write(directory.etcdDirectory());
     }
 
     private static String host() {
         try {
             return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException nameless) {
+        } catch (UnknownHostException e) {
             return "davit";
         }
     }
@@ -71,7 +71,7 @@ final class MemberInitializer {
         try (ServerSocket socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(InetAddress.ofLiteral(bind), port));
             return true;
-        } catch (IOException taken) {
+        } catch (IOException e) {
             return false;
         }
     }

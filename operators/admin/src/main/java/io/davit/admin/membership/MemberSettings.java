@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param hosts the names and addresses for the member's certificates
  * @param address the IP address advertised to other members
  * @param invitation the credentials for joining an existing cluster; null to create a new cluster
- * @param replaced the name of a lost member to replace, or empty
- * @param alone whether to force a new cluster without the other members
+ * @param replacedMember the name of a lost member to replace, or empty
+ * @param forceNewCluster whether to force a new cluster without the other members
  */
 public record MemberSettings(
         Path etcd,
@@ -23,8 +23,8 @@ public record MemberSettings(
         HostNames hosts,
         String address,
         @Nullable JoinCredentials invitation,
-        String replaced,
-        boolean alone) {
+        String replacedMember,
+        boolean forceNewCluster) {
 
     static URI url(String host, int port) {
         return URI.create("https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port);

@@ -37,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 record SharedCredentials(Map<String, String> files, List<URI> members) {
 
     /** The same lifetime as kubeadm's uploaded certificates. */
-    private static final Duration VALID = Duration.ofHours(2);
+    private static final Duration TTL = Duration.ofHours(2);
 
     /** The token ID is fixed, so each new token replaces the previous one. */
     private static final String ID = "davit0";
@@ -45,7 +45,7 @@ record SharedCredentials(Map<String, String> files, List<URI> members) {
     private static final String NAME = "bootstrap-token-" + ID;
     private static final String ROLE = "davit:join";
     private static final String CORE = "/api/v1/namespaces/kube-system/";
-    private static final String RIGHTS = "/apis/rbac.authorization.k8s.io/v1/namespaces/kube-system/";
+    private static final String PERMISSIONS = "/apis/rbac.authorization.k8s.io/v1/namespaces/kube-system/";
     private static final String SEALED = "sealed-keys";
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
 
@@ -61,23 +61,23 @@ record SharedCredentials(Map<String, String> files, List<URI> members) {
                 .collect(Collectors.joining());
         String key = StringEncryption.newKey();
         try (RawApiClient api = new RawApiClient(administrator)) {
-            apply(api, RIGHTS + "roles/" + ROLE, role());
-            apply(api, RIGHTS + "rolebindings/" + ROLE, binding());
+            apply(api, PERMISSIONS + "roles/" + ROLE, role());
+            apply(api, PERMISSIONS + "rolebindings/" + ROLE, binding());
             String end =
-                    clock.instant().plus(VALID).truncatedTo(ChronoUnit.SECONDS).toString();
+                    clock.instant().plus(TTL).truncatedTo(ChronoUnit.SECONDS).toString();
             apply(api, CORE + "secrets/" + NAME, secret(token, end, StringEncryption.seal(secrets.text(), key)));
         }
         return new JoinCredentials(
                 administrator.server(),
                 ID + "." + token,
-                PinnedAuthority.hash(administrator.authorities().getFirst()),
+                PinnedAuthority.hash(administrator.caCertificates().getFirst()),
                 key);
     }
 
     private static void apply(RawApiClient api, String path, ObjectNode object) {
-        RawApiClient.Answer answer = api.apply(path, object);
-        if (answer.code() >= 300) {
-            throw new ClusterException("cannot create a join token: " + answer.message());
+        RawApiClient.ApiResponse response = api.apply(path, object);
+        if (response.code() >= 300) {
+            throw new ClusterException("cannot create a join token: " + response.message());
         }
     }
 
@@ -136,17 +136,16 @@ record SharedCredentials(Map<String, String> files, List<URI> members) {
     static SharedCredentials accept(JoinCredentials joinCredentials) {
         ClientConfig clientConfig = new ClientConfig(
                 joinCredentials.server(), List.of(), false, null, joinCredentials.token(), "kube-system");
-        try (RawApiClient api =
-                new RawApiClient(clientConfig, ClientTls.trustingAuthority(joinCredentials.authority()))) {
-            RawApiClient.Answer answer = api.get(CORE + "secrets/" + NAME);
-            if (!answer.ok()) {
+        try (RawApiClient api = new RawApiClient(clientConfig, ClientTls.trustingAuthority(joinCredentials.caHash()))) {
+            RawApiClient.ApiResponse response = api.get(CORE + "secrets/" + NAME);
+            if (!response.ok()) {
                 throw new ClusterException(joinCredentials.server()
-                        + (answer.code() == 401
+                        + (response.code() == 401
                                 ? " rejected --token: run ./davit member add on that server to get a new join command"
-                                : " rejected the join request: " + answer.message()));
+                                : " rejected the join request: " + response.message()));
             }
             byte[] sealed = Base64.getDecoder()
-                    .decode(answer.body().path("data").path(SEALED).asString(""));
+                    .decode(response.body().path("data").path(SEALED).asString(""));
             return read(StringEncryption.open(new String(sealed, StandardCharsets.US_ASCII), joinCredentials.key()));
         } catch (ClientException e) {
             if (e.getCause() instanceof SSLException) {
@@ -165,8 +164,8 @@ record SharedCredentials(Map<String, String> files, List<URI> members) {
 
     private String text() {
         ObjectNode all = Json.object();
-        ObjectNode named = all.putObject("files");
-        files.forEach(named::put);
+        ObjectNode filesNode = all.putObject("files");
+        files.forEach(filesNode::put);
         ArrayNode urls = all.putArray("members");
         members.forEach(each -> urls.add(each.toString()));
         return Json.text(all);

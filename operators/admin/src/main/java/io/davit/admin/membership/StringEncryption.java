@@ -13,7 +13,7 @@ import javax.crypto.spec.SecretKeySpec;
 /** Encrypts strings with AES-256-GCM. The output is base64 of a random 12-byte nonce followed by the ciphertext. */
 final class StringEncryption {
 
-    private static final int NONCE = 12;
+    private static final int NONCE_LENGTH = 12;
     private static final int TAG_BITS = 128;
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -25,11 +25,11 @@ final class StringEncryption {
     }
 
     static String seal(String text, String key) {
-        byte[] nonce = random(NONCE);
+        byte[] nonce = random(NONCE_LENGTH);
         try {
             byte[] sealed = cipher(Cipher.ENCRYPT_MODE, key, nonce).doFinal(text.getBytes(StandardCharsets.UTF_8));
-            byte[] all = Arrays.copyOf(nonce, NONCE + sealed.length);
-            System.arraycopy(sealed, 0, all, NONCE, sealed.length);
+            byte[] all = Arrays.copyOf(nonce, NONCE_LENGTH + sealed.length);
+            System.arraycopy(sealed, 0, all, NONCE_LENGTH, sealed.length);
             return Base64.getEncoder().encodeToString(all);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("each JDK has AES", e);
@@ -41,11 +41,11 @@ final class StringEncryption {
      */
     static String open(String sealed, String key) throws GeneralSecurityException {
         byte[] all = Base64.getDecoder().decode(sealed);
-        if (all.length < NONCE) {
+        if (all.length < NONCE_LENGTH) {
             throw new GeneralSecurityException("the ciphertext is too short");
         }
-        byte[] text =
-                cipher(Cipher.DECRYPT_MODE, key, Arrays.copyOf(all, NONCE)).doFinal(all, NONCE, all.length - NONCE);
+        byte[] text = cipher(Cipher.DECRYPT_MODE, key, Arrays.copyOf(all, NONCE_LENGTH))
+                .doFinal(all, NONCE_LENGTH, all.length - NONCE_LENGTH);
         return new String(text, StandardCharsets.UTF_8);
     }
 

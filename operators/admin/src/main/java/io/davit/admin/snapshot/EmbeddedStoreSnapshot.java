@@ -24,39 +24,39 @@ final class EmbeddedStoreSnapshot implements Snapshot {
     /** The file that identifies a directory as a Davit store. */
     private static final String FORMAT = "format";
 
-    private static final int PAGE = 500;
+    private static final int PAGE_SIZE = 500;
 
     private final Path path;
     private final EmbeddedStore store;
 
     /** A temporary directory that is deleted when the snapshot is closed. */
-    private final @Nullable Path unpacked;
+    private final @Nullable Path temporaryDirectory;
 
-    private EmbeddedStoreSnapshot(Path path, EmbeddedStore store, @Nullable Path unpacked) {
+    private EmbeddedStoreSnapshot(Path path, EmbeddedStore store, @Nullable Path temporaryDirectory) {
         this.path = path;
         this.store = store;
-        this.unpacked = unpacked;
+        this.temporaryDirectory = temporaryDirectory;
     }
 
     static EmbeddedStoreSnapshot in(Path directory) {
-        for (Path place : List.of(directory, directory.resolve("store"))) {
-            if (Files.exists(place.resolve(FORMAT))) {
-                return new EmbeddedStoreSnapshot(directory, EmbeddedStore.open(place), null);
+        for (Path location : List.of(directory, directory.resolve("store"))) {
+            if (Files.exists(location.resolve(FORMAT))) {
+                return new EmbeddedStoreSnapshot(directory, EmbeddedStore.open(location), null);
             }
         }
         throw new SnapshotException(directory + " is neither a Davit snapshot nor a Davit data directory");
     }
 
-    static EmbeddedStoreSnapshot unpacked(Path archive) throws IOException {
-        Path place = Files.createTempDirectory("davit-snapshot-");
+    static EmbeddedStoreSnapshot unpack(Path archive) throws IOException {
+        Path location = Files.createTempDirectory("davit-snapshot-");
         try (InputStream in = Files.newInputStream(archive)) {
-            Archive.read(in, place);
-            if (Files.notExists(place.resolve(FORMAT))) {
+            Archive.read(in, location);
+            if (Files.notExists(location.resolve(FORMAT))) {
                 throw new SnapshotException(archive + " is an archive, but not a Davit snapshot");
             }
-            return new EmbeddedStoreSnapshot(archive, EmbeddedStore.open(place), place);
+            return new EmbeddedStoreSnapshot(archive, EmbeddedStore.open(location), location);
         } catch (IOException | RuntimeException e) {
-            Archive.delete(place);
+            Archive.delete(location);
             throw e;
         }
     }
@@ -78,11 +78,11 @@ final class EmbeddedStoreSnapshot implements Snapshot {
     }
 
     @Override
-    public List<StoredValue> values(Predicate<String> wanted, long revision) {
+    public List<StoredValue> values(Predicate<String> desired, long revision) {
         List<StoredValue> values = new ArrayList<>();
         try {
             read(revision, entry -> {
-                if (wanted.test(entry.key())) {
+                if (desired.test(entry.key())) {
                     values.add(new StoredValue(
                             entry.key(),
                             entry.modRevision(),
@@ -99,9 +99,9 @@ final class EmbeddedStoreSnapshot implements Snapshot {
     @Override
     public void close() {
         store.close();
-        if (unpacked != null) {
+        if (temporaryDirectory != null) {
             try {
-                Archive.delete(unpacked);
+                Archive.delete(temporaryDirectory);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -112,7 +112,7 @@ final class EmbeddedStoreSnapshot implements Snapshot {
         @Nullable String last = null;
         Page page;
         do {
-            page = store.list("", last, PAGE, revision);
+            page = store.list("", last, PAGE_SIZE, revision);
             page.entries().forEach(each);
             last = page.entries().isEmpty() ? last : page.entries().getLast().key();
         } while (page.more());

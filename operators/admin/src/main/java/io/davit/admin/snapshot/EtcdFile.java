@@ -34,9 +34,9 @@ final class EtcdFile implements Snapshot {
     }
 
     @Override
-    public List<StoredValue> values(Predicate<String> wanted, long revision) {
+    public List<StoredValue> values(Predicate<String> desired, long revision) {
         try {
-            return snapshot.list(wanted, revision).stream()
+            return snapshot.list(desired, revision).stream()
                     .map(key -> new StoredValue(key.key(), key.modRevision(), key.valueSize(), key::value))
                     .toList();
         } catch (IllegalArgumentException e) {

@@ -42,7 +42,7 @@ public final class ExportedObject {
             remove(metadata, "annotations", ANNOTATIONS);
         }
         if (plain.get("spec") instanceof ObjectNode spec) {
-            removeGiven(name, spec);
+            removeAllocated(name, spec);
         }
         if (hide && name.isSecret()) {
             hide(plain, "data");
@@ -52,7 +52,7 @@ public final class ExportedObject {
     }
 
     /** Removes allocated values such as cluster IPs, which another object may hold by now. */
-    private static void removeGiven(ObjectName name, ObjectNode spec) {
+    private static void removeAllocated(ObjectName name, ObjectNode spec) {
         switch (name.resource().toString()) {
             case "pods" -> spec.remove("nodeName");
             case "services" -> {

@@ -19,7 +19,7 @@ final class KeyLayout {
     private static final List<String> LANDMARKS = List.of("/namespaces/default", "/namespaces/kube-system");
 
     /** The legacy key paths that kube-apiserver still uses for renamed resources. */
-    private static final Map<String, String> OLD_PLACES = Map.of(
+    private static final Map<String, String> LEGACY_PREFIXES = Map.of(
             "services/specs", "services",
             "services/endpoints", "endpoints",
             "minions", "nodes",
@@ -63,11 +63,11 @@ final class KeyLayout {
             if (parts[0].indexOf('.') >= 0) {
                 return name(new GroupResource(parts[0], parts[1]), parts, 2);
             }
-            if (OLD_PLACES.containsKey(two) && parts.length == 4) {
-                return name(builtIn.get(OLD_PLACES.get(two)), parts, 2);
+            if (LEGACY_PREFIXES.containsKey(two) && parts.length == 4) {
+                return name(builtIn.get(LEGACY_PREFIXES.get(two)), parts, 2);
             }
         }
-        return name(builtIn.get(OLD_PLACES.getOrDefault(parts[0], parts[0])), parts, 1);
+        return name(builtIn.get(LEGACY_PREFIXES.getOrDefault(parts[0], parts[0])), parts, 1);
     }
 
     private static Optional<ObjectName> name(@Nullable GroupResource resource, String[] parts, int from) {

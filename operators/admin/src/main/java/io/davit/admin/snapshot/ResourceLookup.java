@@ -16,9 +16,9 @@ final class ResourceLookup {
     private ResourceLookup() {}
 
     /** Returns the first match. A plural beats a singular, which beats a short name. */
-    static Optional<ResourceDefinition> find(String asked, List<ResourceDefinition> among) {
-        ResourceNameMatcher word = new ResourceNameMatcher(asked);
-        return among.stream()
+    static Optional<ResourceDefinition> find(String requested, List<ResourceDefinition> candidates) {
+        ResourceNameMatcher word = new ResourceNameMatcher(requested);
+        return candidates.stream()
                 .filter(each -> word.allows(
                         each.groupVersion().group(), each.groupVersion().version()))
                 .filter(each -> rank(word, each) < ResourceNameMatcher.NO_MATCH)
@@ -30,7 +30,7 @@ final class ResourceLookup {
     }
 
     /** Returns a definition for each version of a CRD. */
-    static List<ResourceDefinition> defined(ObjectNode definition) {
+    static List<ResourceDefinition> versionsOf(ObjectNode definition) {
         JsonNode spec = definition.path("spec");
         JsonNode names = spec.path("names");
         List<String> shortNames = new ArrayList<>();

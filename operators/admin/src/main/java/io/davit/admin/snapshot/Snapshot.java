@@ -26,7 +26,7 @@ public sealed interface Snapshot extends AutoCloseable permits EtcdFile, Embedde
             if (Files.isDirectory(path)) {
                 return EmbeddedStoreSnapshot.in(path);
             }
-            return isArchive(path) ? EmbeddedStoreSnapshot.unpacked(path) : EtcdFile.open(path);
+            return isArchive(path) ? EmbeddedStoreSnapshot.unpack(path) : EtcdFile.open(path);
         } catch (IOException e) {
             throw new SnapshotException("cannot read " + path + ": " + DataDirectory.describe(e), e);
         }
@@ -44,7 +44,7 @@ public sealed interface Snapshot extends AutoCloseable permits EtcdFile, Embedde
      * @param revision 0 for the latest
      * @throws SnapshotException if the snapshot does not contain the revision
      */
-    List<StoredValue> values(Predicate<String> wanted, long revision);
+    List<StoredValue> values(Predicate<String> desired, long revision);
 
     @Override
     void close();

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Computes the differences between two snapshots. */
 public final class SnapshotDifferences {
 
-    private static final int MOST_FIELDS = 5;
+    private static final int MAX_FIELDS = 5;
 
     private final StoredObjects before;
     private final StoredObjects after;
@@ -32,17 +32,17 @@ public final class SnapshotDifferences {
      * Prints a line for each added ({@code +}), removed ({@code -}) or changed ({@code ~}) object, followed by the
      * totals.
      */
-    public void tell(Predicate<ObjectName> wanted) {
+    public void print(Predicate<ObjectName> filter) {
         TreeSet<ObjectName> names = new TreeSet<>(before.all().keySet());
         names.addAll(after.all().keySet());
-        names.stream().filter(wanted).forEach(this::tellObject);
+        names.stream().filter(filter).forEach(this::printObject);
         out.accept(added + " added, " + removed + " removed, " + changed + " changed");
     }
 
     /** Prints a line for each changed field of one object, with its values. */
-    public void tellFields(ObjectName name) {
+    public void printFields(ObjectName name) {
         if (before.all().containsKey(name) != after.all().containsKey(name)) {
-            tellObject(name);
+            printObject(name);
             return;
         }
         List<String> fields = lines.between(before.read(name), after.read(name), name.isSecret());
@@ -50,7 +50,7 @@ public final class SnapshotDifferences {
         fields.forEach(field -> out.accept("  " + field));
     }
 
-    private void tellObject(ObjectName name) {
+    private void printObject(ObjectName name) {
         StoredValue old = before.all().get(name);
         StoredValue now = after.all().get(name);
         if (old == null) {
@@ -65,20 +65,20 @@ public final class SnapshotDifferences {
     }
 
     private void change(ObjectName name) {
-        String what;
+        String description;
         try {
             ObjectNode old = before.read(name);
             List<String> fields = lines.fields(old, after.read(name));
             if (fields.isEmpty()) {
                 return;
             }
-            int more = fields.size() - MOST_FIELDS;
-            what = String.join(", ", fields.subList(0, Math.min(MOST_FIELDS, fields.size())))
+            int more = fields.size() - MAX_FIELDS;
+            description = String.join(", ", fields.subList(0, Math.min(MAX_FIELDS, fields.size())))
                     + (more > 0 ? " and " + more + " more" : "");
         } catch (SnapshotException e) {
-            what = lines.printable("(" + e.getMessage() + ")");
+            description = lines.printable("(" + e.getMessage() + ")");
         }
         changed++;
-        out.accept(lines.printable("~ " + name + ": ") + what);
+        out.accept(lines.printable("~ " + name + ": ") + description);
     }
 }

@@ -13,9 +13,9 @@ final class StorageDecoder {
     private static final String ENCRYPTED = "k8s:enc:";
 
     /** The number of colon-terminated fields in the encryption prefix: provider, version and key name. */
-    private static final int WORDS = 3;
+    private static final int PREFIX_FIELDS = 3;
 
-    private static final int LONGEST = 200;
+    private static final int MAX_LENGTH = 200;
 
     private StorageDecoder() {}
 
@@ -38,12 +38,12 @@ final class StorageDecoder {
 
     /** Returns the encryption provider, such as {@code aesgcm:v1:key1}, or empty if the value is not encrypted. */
     private static Optional<String> provider(byte[] bytes) {
-        String start = new String(bytes, 0, Math.min(bytes.length, LONGEST), StandardCharsets.ISO_8859_1);
+        String start = new String(bytes, 0, Math.min(bytes.length, MAX_LENGTH), StandardCharsets.ISO_8859_1);
         if (!start.startsWith(ENCRYPTED)) {
             return Optional.empty();
         }
         int end = ENCRYPTED.length() - 1;
-        for (int word = 0; word < WORDS && end >= 0; word++) {
+        for (int word = 0; word < PREFIX_FIELDS && end >= 0; word++) {
             end = start.indexOf(':', end + 1);
         }
         return Optional.of(end < 0 ? "an unknown provider" : start.substring(ENCRYPTED.length(), end));

@@ -22,7 +22,7 @@ public final class StoredObjects {
     private final Path path;
     private final List<ResourceDefinition> builtIn;
     private final SortedMap<ObjectName, StoredValue> all = new TreeMap<>();
-    private final List<StoredValue> others = new ArrayList<>();
+    private final List<StoredValue> otherValues = new ArrayList<>();
 
     private StoredObjects(Path path, List<ResourceDefinition> builtIn) {
         this.path = path;
@@ -34,7 +34,7 @@ public final class StoredObjects {
     }
 
     /** Loads only the CRDs and the objects with the given name, across all namespaces and resources. */
-    public static StoredObjects named(Snapshot snapshot, Path path, String name, long revision) {
+    public static StoredObjects loadByName(Snapshot snapshot, Path path, String name, long revision) {
         return of(
                 snapshot,
                 path,
@@ -44,16 +44,16 @@ public final class StoredObjects {
                 revision);
     }
 
-    private static StoredObjects of(Snapshot snapshot, Path path, Predicate<String> wanted, long revision) {
+    private static StoredObjects of(Snapshot snapshot, Path path, Predicate<String> desired, long revision) {
         StoredObjects objects = new StoredObjects(path, BuiltInKinds.load().resources());
-        List<StoredValue> values = snapshot.values(wanted, revision);
+        List<StoredValue> values = snapshot.values(desired, revision);
         KeyLayout layout = KeyLayout.of(values.stream().map(StoredValue::key).toList(), objects.builtIn);
         for (StoredValue value : values) {
             Optional<ObjectName> name = layout.name(value.key());
             if (name.isPresent()) {
                 objects.all.put(name.get(), value);
             } else {
-                objects.others.add(value);
+                objects.otherValues.add(value);
             }
         }
         return objects;
@@ -64,8 +64,8 @@ public final class StoredObjects {
     }
 
     /** Returns the values that are not objects, such as IP allocation ranges. */
-    public List<StoredValue> others() {
-        return others;
+    public List<StoredValue> otherValues() {
+        return otherValues;
     }
 
     /**
@@ -73,8 +73,8 @@ public final class StoredObjects {
      *
      * @throws SnapshotException if there is no such resource
      */
-    public GroupResource resource(String asked) {
-        return keptAs(definition(asked));
+    public GroupResource resource(String requested) {
+        return storageResource(definition(requested));
     }
 
     /**
@@ -85,7 +85,7 @@ public final class StoredObjects {
      */
     public ObjectName name(String resource, String namespace, String name) {
         ResourceDefinition definition = definition(resource);
-        return new ObjectName(keptAs(definition), definition.namespaced() ? namespace : "", name);
+        return new ObjectName(storageResource(definition), definition.namespaced() ? namespace : "", name);
     }
 
     /**
@@ -96,12 +96,12 @@ public final class StoredObjects {
     public ObjectNode read(ObjectName name) {
         StoredValue value = all.get(name);
         if (value == null) {
-            throw new SnapshotException(name + " is not in " + path + elsewhere(name));
+            throw new SnapshotException(name + " is not in " + path + otherNamespacesHint(name));
         }
         return StorageDecoder.read(name, value);
     }
 
-    private String elsewhere(ObjectName name) {
+    private String otherNamespacesHint(ObjectName name) {
         String namespaces = all.keySet().stream()
                 .filter(other ->
                         other.resource().equals(name.resource()) && other.name().equals(name.name()))
@@ -111,17 +111,17 @@ public final class StoredObjects {
         return namespaces.isEmpty() ? "" : "; an object with that name exists in namespace " + namespaces;
     }
 
-    private ResourceDefinition definition(String asked) {
-        return ResourceLookup.find(asked, builtIn)
-                .or(() -> ResourceLookup.find(asked, custom()))
-                .orElseThrow(() -> new SnapshotException(path + " has no resource type \"" + asked + "\""));
+    private ResourceDefinition definition(String requested) {
+        return ResourceLookup.find(requested, builtIn)
+                .or(() -> ResourceLookup.find(requested, custom()))
+                .orElseThrow(() -> new SnapshotException(path + " has no resource type \"" + requested + "\""));
     }
 
     /**
      * Returns the resource under which objects are stored. Some, such as Events, are served in two groups but stored
      * once.
      */
-    private GroupResource keptAs(ResourceDefinition definition) {
+    private GroupResource storageResource(ResourceDefinition definition) {
         return builtIn.stream()
                 .filter(each -> !definition.custom() && each.plural().equals(definition.plural()))
                 .findFirst()
@@ -133,7 +133,7 @@ public final class StoredObjects {
         List<ResourceDefinition> custom = new ArrayList<>();
         all.forEach((name, value) -> {
             if (name.resource().equals(DEFINITIONS)) {
-                custom.addAll(ResourceLookup.defined(StorageDecoder.read(name, value)));
+                custom.addAll(ResourceLookup.versionsOf(StorageDecoder.read(name, value)));
             }
         });
         return custom;

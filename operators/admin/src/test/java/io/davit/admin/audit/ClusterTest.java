@@ -17,69 +17,69 @@ import tools.jackson.databind.node.ObjectNode;
 
 class ClusterTest {
 
-    private final List<String> asked = new ArrayList<>();
+    private final List<String> requests = new ArrayList<>();
 
     @Test
     void listsInPagesAndOnlyOnce() {
-        Cluster cluster = answering(page("a", "x/y="), page("b", ""));
+        Cluster cluster = clusterWith(page("a", "x/y="), page("b", ""));
 
         assertThat(cluster.all(AuditedResource.NODES).map(ClusterObject::name)).containsExactly("a", "b");
         assertThat(cluster.all(AuditedResource.NODES)).hasSize(2);
-        assertThat(asked)
+        assertThat(requests)
                 .containsExactly("/version", "/api/v1/nodes?limit=500", "/api/v1/nodes?limit=500&continue=x%2Fy%3D");
     }
 
     @Test
-    void beginsAgainWhenAListExpires() {
-        Cluster cluster = answering(page("a", "next"), status(410), page("b", ""));
+    void restartsAnExpiredList() {
+        Cluster cluster = clusterWith(page("a", "next"), status(410), page("b", ""));
 
         assertThat(cluster.all(AuditedResource.NODES).map(ClusterObject::name)).containsExactly("b");
     }
 
     @Test
-    void halfAListIsNoList() {
-        Cluster cluster = answering(page("a", "next"), status(503));
+    void discardsAPartialList() {
+        Cluster cluster = clusterWith(page("a", "next"), status(503));
 
         assertThatThrownBy(() -> cluster.all(AuditedResource.NODES)).isInstanceOf(Cluster.Unreadable.class);
     }
 
     @Test
     void onlyOptionalResourcesMayBeMissing() {
-        Cluster cluster = answering(status(404), status(404));
+        Cluster cluster = clusterWith(status(404), status(404));
 
         assertThat(cluster.serves(AuditedResource.BACKUPS)).isFalse();
         assertThatThrownBy(() -> cluster.all(AuditedResource.NODES)).isInstanceOf(Cluster.Unreadable.class);
     }
 
     @Test
-    void refusedCredentialsEndTheAudit() {
-        Cluster cluster = answering(status(401));
+    void rejectedCredentialsEndTheAudit() {
+        Cluster cluster = clusterWith(status(401));
 
         assertThatThrownBy(() -> cluster.all(AuditedResource.NODES))
                 .isInstanceOf(ClientException.class)
                 .hasMessageContaining("credentials");
     }
 
-    private Cluster answering(RawApiClient.Answer... answers) {
-        Deque<RawApiClient.Answer> left = new ArrayDeque<>(List.of(answers));
-        left.addFirst(new RawApiClient.Answer(200, Json.object().put("gitVersion", "v1.36.0")));
+    private Cluster clusterWith(RawApiClient.ApiResponse... responses) {
+        Deque<RawApiClient.ApiResponse> left = new ArrayDeque<>(List.of(responses));
+        left.addFirst(new RawApiClient.ApiResponse(200, Json.object().put("gitVersion", "v1.36.0")));
         return new Cluster(
                 path -> {
-                    asked.add(path);
+                    requests.add(path);
                     return left.removeFirst();
                 },
                 Set.of(),
                 Instant.EPOCH);
     }
 
-    private static RawApiClient.Answer page(String name, String next) {
+    private static RawApiClient.ApiResponse page(String name, String next) {
         ObjectNode list = Json.object();
         list.putObject("metadata").put("continue", next);
         list.putArray("items").addObject().putObject("metadata").put("name", name);
-        return new RawApiClient.Answer(200, list);
+        return new RawApiClient.ApiResponse(200, list);
     }
 
-    private static RawApiClient.Answer status(int code) {
-        return new RawApiClient.Answer(code, Json.object());
+    private static RawApiClient.ApiResponse status(int code) {
+        return new RawApiClient.ApiResponse(code, Json.object());
     }
 }

@@ -39,7 +39,7 @@ class SkewPolicyTest {
         "3.5.10, 1.31, false",
         "3.6.0, 1.36, true"
     })
-    void etcdHasAnOldestVersion(String etcd, String kubernetes, boolean supported) {
+    void etcdHasAMinimumVersion(String etcd, String kubernetes, boolean supported) {
         assertThat(SkewPolicy.ofEtcd(of(etcd), of(kubernetes)).isEmpty()).isEqualTo(supported);
     }
 
@@ -56,7 +56,7 @@ class SkewPolicyTest {
         "docker, 20.10.7, 1.23, true",
         "docker, 20.10.7, 1.24, false"
     })
-    void runtimesHaveAnOldestVersion(String runtime, String version, String kubelet, boolean supported) {
+    void runtimesHaveAMinimumVersion(String runtime, String version, String kubelet, boolean supported) {
         assertThat(SkewPolicy.ofRuntime(runtime, of(version), of(kubelet)).isEmpty())
                 .isEqualTo(supported);
     }

@@ -65,7 +65,7 @@ class CredentialPluginTest {
         "echo s3cret, did not return JSON",
         "echo {}, neither a token nor"
     })
-    void failsWithoutShowingItsAnswer(String script, String message) throws IOException {
+    void failsWithoutShowingItsResponse(String script, String message) throws IOException {
         Path kubeconfig = kubeconfig(script);
 
         assertThatThrownBy(() -> ClientConfig.readAsKubectl(kubeconfig))
@@ -75,7 +75,7 @@ class CredentialPluginTest {
     }
 
     @Test
-    void aMissingOneIsNamedWithItsHint() throws IOException {
+    void aMissingOneIsReportedWithItsHint() throws IOException {
         Path kubeconfig = kubeconfig("");
         Files.delete(directory.resolve("login"));
 

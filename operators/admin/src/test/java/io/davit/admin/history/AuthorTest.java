@@ -14,7 +14,7 @@ class AuthorTest {
     private static final String LATE = "2026-01-01T00:00:09Z";
 
     @Test
-    void isWhoseEntryIsNew() {
+    void selectsTheManagerWithANewEntry() {
         ObjectNode before = object("{}", entry("maker", EARLY, "{}"));
         ObjectNode after = object("{'x':1}", entry("maker", EARLY, "{}") + "," + entry("editor", LATE, "{'f:x':{}}"));
 
@@ -22,7 +22,7 @@ class AuthorTest {
     }
 
     @Test
-    void isWhoseTimeIsNew() {
+    void selectsTheManagerWithANewTimestamp() {
         ObjectNode before = object("{}", entry("a", EARLY, "{}") + "," + entry("b", EARLY, "{}"));
         ObjectNode after = object("{'x':1}", entry("a", EARLY, "{}") + "," + entry("b", LATE, "{'f:x':{}}"));
 
@@ -30,7 +30,7 @@ class AuthorTest {
     }
 
     @Test
-    void withinASecondIsWhoOwnsWhatChanged() {
+    void breaksTimestampTiesByFieldOwnership() {
         String entries = entry("a", EARLY, "{'f:y':{}}") + ","
                 + entry("b", EARLY, "{'f:list':{'k:{\\'name\\':\\'n\\'}':{'f:v':{}}}}");
         ObjectNode before = object("{'y':1,'list':[{'name':'n','v':1}]}", entries);
@@ -40,7 +40,7 @@ class AuthorTest {
     }
 
     @Test
-    void ownsAllOfAnAtomicValue() {
+    void attributesAnAtomicValueToItsOwner() {
         String entries = entry("a", EARLY, "{'f:selector':{}}");
         ObjectNode before = object("{'selector':{'k':'1'}}", entries);
         ObjectNode after = object("{'selector':{'k':'2'}}", entries);
@@ -49,7 +49,7 @@ class AuthorTest {
     }
 
     @Test
-    void isNobodyWhenFieldsWereOnlyRemoved() {
+    void findsNoAuthorWhenFieldsWereOnlyRemoved() {
         ObjectNode before = object("{'x':1}", entry("a", EARLY, "{'f:x':{}}"));
         ObjectNode after = object("{}", entry("a", EARLY, "{}"));
 
@@ -57,7 +57,7 @@ class AuthorTest {
     }
 
     @Test
-    void ofACreationIsItsOnlyManager() {
+    void attributesACreationToItsOnlyManager() {
         assertThat(Author.of(null, object("{}", entry("maker", EARLY, "{}")), java.util.List.of()))
                 .isEqualTo(new Author("maker", "Update", "", EARLY));
     }
@@ -67,8 +67,8 @@ class AuthorTest {
     }
 
     private static ObjectNode object(String json, String entries) {
-        ObjectNode object = parsed(json);
-        object.set("metadata", parsed("{'managedFields':[" + entries + "]}"));
+        ObjectNode object = parse(json);
+        object.set("metadata", parse("{'managedFields':[" + entries + "]}"));
         return object;
     }
 
@@ -76,7 +76,7 @@ class AuthorTest {
         return "{'manager':'" + manager + "','operation':'Update','time':'" + time + "','fieldsV1':" + fields + "}";
     }
 
-    private static ObjectNode parsed(String json) {
+    private static ObjectNode parse(String json) {
         String quoted = json.replace("\\'", "\\\"").replace('\'', '"');
         return Json.parseObject(quoted.getBytes(StandardCharsets.UTF_8));
     }

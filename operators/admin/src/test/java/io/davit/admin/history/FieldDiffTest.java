@@ -42,8 +42,8 @@ class FieldDiffTest {
     }
 
     @Test
-    void valuesOfSecretsAreKept() {
-        List<FieldChange> changes = SecretRedaction.keep(FieldDiff.between(
+    void redactsSecretValues() {
+        List<FieldChange> changes = SecretRedaction.redactChanges(FieldDiff.between(
                 object("{'type':'Opaque','metadata':{'annotations':{'a':'1'}},'data':{'p':'b2xk','q':'x'}}"),
                 object(
                         "{'type':'Other','metadata':{'annotations':{'a':'2','kubectl.kubernetes.io/last-applied-configuration':'secret'}},"
@@ -59,14 +59,14 @@ class FieldDiffTest {
     }
 
     @Test
-    void secretsThatComeOrGoAsAWholeAreToldKeyByKey() {
+    void listsAddedOrRemovedSecretDataByKey() {
         ObjectNode without = object("{'metadata':{}}");
         ObjectNode with = object(
                 "{'metadata':{'annotations':{'kubectl.kubernetes.io/last-applied-configuration':'s','b':'1'}},'data':{'p':'b2xk'}}");
 
         for (List<FieldChange> changes : List.of(
-                SecretRedaction.keep(FieldDiff.between(without, with)),
-                SecretRedaction.keep(FieldDiff.between(with, without)))) {
+                SecretRedaction.redactChanges(FieldDiff.between(without, with)),
+                SecretRedaction.redactChanges(FieldDiff.between(with, without)))) {
             assertThat(changes.stream().map(change -> FieldPathSegment.text(change.path()) + " " + change.secret()))
                     .containsExactly(
                             ".metadata.annotations[\"kubectl.kubernetes.io/last-applied-configuration\"] true",

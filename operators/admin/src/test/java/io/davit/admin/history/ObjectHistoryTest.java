@@ -72,7 +72,7 @@ class ObjectHistoryTest {
     }
 
     @Test
-    void tellsWhoChangedWhatNewestFirst() throws Exception {
+    void reportsWhoChangedWhatNewestFirst() throws Exception {
         String deployments = "/apis/apps/v1/namespaces/default/deployments";
         write("POST", deployments + "?fieldManager=maker", DEPLOYMENT.formatted(1, "i:1"));
         write("PUT", deployments + "/web?fieldManager=roller", DEPLOYMENT.formatted(1, "i:2"));
@@ -102,14 +102,14 @@ class ObjectHistoryTest {
                 "{\"metadata\":{\"name\":\"s\"},\"stringData\":{\"p\":\"new-secret\",\"q\":\"q-secret\"}}");
 
         assertThat(text("secret", "s")).contains("  .data.p: (secret) changed", "  .data.q: (secret) added");
-        for (OutputFormat form : OutputFormat.values()) {
-            assertThat(told(form, "secret", "s", 0, 0))
+        for (OutputFormat format : OutputFormat.values()) {
+            assertThat(render(format, "secret", "s", 0, 0))
                     .doesNotContain("old-secret", "new-secret", "b2xk", "bmV3", "cS1z");
         }
     }
 
     @Test
-    void aDeletedObjectIsFoundByItself() throws Exception {
+    void findsADeletedObject() throws Exception {
         write("POST", MAPS, map("1"));
         write("PUT", MAPS + "/m", map("2"));
         write("DELETE", MAPS + "/m", "");
@@ -120,21 +120,21 @@ class ObjectHistoryTest {
     }
 
     @Test
-    void beginsWhereItIsTold() throws Exception {
+    void startsAtTheRequestedRevision() throws Exception {
         write("POST", MAPS, map("1"));
         long second = write("PUT", MAPS + "/m", map("2"));
         write("PUT", MAPS + "/m", map("3"));
 
-        String told = told(OutputFormat.TEXT, "configmaps", "m", second, 1);
+        String told = render(OutputFormat.TEXT, "configmaps", "m", second, 1);
         assertThat(told).contains("\"1\" → \"2\"").doesNotContain("\"3\"", "created");
-        assertThatThrownBy(() -> told(OutputFormat.TEXT, "cm", "m", 1, 0))
+        assertThatThrownBy(() -> render(OutputFormat.TEXT, "cm", "m", 1, 0))
                 .hasMessage("configmaps \"m\" in default did not exist at resourceVersion 1");
-        assertThatThrownBy(() -> told(OutputFormat.TEXT, "cm", "m", 999_999, 0))
+        assertThatThrownBy(() -> render(OutputFormat.TEXT, "cm", "m", 999_999, 0))
                 .hasMessage("resourceVersion 999999 is in the future");
     }
 
     @Test
-    void saysWhereThePastIsNoLongerKept() throws Exception {
+    void reportsWhereHistoryIsCompacted() throws Exception {
         write("POST", MAPS, map("1"));
         long second = write("PUT", MAPS + "/m", map("2"));
         long third = write("PUT", MAPS + "/m", map("3"));
@@ -147,17 +147,17 @@ class ObjectHistoryTest {
                         "",
                         "Older revisions have been compacted.");
         assertThat(third).isGreaterThan(second);
-        assertThatThrownBy(() -> told(OutputFormat.TEXT, "cm", "m", second - 1, 0))
+        assertThatThrownBy(() -> render(OutputFormat.TEXT, "cm", "m", second - 1, 0))
                 .hasMessage(
                         "resourceVersion " + (second - 1) + " has been compacted: the oldest available is " + second);
     }
 
     @Test
-    void programsGetEverythingInOneDocument() throws Exception {
+    void structuredOutputIsOneDocument() throws Exception {
         write("POST", MAPS + "?fieldManager=maker", map("1"));
         write("PUT", MAPS + "/m?fieldManager=editor", map("2"));
 
-        JsonNode root = Json.parse(told(OutputFormat.JSON, "cm", "m", 0, 0));
+        JsonNode root = Json.parse(render(OutputFormat.JSON, "cm", "m", 0, 0));
         assertThat(root.get("resource").asString()).isEqualTo("configmaps");
         assertThat(root.get("complete").asBoolean()).isTrue();
         JsonNode newest = root.get("revisions").get(0);
@@ -165,22 +165,22 @@ class ObjectHistoryTest {
         assertThat(newest.get("manager").asString()).isEqualTo("editor");
         assertThat(Json.text(newest.get("changes"))).isEqualTo("[{\"path\":\".data.v\",\"old\":\"1\",\"new\":\"2\"}]");
         assertThat(root.get("revisions").get(1).get("event").asString()).isEqualTo("Created");
-        assertThat(told(OutputFormat.YAML, "cm", "m", 0, 0)).contains("\n  manager: editor\n");
+        assertThat(render(OutputFormat.YAML, "cm", "m", 0, 0)).contains("\n  manager: editor\n");
     }
 
     @Test
-    void aTerminalIsSentNothingItWouldObey() throws Exception {
+    void escapesTerminalControlCharacters() throws Exception {
         write("POST", MAPS, map("1"));
         write("PUT", MAPS + "/m", map("\\u001b[2J\\u009b\\u202e"));
 
-        assertThat(told(OutputFormat.TEXT, "cm", "m", 0, 1))
+        assertThat(render(OutputFormat.TEXT, "cm", "m", 0, 1))
                 .contains("\\u001B[2J\\u009b\\u202e")
                 .doesNotContain("\u001b", "\u009b", "\u202e");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"namespaces", "namespace", "ns", "Namespace", "namespaces.v1"})
-    void aResourceGoesByEachOfItsNames(String name) throws Exception {
+    void resolvesEveryNameOfAResource(String name) throws Exception {
         assertThat(text(name, "default")).startsWith("namespaces/default").contains("  created");
     }
 
@@ -201,12 +201,12 @@ class ObjectHistoryTest {
         write("PUT", jars + "/j", jar.formatted(",\"resourceVersion\":\"" + first + "\"", 2));
 
         for (String name : List.of("jars", "jr", "Jar", "jars.example.com", "jars.v1.example.com")) {
-            assertThat(told(OutputFormat.TEXT, name, "j", 0, 0, "shop")).contains(".size: 1 → 2");
+            assertThat(render(OutputFormat.TEXT, name, "j", 0, 0, "shop")).contains(".size: 1 → 2");
         }
     }
 
     @Test
-    void whatIsNotThereIsNamed() {
+    void reportsMissingObjects() {
         assertThatThrownBy(() -> text("boats", "b")).hasMessage("the server doesn't have a resource type \"boats\"");
         assertThatThrownBy(() -> text("cm", "nope"))
                 .hasMessage("configmaps \"nope\" in default not found, now or in the retained history");
@@ -214,7 +214,7 @@ class ObjectHistoryTest {
     }
 
     @Test
-    void aServerThatIsNotThereIsNamed() {
+    void reportsAnUnreachableServer() {
         URI url = server.url();
         server.close();
 
@@ -222,7 +222,7 @@ class ObjectHistoryTest {
     }
 
     @Test
-    void anotherServersKubeconfigIsSuspected() throws Exception {
+    void suggestsThatTheKubeconfigIsForAnotherServer() throws Exception {
         Keyring other = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         Path kubeconfig = temp.resolve("other");
         new Kubeconfig(server.url(), other.authority(), other.administrator()).writeTo(kubeconfig);
@@ -243,7 +243,7 @@ class ObjectHistoryTest {
                 "{current-context: a, contexts: [{name: a, context: {cluster: c, user: u}}], clusters: [{name: c, cluster: {server: 'https://x'}}], users: [{name: u, user: {exec: {}}}]}",
                 "{current-context: a, contexts: [{name: a, context: {cluster: c, user: u}}], clusters: [{name: c, cluster: {server: 'https://x'}}], users: [{name: u, user: {client-certificate-data: eA==, client-key-data: eA==}}]}",
             })
-    void aKubeconfigThatIsNotWholeIsNamed(String text) throws Exception {
+    void reportsAnIncompleteKubeconfig(String text) throws Exception {
         Path file = Files.writeString(temp.resolve("broken"), text);
 
         assertThatThrownBy(() -> ClientConfig.read(file))
@@ -252,22 +252,22 @@ class ObjectHistoryTest {
     }
 
     private List<String> text(String resource, String name) {
-        return told(OutputFormat.TEXT, resource, name, 0, 0)
+        return render(OutputFormat.TEXT, resource, name, 0, 0)
                 .replaceAll("(?m)^\\d+  ", "N  ")
                 .replaceAll("\\d{4}-\\d\\d-\\d\\dT[0-9:]+Z", "T")
                 .lines()
                 .toList();
     }
 
-    private String told(OutputFormat form, String resource, String name, long at, int limit) {
-        return told(form, resource, name, at, limit, null);
+    private String render(OutputFormat format, String resource, String name, long at, int limit) {
+        return render(format, resource, name, at, limit, null);
     }
 
-    private String told(
-            OutputFormat form, String resource, String name, long at, int limit, @Nullable String namespace) {
+    private String render(
+            OutputFormat format, String resource, String name, long at, int limit, @Nullable String namespace) {
         StringWriter out = new StringWriter();
         try (ObjectHistory history = ObjectHistory.of(clientConfig, resource, namespace, name)) {
-            form.tell(history, at, limit, new PrintWriter(out), StandardCharsets.UTF_8);
+            format.print(history, at, limit, new PrintWriter(out), StandardCharsets.UTF_8);
         }
         return out.toString();
     }
@@ -278,11 +278,11 @@ class ObjectHistoryTest {
 
     /** The resourceVersion of what was written; 0 of what was deleted. */
     private long write(String method, String path, String body) throws Exception {
-        HttpResponse<byte[]> answer = send(method, path, body);
-        assertThat(answer.statusCode())
-                .as(new String(answer.body(), StandardCharsets.UTF_8))
+        HttpResponse<byte[]> response = send(method, path, body);
+        assertThat(response.statusCode())
+                .as(new String(response.body(), StandardCharsets.UTF_8))
                 .isIn(200, 201);
-        return Json.parseObject(answer.body()).at("/metadata/resourceVersion").asLong(0);
+        return Json.parseObject(response.body()).at("/metadata/resourceVersion").asLong(0);
     }
 
     private HttpResponse<byte[]> send(String method, String path, String body) throws Exception {

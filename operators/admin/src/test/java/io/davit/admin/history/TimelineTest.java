@@ -50,7 +50,7 @@ class TimelineTest {
     }
 
     @Test
-    void tellsTheUserTheTimeAndTheFieldsOfEachChangeNewestFirst() {
+    void reportsTheUserTheTimeAndTheFieldsOfEachChangeNewestFirst() {
         put("ConfigMap", "default", "a", "one");
         long revision = put("ConfigMap", "default", "a", "two");
 
@@ -67,7 +67,7 @@ class TimelineTest {
     }
 
     @Test
-    void leavesOutTheValuesOfSecrets() {
+    void omitsTheValuesOfSecrets() {
         put("Secret", "default", "db", "b2xk");
         put("Secret", "default", "db", "bmV3");
 
@@ -120,7 +120,7 @@ class TimelineTest {
     }
 
     @Test
-    void refusesWhatIsNoRevision() {
+    void rejectsAnInvalidRevision() {
         assertThatThrownBy(() -> changes("from=yesterday", JANE))
                 .hasMessage("from must be a revision, not \"yesterday\"");
     }
@@ -142,8 +142,8 @@ class TimelineTest {
     }
 
     private static long apply(String path, String json) {
-        RawApiClient.Answer answer = api.apply(path, (ObjectNode) Json.parse(json));
-        assertThat(answer.code()).as(answer.message()).isLessThan(300);
-        return Long.parseLong(answer.body().at("/metadata/resourceVersion").asString());
+        RawApiClient.ApiResponse response = api.apply(path, (ObjectNode) Json.parse(json));
+        assertThat(response.code()).as(response.message()).isLessThan(300);
+        return Long.parseLong(response.body().at("/metadata/resourceVersion").asString());
     }
 }

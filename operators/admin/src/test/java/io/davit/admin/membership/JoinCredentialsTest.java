@@ -12,7 +12,7 @@ class JoinCredentialsTest {
     private static final String HASH = "sha256:" + "0".repeat(64);
 
     @Test
-    void isTheLineThatItWasMadeOfWithTheKeyOutsideTheArguments() {
+    void roundTripsTheJoinCommandWithTheKeyOutsideTheArguments() {
         String key = StringEncryption.newKey();
         JoinCredentials joinCredentials = JoinCredentials.of("10.0.0.1:6443", TOKEN, HASH, key);
 
@@ -24,7 +24,7 @@ class JoinCredentialsTest {
     }
 
     @Test
-    void saysWhichPartIsMissingAndNoSecret() {
+    void reportsAMissingPartWithoutRevealingSecrets() {
         String key = StringEncryption.newKey();
         assertThatThrownBy(() -> JoinCredentials.of("10.0.0.1:6443", "", HASH, key))
                 .isInstanceOf(ClusterException.class)
@@ -39,7 +39,7 @@ class JoinCredentialsTest {
     }
 
     @Test
-    void sealsWhatOnlyItsKeyOpens() throws Exception {
+    void decryptsOnlyWithTheSameKey() throws Exception {
         String key = StringEncryption.newKey();
         String sealed = StringEncryption.seal("secret", key);
 

@@ -21,7 +21,7 @@ class LearnerJoinTest {
     Path scratch;
 
     @Test
-    void leavesAMemberThatIsOnlyStopped() throws Exception {
+    void doesNotRemoveAStoppedMember() throws Exception {
         try (LocalEtcd etcd = LocalEtcd.start(scratch);
                 Membership cluster = Membership.of(EtcdOptions.at(etcd.url()))) {
             Belonging stopped = cluster.list().getFirst();
@@ -31,12 +31,12 @@ class LearnerJoinTest {
                             + ", which is unreachable: start it, or pass --replace " + stopped.name()
                             + " if it is lost");
             assertThat(new LearnerJoin(cluster, stopped.peer(), member -> true).conflict())
-                    .hasValueSatisfying(why -> assertThat(why).contains("--advertise-address"));
+                    .hasValueSatisfying(reason -> assertThat(reason).contains("--advertise-address"));
         }
     }
 
     @Test
-    void namesWhoKeepsOthersFromJoining() throws Exception {
+    void reportsTheMemberThatBlocksJoining() throws Exception {
         try (LocalEtcd etcd = LocalEtcd.start(scratch);
                 Membership cluster = Membership.of(EtcdOptions.at(etcd.url()));
                 ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

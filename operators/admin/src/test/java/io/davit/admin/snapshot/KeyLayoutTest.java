@@ -28,7 +28,7 @@ class KeyLayoutTest {
         "ranges/serviceips, ",
         "pods, "
     })
-    void knowsWhatIsKeptUnderAKey(String key, String object) {
+    void mapsAKeyToItsResource(String key, String object) {
         for (String root : List.of("/registry/", "/clusters/one/", "/kubernetes.io/")) {
             KeyLayout layout = KeyLayout.of(List.of(root + "namespaces/default"), KINDS);
             assertThat(layout.name(root + key).map(ObjectName::toString).orElse(null))
@@ -37,7 +37,7 @@ class KeyLayoutTest {
     }
 
     @Test
-    void leavesKeysOfOthersAlone() {
+    void ignoresForeignKeys() {
         assertThat(KeyLayout.of(List.of(), KINDS).name("compact_rev_key")).isEmpty();
     }
 }

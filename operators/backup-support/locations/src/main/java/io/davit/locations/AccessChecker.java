@@ -76,11 +76,11 @@ public final class AccessChecker {
     /**
      * Returns a retryable exception that explains how to grant a missing permission.
      *
-     * @param what completes "the operator may not", such as "write to namespace shop"
+     * @param description completes "the operator may not", such as "write to namespace shop"
      * @param role a ClusterRole that grants the permission
      * @param namespace null for cluster scope
      */
-    public BackupException forbidden(String what, String role, @Nullable String namespace) {
+    public BackupException forbidden(String description, String role, @Nullable String namespace) {
         String user = user();
         String[] account =
                 user.startsWith(ACCOUNT) ? user.substring(ACCOUNT.length()).split(":", 2) : new String[0];
@@ -90,7 +90,7 @@ public final class AccessChecker {
                 "%s may not %s. To allow it: %skubectl create %s davit-%s --clusterrole=%s %s%s"
                         .formatted(
                                 user,
-                                what,
+                                description,
                                 namespace != null && isMissing(namespace)
                                         ? "kubectl create namespace " + namespace + " && "
                                         : "",

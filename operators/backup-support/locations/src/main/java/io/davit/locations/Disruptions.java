@@ -17,7 +17,7 @@ public final class Disruptions {
     public static final String REASON = "Disrupted";
 
     private static final Logger LOG = LoggerFactory.getLogger(Disruptions.class);
-    private static final int RETRIES = 5;
+    private static final int MAX_RETRIES = 5;
 
     /** Work that can be repeated. */
     public interface Step<T, E extends Exception> {
@@ -51,7 +51,7 @@ public final class Disruptions {
             try {
                 return step.run();
             } catch (Exception e) {
-                if (retries == RETRIES
+                if (retries == MAX_RETRIES
                         || Thread.currentThread().isInterrupted()
                         || !isDisruption(e)
                         || !repeatable.getAsBoolean()) {

@@ -43,14 +43,14 @@ public record FailureCause(String reason, String message, boolean passes) {
                 new FailureCause(backup.reason(), message, PASSING.contains(backup.reason()));
             case Waiting waiting -> new FailureCause(waiting.reason(), message, true);
             case Stalled stalled -> new FailureCause(stalled.reason(), message, false);
-            case KubernetesClientException refused ->
+            case KubernetesClientException rejection ->
                 new FailureCause(
-                        refused.getCode() == 403 ? "Forbidden" : "ApiError",
+                        rejection.getCode() == 403 ? "Forbidden" : "ApiError",
                         message,
-                        refused.getCode() < 400
-                                || refused.getCode() >= 429
-                                || PASSING_CODES.contains(refused.getCode())
-                                || isRbacDenial(refused));
+                        rejection.getCode() < 400
+                                || rejection.getCode() >= 429
+                                || PASSING_CODES.contains(rejection.getCode())
+                                || isRbacDenial(rejection));
             default -> new FailureCause("Failed", thrown.getClass().getSimpleName() + ": " + message, true);
         };
     }
@@ -83,9 +83,9 @@ public record FailureCause(String reason, String message, boolean passes) {
      * same failure.
      */
     public Waiting retry(HasMetadata resource) {
-        boolean known = StandardStatus.of(resource).conditions().stream()
+        boolean alreadyReported = StandardStatus.of(resource).conditions().stream()
                 .anyMatch(each -> String.valueOf(each.getMessage()).contains(message));
-        if (!known) {
+        if (!alreadyReported) {
             LOG.warn("{} will be retried ({}): {}", Resources.describe(resource), reason, message);
         }
         return new Waiting(reason, message);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs one attempt of a task, and has transient failures retried until they have persisted for an hour. */
 public final class TaskRetries<S> {
 
-    private static final Duration PATIENCE = Duration.ofHours(1);
+    private static final Duration TIMEOUT = Duration.ofHours(1);
     private static final Duration MIN_BACKOFF = Duration.ofSeconds(5);
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
 
@@ -71,7 +71,7 @@ public final class TaskRetries<S> {
             Duration failing = task.waitingSince()
                     .map(since -> Duration.between(since, clock.instant()))
                     .orElse(Duration.ZERO);
-            if (!cause.passes() || failing.compareTo(PATIENCE) > 0) {
+            if (!cause.passes() || failing.compareTo(TIMEOUT) > 0) {
                 throw new Stalled(cause.reason(), cause.message());
             }
             throw cause.retry(resource)

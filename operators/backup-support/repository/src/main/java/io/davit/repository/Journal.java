@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class Journal {
 
     private static final String FOLDER = "journals/";
-    private static final int COMPRESSION = 3;
+    private static final int COMPRESSION_LEVEL = 3;
 
     private final BlobStore blobStore;
     private final DerivedKeys derivedKeys;
@@ -44,7 +44,7 @@ public final class Journal {
      */
     public boolean add(long number, byte[] record) {
         String file = file(number);
-        return blobStore.create(file, derivedKeys.seal(file, Zstd.compress(record, COMPRESSION)));
+        return blobStore.create(file, derivedKeys.seal(file, Zstd.compress(record, COMPRESSION_LEVEL)));
     }
 
     public NavigableSet<Long> numbers() {

@@ -43,7 +43,7 @@ import java.util.function.Predicate;
  */
 public final class Repository implements AutoCloseable {
 
-    private static final Duration GRACE = Duration.ofDays(1);
+    private static final Duration GRACE_PERIOD = Duration.ofDays(1);
     private static final String PROBES = "probe/";
 
     private final BlobStore blobStore;
@@ -142,11 +142,11 @@ public final class Repository implements AutoCloseable {
      */
     public List<Run> localRuns(String series) {
         List<Run> runs = runs(series);
-        Optional<String> own = cluster(runs);
+        Optional<String> ownCluster = cluster(runs);
         return runs.stream()
-                .filter(run -> own.isEmpty()
+                .filter(run -> ownCluster.isEmpty()
                         || run.cluster().isEmpty()
-                        || run.cluster().equals(own))
+                        || run.cluster().equals(ownCluster))
                 .toList();
     }
 
@@ -179,7 +179,7 @@ public final class Repository implements AutoCloseable {
     }
 
     /** Runs that record no cluster have a single verification file, so its loss looks like a run that was never verified. */
-    private void skip(Run newer, Run chosen, Consumer<String> warnings) {
+    private void skip(Run newer, Run selected, Consumer<String> warnings) {
         String name = newer.id().name();
         if (newer.verification().isEmpty() && newer.cluster().isEmpty()) {
             throw new RepositoryException(
@@ -191,11 +191,11 @@ public final class Repository implements AutoCloseable {
                                     blobStore,
                                     slot(newer.id()).verifications(),
                                     name,
-                                    chosen.id().name()));
+                                    selected.id().name()));
         }
         warnings.accept("using run %s, because the newer %s %s"
                 .formatted(
-                        chosen.id().name(),
+                        selected.id().name(),
                         name,
                         newer.verification().isEmpty() ? "is not verified" : "failed verification"));
     }
@@ -211,13 +211,13 @@ public final class Repository implements AutoCloseable {
     /** Returns the ID under which a run that a user names is stored. If several clusters used the name, this cluster's run wins. */
     public RunId resolve(RunId id) {
         List<Run> runs = runsWithUntested(id.series());
-        List<RunId> named = runs.stream()
+        List<RunId> matching = runs.stream()
                 .map(Run::id)
                 .filter(each -> each.unqualified().equals(id))
                 .toList();
-        return named.size() == 1
-                ? named.getFirst()
-                : cluster(runs).map(id::qualified).filter(named::contains).orElse(id);
+        return matching.size() == 1
+                ? matching.getFirst()
+                : cluster(runs).map(id::qualified).filter(matching::contains).orElse(id);
     }
 
     /** Returns the runs of all series, including as unverified those whose verification record alone is corrupt. */
@@ -282,7 +282,7 @@ public final class Repository implements AutoCloseable {
      * writers.
      */
     public CollectionResult collectGarbage() {
-        return collectGarbage(GRACE);
+        return collectGarbage(GRACE_PERIOD);
     }
 
     /**
@@ -385,7 +385,7 @@ public final class Repository implements AutoCloseable {
 
     /** Revokes all keys except this one. */
     public void removeOtherKeys(KeyEncryptionKey key) {
-        keys.removeAllBut(key);
+        keys.removeAllExcept(key);
     }
 
     @Override

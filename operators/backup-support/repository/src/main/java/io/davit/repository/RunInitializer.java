@@ -85,9 +85,9 @@ final class RunInitializer {
                 WriterMarker.remove(blobStore, slot);
                 return Optional.empty();
             }
-            ChunkIndex known = new ChunkIndex();
-            Map<PackId, PackUsage> packs = find(id, known);
-            PackWriter packWriter = new PackWriter(blobStore, derivedKeys, writer, known, packs);
+            ChunkIndex chunkIndex = new ChunkIndex();
+            Map<PackId, PackUsage> packs = find(id, chunkIndex);
+            PackWriter packWriter = new PackWriter(blobStore, derivedKeys, writer, chunkIndex, packs);
             return Optional.of(new DefaultRunWriter(
                     blobStore,
                     documents,
@@ -99,7 +99,11 @@ final class RunInitializer {
                     new Chunker(derivedKeys),
                     packWriter,
                     new RunVolumes(
-                            new VolumeRepositories(blobStore, derivedKeys), catalog, slot, mark, this::condemned)));
+                            new VolumeRepositories(blobStore, derivedKeys),
+                            catalog,
+                            slot,
+                            mark,
+                            this::markedForDeletion)));
         } catch (RuntimeException e) {
             WriterMarker.remove(blobStore, slot);
             throw e;
@@ -116,16 +120,16 @@ final class RunInitializer {
      *
      * @return false if another cluster uses the ID
      */
-    private boolean fence(RunId id, @Nullable RunSlot own, Optional<Origin> origin) {
+    private boolean fence(RunId id, @Nullable RunSlot ownSlot, Optional<Origin> origin) {
         boolean free = true;
         for (BlobInfo mark : blobStore.list(RunSlot.MARKS + names.of(id))) {
             RunSlot other = RunSlot.of(mark.name());
-            if (other.equals(own)) {
+            if (other.equals(ownSlot)) {
                 continue;
             }
-            if (WriterMarker.isOfAnotherCluster(blobStore, other, pseudonym(origin))) {
+            if (WriterMarker.belongsToOtherCluster(blobStore, other, pseudonym(origin))) {
                 free = false;
-            } else if (blobStore.create(other.manifest(), RunSlot.GIVEN_UP)) {
+            } else if (blobStore.create(other.manifest(), RunSlot.ABANDONED)) {
                 WriterMarker.remove(blobStore, other);
             }
         }
@@ -151,7 +155,7 @@ final class RunInitializer {
      * Indexes the chunks of the newest run in each of the owner's series. Deduplicating against other owners would
      * reveal their contents.
      */
-    private Map<PackId, PackUsage> find(RunId id, ChunkIndex known) {
+    private Map<PackId, PackUsage> find(RunId id, ChunkIndex chunkIndex) {
         Map<String, Long> good = goodPacks();
         Map<PackId, PackUsage> packs = new HashMap<>();
         Set<String> series = new HashSet<>();
@@ -160,8 +164,8 @@ final class RunInitializer {
         // The run's own series is the most similar, so the others must not fill the index first.
         runs.sort(Comparator.comparing(run -> !run.id().series().equals(id.series())));
         for (Run run : runs) {
-            if (!known.isFull() && series.add(run.id().series())) {
-                learn(run.id(), good, known, packs);
+            if (!chunkIndex.isFull() && series.add(run.id().series())) {
+                indexChunks(run.id(), good, chunkIndex, packs);
             }
         }
         return packs;
@@ -169,14 +173,14 @@ final class RunInitializer {
 
     /** Returns the sizes of the packs that new runs may reuse. Must be called before any manifest is read. */
     private Map<String, Long> goodPacks() {
-        Predicate<String> condemned = condemned();
+        Predicate<String> isMarkedForDeletion = markedForDeletion();
         Map<String, Long> good = IntegrityCheck.sizes(blobStore);
-        good.keySet().removeIf(condemned);
+        good.keySet().removeIf(isMarkedForDeletion);
         blobStore.list(BlockReader.DAMAGED).forEach(file -> good.remove(BlockReader.damagedPack(file.name())));
         return good;
     }
 
-    private Predicate<String> condemned() {
+    private Predicate<String> markedForDeletion() {
         Collection<UnreferencedPacks> all =
                 UnreferencedPacks.all(blobStore, documents).values();
         return file ->
@@ -184,20 +188,20 @@ final class RunInitializer {
     }
 
     /** Indexes the chunks of one run. A corrupt run is skipped, so that it does not prevent a new one. */
-    private void learn(RunId run, Map<String, Long> good, ChunkIndex known, Map<PackId, PackUsage> packs) {
+    private void indexChunks(RunId run, Map<String, Long> good, ChunkIndex chunkIndex, Map<PackId, PackUsage> packs) {
         try {
             for (RunSlot slot : catalog.slots(names.of(run))) {
                 Manifest manifest = catalog.manifest(slot);
                 Map<PackId, PackUsage> fit = new HashMap<>(manifest.packs());
                 fit.entrySet()
-                        .removeIf(each -> !each.getValue().isWellUsed()
+                        .removeIf(each -> !each.getValue().isWorthReusing()
                                 || !Objects.equals(
                                         good.get(each.getKey().file()),
                                         each.getValue().stored()));
                 packs.putAll(fit);
                 new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.list()).visit((hash, location) -> {
                     if (fit.containsKey(location.pack())) {
-                        known.add(hash, location);
+                        chunkIndex.add(hash, location);
                     }
                 });
             }

@@ -25,9 +25,9 @@ import org.junit.jupiter.api.Test;
 
 class ContentsTest {
 
-    private final InMemoryBlobStore place = new InMemoryBlobStore();
+    private final InMemoryBlobStore blobStore = new InMemoryBlobStore();
     private final DerivedKeys derivedKeys = new DerivedKeys(new byte[KeyEncryptionKey.LENGTH]);
-    private final PackWriter packWriter = new PackWriter(place, derivedKeys, 1, new ChunkIndex(), Map.of());
+    private final PackWriter packWriter = new PackWriter(blobStore, derivedKeys, 1, new ChunkIndex(), Map.of());
     private final Map<ContentHash, ChunkLocation> written = new HashMap<>();
 
     private ChunkLocation store(byte[] chunk) {
@@ -46,7 +46,7 @@ class ContentsTest {
             byte[] chunk = Arrays.copyOfRange(content, from, Math.min(content.length, from + size));
             list.hash(ContentHash.of(chunk, chunk.length)).location(store(chunk));
         }
-        return list.take();
+        return list.drain();
     }
 
     /** The list of such a content is cut, too, in the middle of its records. */
@@ -59,7 +59,7 @@ class ContentsTest {
         IndexWriter.Root list = new IndexWriter(packWriter).write(List.of(large).iterator());
         packWriter.finish();
 
-        IndexReader indexReader = new IndexReader(new BlockReader(place, derivedKeys), list);
+        IndexReader indexReader = new IndexReader(new BlockReader(blobStore, derivedKeys), list);
         Map<ContentHash, ChunkLocation> visited = new HashMap<>();
         indexReader.visit(visited::put);
         assertThat(visited).containsAllEntriesOf(written).hasSize(written.size() + 1);

@@ -37,7 +37,7 @@ class DamageTest {
     private static final RunId TUESDAY = new RunId("shop/nightly", "tuesday");
     private static final RunId WEDNESDAY = new RunId("shop/nightly", "wednesday");
 
-    private final InMemoryBlobStore place = new InMemoryBlobStore();
+    private final InMemoryBlobStore blobStore = new InMemoryBlobStore();
     private Instant now = Instant.parse("2026-12-21T01:00:00Z");
     private Repository repository;
     private String firstPack;
@@ -45,10 +45,10 @@ class DamageTest {
 
     @BeforeEach
     void writeTwoRuns() {
-        repository = Repository.open(place, KEY, () -> now);
+        repository = Repository.open(blobStore, KEY, () -> now);
         write(MONDAY, "one", "two");
-        firstPack = place.list(PackId.FOLDER).getFirst().name();
-        firstManifest = place.list(RunSlot.MANIFESTS).getFirst().name();
+        firstPack = blobStore.list(PackId.FOLDER).getFirst().name();
+        firstManifest = blobStore.list(RunSlot.MANIFESTS).getFirst().name();
         now = now.plus(Duration.ofDays(1));
         write(TUESDAY, "three", "four");
     }
@@ -72,7 +72,7 @@ class DamageTest {
     }
 
     private void flip(String file) {
-        place.files.computeIfPresent(file, (_, content) -> {
+        blobStore.files.computeIfPresent(file, (_, content) -> {
             byte[] flipped = content.clone();
             flipped[flipped.length / 2] ^= 1;
             return flipped;
@@ -80,7 +80,7 @@ class DamageTest {
     }
 
     private void cut(String file) {
-        place.files.computeIfPresent(file, (_, content) -> Arrays.copyOf(content, content.length - 1));
+        blobStore.files.computeIfPresent(file, (_, content) -> Arrays.copyOf(content, content.length - 1));
     }
 
     private static void assertFails(ThrowingCallable call, Reason reason, String... said) {
@@ -91,28 +91,28 @@ class DamageTest {
     }
 
     @Test
-    void aFlippedBitIsNamedAndOtherRunsAreGood() {
+    void reportsAFlippedBitAndKeepsOtherRunsIntact() {
         flip(firstPack);
         assertFails(() -> read(MONDAY), Reason.Damaged, firstPack, "take a new backup");
         assertThat(read(TUESDAY)).containsExactly("four", "three");
     }
 
     @Test
-    void noFileTakesThePlaceOfAnother() {
-        String lastPack = place.list(PackId.FOLDER).stream()
+    void detectsSwappedFiles() {
+        String lastPack = blobStore.list(PackId.FOLDER).stream()
                 .map(BlobInfo::name)
                 .filter(pack -> !pack.equals(firstPack))
                 .findFirst()
                 .orElseThrow();
-        byte[] first = place.files.get(firstPack);
-        place.files.put(firstPack, place.files.get(lastPack));
-        place.files.put(lastPack, first);
+        byte[] first = blobStore.files.get(firstPack);
+        blobStore.files.put(firstPack, blobStore.files.get(lastPack));
+        blobStore.files.put(lastPack, first);
         assertFails(() -> read(MONDAY), Reason.Damaged, firstPack);
         assertFails(() -> read(TUESDAY), Reason.Damaged, lastPack);
     }
 
     @Test
-    void newRunsDoWithoutWhatWasFoundDamaged() {
+    void newRunsDoNotReuseCorruptData() {
         flip(firstPack);
         assertFails(() -> read(MONDAY), Reason.Damaged, firstPack);
         repository.delete(TUESDAY);
@@ -121,13 +121,13 @@ class DamageTest {
     }
 
     @Test
-    void missingAndCutPacksShowWithoutReadingThem() {
+    void detectsMissingAndTruncatedPacksWithoutReadingThem() {
         cut(firstPack);
         assertThat(repository.problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem).hasMessageContainingAll(firstPack, "shop/nightly/monday"));
 
-        place.delete(firstPack);
+        blobStore.delete(firstPack);
         assertThat(repository.problems())
                 .extracting(RepositoryException::reason)
                 .containsExactly(Reason.Missing);
@@ -140,7 +140,7 @@ class DamageTest {
     @Test
     void aDamagedManifestHidesNoOtherRun() {
         cut(firstManifest);
-        Repository reopened = Repository.openExisting(place, KEY, () -> now);
+        Repository reopened = Repository.openExisting(blobStore, KEY, () -> now);
         assertThat(reopened.runs()).extracting(Run::id).containsExactly(TUESDAY);
         assertThat(reopened.problems())
                 .singleElement()
@@ -150,19 +150,19 @@ class DamageTest {
 
         reopened.delete(MONDAY);
         assertThat(reopened.problems()).isEmpty();
-        assertThat(reopened.collectGarbage().condemned()).isEqualTo(1);
+        assertThat(reopened.collectGarbage().marked()).isEqualTo(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"keys/", RunSlot.VERIFICATIONS, UnreferencedPacks.FOLDER})
-    void anyOtherDamagedFileLeavesRunsGoodAndLetsNewOnesBegin(String folder) {
+    void otherCorruptFilesAffectNeitherOldNorNewRuns(String folder) {
         repository.add(MONDAY, new Verification(now, true, 2, "equal"));
         write(WEDNESDAY, "five");
         repository.delete(WEDNESDAY);
         repository.collectGarbage();
-        flip(place.list(folder).getFirst().name());
+        flip(blobStore.list(folder).getFirst().name());
 
-        repository = Repository.open(place, KEY, () -> now);
+        repository = Repository.open(blobStore, KEY, () -> now);
         assertThat(read(MONDAY)).containsExactly("one", "two");
         write(WEDNESDAY, "one", "five");
         assertThat(read(WEDNESDAY)).containsExactly("five", "one");
@@ -173,7 +173,7 @@ class DamageTest {
     }
 
     @Test
-    void theLatestVerificationCounts() {
+    void theLatestVerificationWins() {
         repository.add(MONDAY, new Verification(now.plus(Duration.ofDays(900)), true, 2, "by a clock that was ahead"));
         assertThat(repository.run(MONDAY).orElseThrow().isVerified()).isTrue();
         repository.add(MONDAY, new Verification(now, false, 2, "damaged"));
@@ -181,10 +181,10 @@ class DamageTest {
     }
 
     @Test
-    void aRunWhoseVerificationIsDamagedIsAProblemUntilItIsTestedAgain() {
+    void reportsACorruptVerificationUntilTheRunIsReverified() {
         Verification verification = new Verification(now, true, 2, "equal");
         repository.add(MONDAY, verification);
-        String file = place.list(RunSlot.VERIFICATIONS).getFirst().name();
+        String file = blobStore.list(RunSlot.VERIFICATIONS).getFirst().name();
         flip(file);
         assertThat(repository.runs()).extracting(Run::id).containsExactly(TUESDAY);
         assertThat(repository.problems())
@@ -200,57 +200,57 @@ class DamageTest {
 
     @Test
     void anyFlippedBitInAKeyFileIsHarmless() {
-        byte[] file = place.read("keys/1");
+        byte[] file = blobStore.read("keys/1");
         for (int i = 0; i < file.length; i++) {
             byte[] flipped = file.clone();
             flipped[i] ^= 1;
-            place.files.put("keys/1", flipped);
-            assertThat(Repository.open(place, KEY, () -> now).runs()).hasSize(2);
+            blobStore.files.put("keys/1", flipped);
+            assertThat(Repository.open(blobStore, KEY, () -> now).runs()).hasSize(2);
         }
-        place.files.put("keys/1", new byte[10]);
-        place.files.put("keys/2", new byte[10]);
-        assertFails(() -> Repository.open(place, KEY, () -> now), Reason.Damaged, "keys/", "recover it");
+        blobStore.files.put("keys/1", new byte[10]);
+        blobStore.files.put("keys/2", new byte[10]);
+        assertFails(() -> Repository.open(blobStore, KEY, () -> now), Reason.Damaged, "keys/", "recover it");
     }
 
     @Test
-    void filesOfOthersAreNoPacks() {
-        place.files.put(firstPack + ".bak", new byte[10]);
-        place.files.put("packs/notes", new byte[10]);
-        assertThat(repository.collectGarbage().condemned()).isZero();
+    void ignoresForeignFilesAmongPacks() {
+        blobStore.files.put(firstPack + ".bak", new byte[10]);
+        blobStore.files.put("packs/notes", new byte[10]);
+        assertThat(repository.collectGarbage().marked()).isZero();
     }
 
     @Test
-    void onlyTheRightKeysOpen() {
+    void rejectsWrongKeys() {
         assertFails(
-                () -> Repository.open(place, KeyEncryptionKey.of(KeyEncryptionKey.random()), () -> now),
+                () -> Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), () -> now),
                 Reason.WrongKey,
                 "this key");
 
         KeyEncryptionKey password = KeyEncryptionKey.ofPassword("correct horse battery");
         repository.addKey(password);
-        assertThat(Repository.open(place, password, () -> now).runs()).hasSize(2);
+        assertThat(Repository.open(blobStore, password, () -> now).runs()).hasSize(2);
 
         repository.removeOtherKeys(password);
-        assertFails(() -> Repository.open(place, KEY, () -> now), Reason.WrongKey, "this key");
+        assertFails(() -> Repository.open(blobStore, KEY, () -> now), Reason.WrongKey, "this key");
         KeyEncryptionKey wrong = KeyEncryptionKey.ofPassword("correct horse batterx");
-        assertFails(() -> Repository.open(place, wrong, () -> now), Reason.WrongKey, "this key");
-        assertThat(Repository.open(place, password, () -> now).runs()).hasSize(2);
+        assertFails(() -> Repository.open(blobStore, wrong, () -> now), Reason.WrongKey, "this key");
+        assertThat(Repository.open(blobStore, password, () -> now).runs()).hasSize(2);
     }
 
     @Test
-    void aRepositoryWithoutKeysIsNotBegunAnew() {
-        place.list("keys/").forEach(file -> place.delete(file.name()));
-        assertFails(() -> Repository.open(place, KEY, () -> now), Reason.Missing, "keys/", "recover");
+    void doesNotReinitializeARepositoryWithoutKeys() {
+        blobStore.list("keys/").forEach(file -> blobStore.delete(file.name()));
+        assertFails(() -> Repository.open(blobStore, KEY, () -> now), Reason.Missing, "keys/", "recover");
     }
 
     @Test
-    void aKeyServiceThatIsAwayIsUnavailable() {
+    void reportsAnUnreachableKmsAsUnavailable() {
         KeyEncryptionKey away = KeyEncryptionKey.ofKms(Path.of("none.sock"));
         assertFails(() -> repository.addKey(away), Reason.Unavailable, "no KMS plugin is listening at none.sock");
     }
 
     @Test
-    void nothingIsThereToRead() {
+    void storesNoPlaintext() {
         assertFails(
                 () -> Repository.openExisting(new InMemoryBlobStore(), KEY, () -> now),
                 Reason.Missing,
@@ -261,7 +261,7 @@ class DamageTest {
     @Test
     void aRunIsNoLongerVerifiedOnceItsPackIsLost() {
         Stream.of(MONDAY, TUESDAY).forEach(id -> repository.add(id, new Verification(now, true, 2, "intact")));
-        place.delete(firstPack);
+        blobStore.delete(firstPack);
 
         repository.invalidateDamagedRuns("shop/nightly");
 

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 
 class JournalTest {
 
-    private final InMemoryBlobStore place = new InMemoryBlobStore();
+    private final InMemoryBlobStore blobStore = new InMemoryBlobStore();
     private final Repository repository =
-            Repository.open(place, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
+            Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
 
     @Test
-    void theFirstOfTwoWritersCounts() {
+    void theFirstOfTwoWritersWins() {
         Journal journal = repository.journal("shop/etcd");
         assertThat(journal.add(7, "first".getBytes(UTF_8))).isTrue();
         assertThat(journal.add(7, "second".getBytes(UTF_8))).isFalse();
@@ -30,7 +30,7 @@ class JournalTest {
     }
 
     @Test
-    void recordsAreSortedAndApartForEachSeries() {
+    void recordsAreSortedAndSeparatedBySeries() {
         Journal journal = repository.journal("shop/etcd");
         journal.add(300, new byte[0]);
         journal.add(20, new byte[0]);
@@ -42,7 +42,7 @@ class JournalTest {
     }
 
     @Test
-    void readsManyInTheirOrder() {
+    void readsManyRecordsInOrder() {
         Journal journal = repository.journal("shop/etcd");
         List<Long> numbers = LongStream.range(0, 200).boxed().toList();
         numbers.forEach(number -> journal.add(number, new byte[] {number.byteValue()}));
@@ -56,13 +56,14 @@ class JournalTest {
     }
 
     @Test
-    void noRecordTakesThePlaceOfAnother() {
+    void detectsSwappedRecords() {
         Journal journal = repository.journal("shop/etcd");
         journal.add(1, "one".getBytes(UTF_8));
         journal.add(2, "two".getBytes(UTF_8));
-        List<String> files =
-                place.list("journals/").stream().map(BlobStore.BlobInfo::name).toList();
-        place.files.put(files.getLast(), place.read(files.getFirst()));
+        List<String> files = blobStore.list("journals/").stream()
+                .map(BlobStore.BlobInfo::name)
+                .toList();
+        blobStore.files.put(files.getLast(), blobStore.read(files.getFirst()));
 
         assertThatThrownBy(() -> journal.read(2)).hasMessageContaining("is damaged");
     }

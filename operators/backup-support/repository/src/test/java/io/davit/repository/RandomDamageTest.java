@@ -46,7 +46,7 @@ class RandomDamageTest {
         OVERWRITE
     }
 
-    private final InMemoryBlobStore place = new InMemoryBlobStore();
+    private final InMemoryBlobStore blobStore = new InMemoryBlobStore();
     private final Map<RunId, Map<String, byte[]>> written = new HashMap<>();
     private Instant now = Instant.parse("2026-12-21T01:00:00Z");
 
@@ -59,27 +59,27 @@ class RandomDamageTest {
     void aRestoreIsExactOrNamesTheDamage(long seed) {
         Random random = new Random(seed);
         RunId newest = writeRuns(random);
-        Map<String, byte[]> intact = new TreeMap<>(place.files);
+        Map<String, byte[]> intact = new TreeMap<>(blobStore.files);
         int failures = 0;
         for (Map.Entry<String, byte[]> file : intact.entrySet()) {
             for (Damage damage : Damage.values()) {
-                place.files.clear();
-                place.files.putAll(intact);
-                place.files.remove(file.getKey());
-                damaged(file.getValue(), damage, random).ifPresent(bytes -> place.files.put(file.getKey(), bytes));
-                String what = damage + " " + file.getKey();
+                blobStore.files.clear();
+                blobStore.files.putAll(intact);
+                blobStore.files.remove(file.getKey());
+                damaged(file.getValue(), damage, random).ifPresent(bytes -> blobStore.files.put(file.getKey(), bytes));
+                String description = damage + " " + file.getKey();
                 try {
                     Repository repository = open();
-                    RunId chosen = repository
+                    RunId selected = repository
                             .newestVerified(SERIES, Assertions::fail)
                             .orElseThrow()
                             .id();
-                    assertThat(chosen).as(what).isEqualTo(newest);
-                    assertThat(read(repository, chosen))
-                            .as(what)
-                            .containsExactlyInAnyOrderEntriesOf(written.get(chosen));
+                    assertThat(selected).as(description).isEqualTo(newest);
+                    assertThat(read(repository, selected))
+                            .as(description)
+                            .containsExactlyInAnyOrderEntriesOf(written.get(selected));
                 } catch (RepositoryException e) {
-                    assertThat(e).as(what).hasMessageContaining(file.getKey());
+                    assertThat(e).as(description).hasMessageContaining(file.getKey());
                     failures++;
                 }
             }
@@ -88,11 +88,11 @@ class RandomDamageTest {
     }
 
     @Test
-    void aManifestThatIsCutToAnyLengthIsNamed() {
+    void reportsAManifestTruncatedAtAnyLength() {
         String manifest = manifestOf(writeRuns(new Random(1)));
-        byte[] intact = place.read(manifest);
+        byte[] intact = blobStore.read(manifest);
         for (int length = 0; length < 40; length++) {
-            place.files.put(manifest, Arrays.copyOf(intact, length));
+            blobStore.files.put(manifest, Arrays.copyOf(intact, length));
             assertThatThrownBy(() -> open().newestVerified(SERIES, Assertions::fail))
                     .hasMessageContaining(manifest);
         }
@@ -101,7 +101,7 @@ class RandomDamageTest {
     @Test
     void aLostRunIsReportedUntilThereIsANewerOne() {
         String manifest = manifestOf(writeRuns(new Random(1)));
-        place.delete(manifest);
+        blobStore.delete(manifest);
         open().collectGarbage();
         assertThatThrownBy(() -> open().newestVerified(SERIES, Assertions::fail))
                 .hasMessageContainingAll(manifest, "specify it by name");
@@ -109,23 +109,23 @@ class RandomDamageTest {
         RunId next = write("next", Map.of("a", new byte[1]));
         open().collectGarbage();
         assertThat(open().newestVerified(SERIES, Assertions::fail).map(Run::id)).contains(next);
-        assertThat(place.list(RunSlot.of(manifest).verifications())).isEmpty();
+        assertThat(blobStore.list(RunSlot.of(manifest).verifications())).isEmpty();
     }
 
     @Test
     void damageToAnOlderRunDoesNotBlockTheNewest() {
         RunId newest = writeRuns(new Random(1));
-        place.files.put(manifestOf(new RunId(SERIES, "run-1")), new byte[100]);
+        blobStore.files.put(manifestOf(new RunId(SERIES, "run-1")), new byte[100]);
         assertThat(open().newestVerified(SERIES, Assertions::fail).map(Run::id)).contains(newest);
     }
 
     private String manifestOf(RunId id) {
-        RunSlotNames names = new RunSlotNames(new DerivedKeys(new KeyFiles(place).open(KEY)));
-        return place.list(RunSlot.MANIFESTS + names.of(id)).getFirst().name();
+        RunSlotNames names = new RunSlotNames(new DerivedKeys(new KeyFiles(blobStore).open(KEY)));
+        return blobStore.list(RunSlot.MANIFESTS + names.of(id)).getFirst().name();
     }
 
     private Repository open() {
-        return Repository.open(place, KEY, () -> now);
+        return Repository.open(blobStore, KEY, () -> now);
     }
 
     /** Runs that share content, and the garbage of a deleted one. Returns the newest. */
@@ -137,7 +137,7 @@ class RandomDamageTest {
             for (int change = 0; change < 10; change++) {
                 contents.put("objects/" + random.nextInt(20), bytes(random, random.nextInt(2000)));
             }
-            contents.put("volumes/" + random.nextInt(2), bytes(random, random.nextInt(2 * Chunker.SMALLEST)));
+            contents.put("volumes/" + random.nextInt(2), bytes(random, random.nextInt(2 * Chunker.MIN_SIZE)));
             last = write("run-" + run, contents);
         }
         open().collectGarbage();

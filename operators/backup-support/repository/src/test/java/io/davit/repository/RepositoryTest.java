@@ -66,7 +66,7 @@ class RepositoryTest {
     }
 
     @Test
-    void aRunIsReadAsItWasWritten() {
+    void aRunRoundTrips() {
         Run run = write(MONDAY, "one", "two", "");
 
         assertThat(run.entries()).isEqualTo(3);
@@ -74,7 +74,12 @@ class RepositoryTest {
         assertThat(repository.runs()).containsExactly(run);
         assertThat(read(MONDAY, "objects/1")).isEqualTo("two");
         assertThat(read(MONDAY, "objects/2")).isEmpty();
-        assertThat(repository.run(MONDAY).orElseThrow().facts().path("revision").asString())
+        assertThat(repository
+                        .run(MONDAY)
+                        .orElseThrow()
+                        .metadata()
+                        .path("revision")
+                        .asString())
                 .isEqualTo("17");
     }
 
@@ -94,7 +99,7 @@ class RepositoryTest {
     }
 
     @Test
-    void manyEntriesAreSortedAndTheLastOfAPathCounts() {
+    void sortsEntriesAndKeepsTheLastPerPath() {
         List<String> paths = new ArrayList<>(IntStream.range(0, 18_000)
                 .mapToObj(i -> "objects/" + i % 7 + "/é-" + i)
                 .toList());
@@ -116,7 +121,7 @@ class RepositoryTest {
     }
 
     @Test
-    void aRunThatChangesLittleStoresLittle() {
+    void deduplicatesUnchangedData() {
         String[] contents =
                 IntStream.range(0, 2000).mapToObj(i -> "content " + i * 7919).toArray(String[]::new);
         long first = write(MONDAY, contents).storedBytes();
@@ -127,7 +132,7 @@ class RepositoryTest {
     }
 
     @Test
-    void aWriterThatIsClosedLeavesNothing() {
+    void anUncommittedWriterLeavesNothing() {
         long before = repository.storedBytes();
         try (RunWriter writer = repository.begin(MONDAY)) {
             writer.add("one", new byte[300_000]);
@@ -137,7 +142,7 @@ class RepositoryTest {
     }
 
     @Test
-    void whoBeginsARunAgainEndsTheOneBefore() {
+    void restartingARunFencesThePreviousWriter() {
         try (RunWriter slow = repository.begin(MONDAY)) {
             slow.add("one", new byte[1]);
             write(MONDAY, "again");
@@ -158,7 +163,7 @@ class RepositoryTest {
     }
 
     @Test
-    void garbageGoesADayAfterItWasFound() {
+    void deletesGarbageADayAfterMarkingIt() {
         write(MONDAY, "one");
         write(TUESDAY, "two");
         repository.delete(MONDAY);

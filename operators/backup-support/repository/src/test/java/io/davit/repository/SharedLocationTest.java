@@ -23,12 +23,13 @@ class SharedLocationTest {
     private static final String SERIES = "shop/nightly";
     private static final RunId MONDAY = new RunId(SERIES, "monday");
 
-    private final InMemoryBlobStore place = new InMemoryBlobStore();
+    private final InMemoryBlobStore blobStore = new InMemoryBlobStore();
     private final List<String> warnings = new ArrayList<>();
     private Instant now = Instant.EPOCH;
 
     /** Like the CLI and earlier releases, it has no cluster. */
-    private final Repository plain = Repository.open(place, KeyEncryptionKey.of(KeyEncryptionKey.random()), () -> now);
+    private final Repository plain =
+            Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), () -> now);
 
     private final Repository west = plain.usedBy(_ -> new Origin("west", 1));
     private final Repository east = plain.usedBy(_ -> new Origin("east", 1));
@@ -108,9 +109,9 @@ class SharedLocationTest {
     @Test
     void aLostVerificationOfAnEarlierReleaseFailsTheRestore() {
         write(plain, "monday", true);
-        List<String> earlier = List.copyOf(place.files.keySet());
+        List<String> previous = List.copyOf(blobStore.files.keySet());
         write(plain, "tuesday", true);
-        place.files.keySet().removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS) && !earlier.contains(file));
+        blobStore.files.keySet().removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS) && !previous.contains(file));
 
         assertThatThrownBy(() -> newest(west))
                 .hasMessageContainingAll("tuesday", "verifications/", "the older verified monday");

@@ -66,24 +66,24 @@ public final class Capture {
      * @throws BackupException if a source cannot be backed up, in which case the run must not be committed
      */
     public CaptureResult capture(Backup backup, RunWriter run, CaptureContext context) {
-        String home = backup.getMetadata().getNamespace();
+        String homeNamespace = backup.getMetadata().getNamespace();
         List<Source> sources = sources(backup.getSpec());
-        refuseSameNames(sources, home);
+        rejectSameNames(sources, homeNamespace);
         Map<Source, NamespaceScope> scopes = new LinkedHashMap<>();
         sources.stream()
                 .filter(source -> source.volume() == null && source.command() == null)
-                .forEach(source ->
-                        scopes.put(source, NamespaceScope.of(source, home, () -> api.list(Namespace.class, null))));
-        VolumeSelector selector = new VolumeSelector(api, home);
-        CaptureResult result = new ObjectCapture(api).copy(scopes, run, context.progress(), selector::noteObject);
-        Consumer<String> warnings = warning -> RunWarnings.record(result.facts(), warning);
+                .forEach(source -> scopes.put(
+                        source, NamespaceScope.of(source, homeNamespace, () -> api.list(Namespace.class, null))));
+        VolumeSelector selector = new VolumeSelector(api, homeNamespace);
+        CaptureResult result = new ObjectCapture(api).copy(scopes, run, context.progress(), selector::recordObject);
+        Consumer<String> warnings = warning -> RunWarnings.record(result.metadata(), warning);
         if (scopes.values().stream().anyMatch(NamespaceScope::isEmpty)) {
             warnings.accept("an item of spec.sources matches no namespace");
         }
         DataCapture data = new DataCapture(client, api, mover, backup, run, context.meter());
         Backup.Snapshots snapshots = Objects.requireNonNullElse(backup.getSpec().snapshots(), Backup.Snapshots.DEFAULT);
         try (VolumeCapture volumes =
-                new VolumeCapture(client, api, data, snapshots, result.facts(), context.progress())) {
+                new VolumeCapture(client, api, data, snapshots, result.metadata(), context.progress())) {
             volumes.prepare(selector.select(sources, scopes));
             selector.missing().forEach(volumes::addMissing);
             data.expectStreams(volumes.streams()
@@ -91,7 +91,7 @@ public final class Capture {
                             .filter(source -> source.command() != null)
                             .count());
             new BackupHooks(client, api)
-                    .around(
+                    .runAround(
                             backup,
                             context.runUid(),
                             context.progress(),
@@ -111,26 +111,27 @@ public final class Capture {
                     "the data of PVC %s/%s is not backed up: %s".formatted(path.namespace(), path.name(), reason)));
             List<DataPath> skipped = Stream.concat(omitted.keySet().stream(), volumes.failed().stream())
                     .toList();
-            VolumeCoverage.record(result.facts(), volumes.copied(), skipped);
+            VolumeCoverage.record(result.metadata(), volumes.copied(), skipped);
             new DataSummary(
                             volumes.copied().size(),
                             skipped.size(),
                             context.meter().current().bytesDone())
-                    .record(result.facts());
+                    .record(result.metadata());
             return result;
         } catch (RuntimeException e) {
-            giveUp(api, result, home, e);
+            abort(api, result, homeNamespace, e);
             throw e;
         }
     }
 
     /** Rejects duplicate command names, because a command's output is stored under its name. */
-    private static void refuseSameNames(List<Source> sources, String home) {
+    private static void rejectSameNames(List<Source> sources, String homeNamespace) {
         Set<String> names = new HashSet<>();
         for (Source source : sources) {
             Command command = source.command();
             if (command != null
-                    && !names.add(Objects.requireNonNullElse(command.namespace(), home) + "/" + command.name())) {
+                    && !names.add(
+                            Objects.requireNonNullElse(command.namespace(), homeNamespace) + "/" + command.name())) {
                 throw new BackupException(
                         "DuplicateName",
                         "two commands in spec.sources are named %s: names must be unique".formatted(command.name()));
@@ -140,7 +141,7 @@ public final class Capture {
 
     /** Deletes the volume snapshots of a run, which are outside the repository. Call this when the run is deleted. */
     public static void release(ClusterClient api, Run run) {
-        release(api, run.facts(), home(run.id()));
+        release(api, run.metadata(), backupNamespace(run.id()));
     }
 
     /** Returns the run's warnings, including those about volume files that were not backed up exactly. */
@@ -149,34 +150,35 @@ public final class Capture {
     }
 
     /** Returns the namespace of the run's Backup. */
-    static String home(RunId run) {
+    static String backupNamespace(RunId run) {
         return run.series().replaceFirst("/.*", "");
     }
 
     /** Returns the names of the VolumeSnapshotContents that a run references. */
     public static Set<String> snapshots(Run run) {
         Set<String> names = new HashSet<>();
-        run.facts().path(SNAPSHOTS).forEach(name -> names.add(name.asString()));
+        run.metadata().path(SNAPSHOTS).forEach(name -> names.add(name.asString()));
         return names;
     }
 
     /**
      * Deletes the volume snapshots of a capture that will not be committed.
      *
-     * @param home the namespace of the Backup
+     * @param homeNamespace the namespace of the Backup
      * @param cause receives cleanup failures as suppressed exceptions
      */
-    public static void giveUp(ClusterClient api, CaptureResult captureResult, String home, RuntimeException cause) {
+    public static void abort(
+            ClusterClient api, CaptureResult captureResult, String homeNamespace, RuntimeException cause) {
         try {
-            release(api, captureResult.facts(), home);
+            release(api, captureResult.metadata(), homeNamespace);
         } catch (RuntimeException e) {
             cause.addSuppressed(e);
         }
     }
 
-    private static void release(ClusterClient api, JsonNode facts, String home) {
-        for (JsonNode snapshot : facts.path(SNAPSHOTS)) {
-            CsiSnapshotter.release(api, snapshot.asString(), home);
+    private static void release(ClusterClient api, JsonNode metadata, String homeNamespace) {
+        for (JsonNode snapshot : metadata.path(SNAPSHOTS)) {
+            CsiSnapshotter.release(api, snapshot.asString(), homeNamespace);
         }
     }
 

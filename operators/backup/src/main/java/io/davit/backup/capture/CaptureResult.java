@@ -15,9 +15,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param revision the cluster revision at which all objects were read; empty if there were several
  * @param skew the difference between the highest and the lowest revision
  * @param objects the number of objects
- * @param facts metadata for restore and verification, such as the object count per resource
+ * @param metadata metadata for restore and verification, such as the object count per resource
  */
-public record CaptureResult(Optional<String> revision, long skew, long objects, ObjectNode facts) {
+public record CaptureResult(Optional<String> revision, long skew, long objects, ObjectNode metadata) {
 
     /** Returns the result of a capture that has only application data. */
     static CaptureResult withoutObjects() {
@@ -30,18 +30,18 @@ public record CaptureResult(Optional<String> revision, long skew, long objects, 
      * @param counts the number of objects written, by resource
      */
     static CaptureResult of(String revision, List<ListResult> lists, Set<String> extensions, Map<String, Long> counts) {
-        ObjectNode facts = JsonNodeFactory.instance.objectNode();
-        facts.put("revision", revision);
-        ObjectNode resources = facts.putObject("resources");
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+        metadata.put("revision", revision);
+        ObjectNode resources = metadata.putObject("resources");
         counts.forEach(resources::put);
         lists.stream()
                 .filter(list -> !list.revision().equals(revision))
-                .forEach(list -> facts.withObject("/otherRevisions")
+                .forEach(list -> metadata.withObject("/otherRevisions")
                         .put(ObjectPath.resource(list.part().resource()), list.revision()));
         extensions.stream()
                 .filter(counts::containsKey)
                 .sorted()
-                .forEach(extension -> facts.withArray("/extensions").add(extension));
+                .forEach(extension -> metadata.withArray("/extensions").add(extension));
         LongSummaryStatistics revisions = lists.stream()
                 .filter(list ->
                         !extensions.contains(ObjectPath.resource(list.part().resource())))
@@ -56,6 +56,6 @@ public record CaptureResult(Optional<String> revision, long skew, long objects, 
                         : Optional.empty(),
                 skew,
                 counts.values().stream().mapToLong(Long::longValue).sum(),
-                facts);
+                metadata);
     }
 }

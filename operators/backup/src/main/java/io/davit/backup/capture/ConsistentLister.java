@@ -27,9 +27,9 @@ import java.util.stream.Gatherers;
  */
 final class ConsistentLister {
 
-    private static final int AT_ONCE = 8;
+    private static final int CONCURRENCY = 8;
 
-    private static final int TRIES = 5;
+    private static final int MAX_ATTEMPTS = 5;
     private static final int GONE = 410;
 
     /**
@@ -59,7 +59,7 @@ final class ConsistentLister {
     }
 
     /** Returns the cluster's current revision. */
-    String present() {
+    String currentRevision() {
         return api.read("/api/v1/namespaces?limit=1", JsonNode.class)
                 .path("metadata")
                 .path("resourceVersion")
@@ -77,7 +77,7 @@ final class ConsistentLister {
      */
     List<ListResult> read(List<ListRequest> parts, String revision, boolean strict) {
         return parts.stream()
-                .gather(Gatherers.mapConcurrent(AT_ONCE, part -> read(part, revision, strict)))
+                .gather(Gatherers.mapConcurrent(CONCURRENCY, part -> read(part, revision, strict)))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -90,12 +90,13 @@ final class ConsistentLister {
         }
         try {
             return Optional.of(
-                    pages(part, "resourceVersionMatch=Exact&resourceVersion=" + ListRequest.encoded(revision)));
+                    pages(part, "resourceVersionMatch=Exact&resourceVersion=" + ListRequest.encode(revision)));
         } catch (KubernetesClientException e) {
             if (!strict || !(OUTDATED.contains(e.getCode()) || e.getCode() >= 500)) {
-                return own(part);
+                return listAtOwnRevision(part);
             }
-            if (ExtensionResources.isUnavailable(resource, e) && own(part).isEmpty()) {
+            if (ExtensionResources.isUnavailable(resource, e)
+                    && listAtOwnRevision(part).isEmpty()) {
                 return Optional.empty();
             }
             throw new Outdated(part, e);
@@ -103,7 +104,7 @@ final class ConsistentLister {
     }
 
     /** Reads all pages of a list at its own revision; empty if its resource is unavailable. */
-    private Optional<ListResult> own(ListRequest part) {
+    private Optional<ListResult> listAtOwnRevision(ListRequest part) {
         String resource = ObjectPath.resource(part.resource());
         for (int attempt = 1; ; attempt++) {
             try {
@@ -113,7 +114,7 @@ final class ConsistentLister {
                     missing.putIfAbsent(resource, new MissingResource(resource, String.valueOf(e.getMessage())));
                     return Optional.empty();
                 }
-                if (e.getCode() != GONE || attempt == TRIES) {
+                if (e.getCode() != GONE || attempt == MAX_ATTEMPTS) {
                     throw new BackupException(
                             "Unreadable",
                             "%s cannot be listed: %s. Repair the API service that serves them, or add %s to excludedResources"

@@ -16,10 +16,10 @@ final class CrdDiscoveryCheck {
 
     /** Returns whether discovery includes every CRD that existed at the list's revision. */
     static boolean areServed(ListResult definitions, List<ApiResource> served) {
-        Set<String> known = served.stream().map(ObjectPath::resource).collect(Collectors.toSet());
+        Set<String> discovered = served.stream().map(ObjectPath::resource).collect(Collectors.toSet());
         Set<String> missing = new HashSet<>();
         definitions.objects((path, json) -> {
-            if (!known.contains(path.name()) && isServed(ObjectJson.read(path.toString(), json))) {
+            if (!discovered.contains(path.name()) && isServed(ObjectJson.read(path.toString(), json))) {
                 missing.add(path.name());
             }
         });

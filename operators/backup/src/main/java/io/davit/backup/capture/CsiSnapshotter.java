@@ -53,11 +53,11 @@ final class CsiSnapshotter {
         try {
             JsonNode classes = api.read(VolumeSnapshots.classes().listUrl(), JsonNode.class)
                     .path("items");
-            for (String wanted : preferred) {
-                if (classes.valueStream().noneMatch(each -> name(each).equals(wanted))) {
+            for (String desired : preferred) {
+                if (classes.valueStream().noneMatch(each -> name(each).equals(desired))) {
                     throw new BackupException(
                             "SnapshotClassNotFound",
-                            "spec.snapshots.classNames: VolumeSnapshotClass %s does not exist".formatted(wanted));
+                            "spec.snapshots.classNames: VolumeSnapshotClass %s does not exist".formatted(desired));
                 }
             }
             return StreamSupport.stream(classes.spliterator(), false)
@@ -91,16 +91,16 @@ final class CsiSnapshotter {
      * Deletes the snapshot, unless it belongs to a Backup in another namespace: the backup that references it is
      * untrusted.
      *
-     * @param home the namespace of the Backup
+     * @param homeNamespace the namespace of the Backup
      */
-    static void release(ClusterClient api, String content, String home) {
+    static void release(ClusterClient api, String content, String homeNamespace) {
         ObjectPath path = VolumeSnapshots.content(content);
         ObjectNode released = ObjectJson.object();
         released.withObject("/spec").put("deletionPolicy", "Delete");
         toTheEnd(() -> {
             JsonNode labels =
                     api.read(path.url(), JsonNode.class).path("metadata").path("labels");
-            if (labels.path(VolumeSnapshots.LABEL).asText().equals(home)) {
+            if (labels.path(VolumeSnapshots.LABEL).asText().equals(homeNamespace)) {
                 api.send("PATCH", path.url(), MERGE, released, JsonNode.class);
                 delete(api, path);
             }

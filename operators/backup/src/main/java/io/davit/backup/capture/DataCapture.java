@@ -33,12 +33,12 @@ import org.jspecify.annotations.Nullable;
 /** Writes the files of volumes and the output of commands to one run. Thread-safe. */
 final class DataCapture {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final KubernetesClient client;
     private final ClusterClient api;
     private final DataMover mover;
-    private final String home;
+    private final String homeNamespace;
     private final List<Hook> preHooks;
     private final RunWriter run;
     private final TransferMeter meter;
@@ -56,7 +56,7 @@ final class DataCapture {
         this.client = client;
         this.api = api;
         this.mover = mover;
-        this.home = backup.getMetadata().getNamespace();
+        this.homeNamespace = backup.getMetadata().getNamespace();
         this.preHooks = Optional.ofNullable(backup.getSpec().hooks())
                 .map(Backup.Hooks::pre)
                 .orElse(List.of());
@@ -65,11 +65,11 @@ final class DataCapture {
         this.entries = new DataEntries(run);
         this.progress = new DataProgress(meter);
         this.pods = new ExecPods(
-                client, runId().toString(), new ExecPods.Requester("BackupRun", home, runId().name()), mover);
+                client, runId().toString(), new ExecPods.Requester("BackupRun", homeNamespace, runId().name()), mover);
     }
 
-    String home() {
-        return home;
+    String homeNamespace() {
+        return homeNamespace;
     }
 
     RunId runId() {
@@ -92,7 +92,7 @@ final class DataCapture {
 
     void copy(Command command, Consumer<String> warnings) {
 
-        String namespace = Objects.requireNonNullElse(command.namespace(), home);
+        String namespace = Objects.requireNonNullElse(command.namespace(), homeNamespace);
         DataPath path = new DataPath(DataPath.COMMANDS, namespace, command.name());
         String image = command.image();
         if (image == null) {
@@ -102,7 +102,7 @@ final class DataCapture {
             List<io.fabric8.kubernetes.api.model.EnvVar> environment =
                     Objects.requireNonNullElse(command.env(), List.of());
             try (HelperPod pod =
-                    pods.start(HelperPodSpecs.withImage(namespace, image, environment), PodUser.NOBODY, PATIENCE)) {
+                    pods.start(HelperPodSpecs.withImage(namespace, image, environment), PodUser.NOBODY, TIMEOUT)) {
                 stream(pod.container(), command.dump(), path, warnings);
             }
         }
@@ -119,35 +119,31 @@ final class DataCapture {
     FileCopy copyFiles(SelectedVolume volume) {
 
         DataPath path = volume.path();
-        Optional<Pod> workload = pods.using(path.namespace(), path.name());
+        Optional<Pod> workload = pods.findPodUsing(path.namespace(), path.name());
         if (workload.isPresent() && volume.claim().getSpec().getAccessModes().contains("ReadWriteOncePod")) {
-            throw inUse(path, workload.get());
+            throw inUseError(path, workload.get());
         }
-        Pod wanted =
+        Pod desired =
                 HelperPodSpecs.withVolume(path.namespace(), image(volume), path.name(), true, workload.orElse(null));
-        FileCopy.Mount inUse =
-                preHooks.stream().anyMatch(hook -> hook.namespaceOr(home).equals(path.namespace()))
-                        ? FileCopy.Mount.FROZEN
-                        : FileCopy.Mount.LIVE;
+        FileCopy.Mount inUse = preHooks.stream()
+                        .anyMatch(hook -> hook.namespaceOr(homeNamespace).equals(path.namespace()))
+                ? FileCopy.Mount.FROZEN
+                : FileCopy.Mount.LIVE;
         return copy(
                 volume,
-                wanted,
+                desired,
                 workload,
-                workload.filter(pod -> !ExecPods.isOwn(pod)).isPresent() ? inUse : FileCopy.Mount.UNUSED,
-                PATIENCE);
+                workload.filter(pod -> !ExecPods.isHelperPod(pod)).isPresent() ? inUse : FileCopy.Mount.UNUSED,
+                TIMEOUT);
     }
 
     /** Reads the files of a clone, to be stored as those of the original. */
-    FileCopy copyFiles(SelectedVolume volume, VolumeClone clone, Duration patience) {
+    FileCopy copyFiles(SelectedVolume volume, VolumeClone clone, Duration timeout) {
 
         DataPath path = volume.path();
-        Optional<Pod> workload = pods.using(path.namespace(), path.name());
+        Optional<Pod> workload = pods.findPodUsing(path.namespace(), path.name());
         return copy(
-                volume,
-                clone.dataMover(image(volume), workload.orElse(null)),
-                workload,
-                FileCopy.Mount.CLONE,
-                patience);
+                volume, clone.dataMover(image(volume), workload.orElse(null)), workload, FileCopy.Mount.CLONE, timeout);
     }
 
     private String image(SelectedVolume volume) {
@@ -156,14 +152,14 @@ final class DataCapture {
 
     /** @param workload the pod that mounts the original */
     private FileCopy copy(
-            SelectedVolume volume, Pod wanted, Optional<Pod> workload, FileCopy.Mount mount, Duration patience) {
+            SelectedVolume volume, Pod desired, Optional<Pod> workload, FileCopy.Mount mount, Duration timeout) {
         DataPath path = volume.path();
         FileCopy copy = new FileCopy(volume, mount, image(volume), mover, entries, bytes -> progress.add(path, bytes));
         try {
             return Disruptions.retry(
-                    () -> copyOnce(path, copy, wanted, workload, patience), () -> !entries.hasStream(path));
+                    () -> copyOnce(path, copy, desired, workload, timeout), () -> !entries.hasStream(path));
         } catch (BackupException e) {
-            if (copy.hasBegunUpload() && Disruptions.isDisruption(e)) {
+            if (copy.hasStartedUpload() && Disruptions.isDisruption(e)) {
                 entries.markIncomplete(path);
             }
             throw e;
@@ -172,10 +168,10 @@ final class DataCapture {
         }
     }
 
-    private FileCopy copyOnce(DataPath path, FileCopy copy, Pod wanted, Optional<Pod> workload, Duration patience) {
+    private FileCopy copyOnce(DataPath path, FileCopy copy, Pod desired, Optional<Pod> workload, Duration timeout) {
         PodUser user = workload.flatMap(pod -> PodUser.of(pod, path.name())).orElse(null);
         try {
-            HelperPod first = pods.start(wanted, Objects.requireNonNullElse(user, PodUser.NOBODY), patience);
+            HelperPod first = pods.start(desired, Objects.requireNonNullElse(user, PodUser.NOBODY), timeout);
             try (VolumeFiles files = new VolumeFiles(client, first)) {
                 if (user != null) {
                     return read(path, copy, files, user);
@@ -186,7 +182,7 @@ final class DataCapture {
                 }
             }
             // Without root, only the files' owner is guaranteed to have read access.
-            HelperPod second = pods.start(wanted, user, patience);
+            HelperPod second = pods.start(desired, user, timeout);
             try (VolumeFiles files = new VolumeFiles(client, second)) {
                 return read(path, copy, files, user);
             }
@@ -195,13 +191,13 @@ final class DataCapture {
         }
     }
 
-    private static BackupException inUse(DataPath path, Pod pod) {
+    private static BackupException inUseError(DataPath path, Pod pod) {
         String message =
                 "PVC %s/%s has the access mode ReadWriteOncePod and is mounted by pod %s, so no other pod can read its files"
                         .formatted(
                                 path.namespace(), path.name(), pod.getMetadata().getName());
         // Another backup's pod terminates soon, so that case is retried.
-        return ExecPods.isOwn(pod)
+        return ExecPods.isHelperPod(pod)
                 ? new BackupException("PodNotStarted", message)
                 : new BackupException(
                         "VolumeInUse",
@@ -217,16 +213,16 @@ final class DataCapture {
         return copy;
     }
 
-    private void stream(PodContainer place, List<String> command, DataPath path, Consumer<String> warnings) {
+    private void stream(PodContainer container, List<String> command, DataPath path, Consumer<String> warnings) {
         try {
-            if (AcknowledgedCommand.isSupported(client, place)) {
-                try (AcknowledgedCommand running = AcknowledgedCommand.start(client, place, command)) {
+            if (AcknowledgedCommand.isSupported(client, container)) {
+                try (AcknowledgedCommand running = AcknowledgedCommand.start(client, container, command)) {
                     entries.addStream(path, meter.counting(running.output()));
                 }
             } else {
                 warnings.accept("%s: %s has no sh, so the output may be truncated; use an image with a shell"
-                        .formatted(path, place));
-                try (RunningCommand running = RunningCommand.start(client, place, command, false)) {
+                        .formatted(path, container));
+                try (RunningCommand running = RunningCommand.start(client, container, command, false)) {
                     entries.addStream(path, meter.counting(running.output()));
                 }
             }

@@ -64,9 +64,9 @@ final class DataEntries {
     }
 
     /** Completes the data with its descriptor. */
-    void describe(DataPath path, JsonNode how) {
+    void describe(DataPath path, JsonNode descriptor) {
         markIncomplete(path);
-        run.add(path.description(), ObjectJson.write(how));
+        run.add(path.description(), ObjectJson.write(descriptor));
         incomplete.remove(path);
     }
 }

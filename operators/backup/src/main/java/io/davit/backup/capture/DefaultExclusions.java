@@ -33,7 +33,7 @@ final class DefaultExclusions {
 
     private static final Map<String, String> LABELS = Map.of(
             "pods",
-            "!" + ExecPods.OWN,
+            "!" + ExecPods.HELPER_LABEL,
             "persistentvolumeclaims",
             "!" + VolumeSnapshots.LABEL,
             "endpoints",

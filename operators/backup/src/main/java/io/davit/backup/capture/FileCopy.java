@@ -69,7 +69,7 @@ final class FileCopy {
         this.position = new TransferPosition(progress);
     }
 
-    boolean hasBegunUpload() {
+    boolean hasStartedUpload() {
         return writer.isPresent();
     }
 
@@ -97,7 +97,7 @@ final class FileCopy {
             // Unlike tar, restic does not notice that a file changes while it is read.
             List<String> changes = uploaded.isPresent() ? databases.changes() : List.of();
             warnings.addAll(changes);
-            writtenDatabase = uploaded.isPresent() && changes.isEmpty() ? Optional.empty() : databases.written();
+            writtenDatabase = uploaded.isPresent() && changes.isEmpty() ? Optional.empty() : databases.findModified();
         }
         writtenDatabase.ifPresent(file -> warnings.add(
                 "the database file %s was written while it was copied, and may be corrupt".formatted(file)));

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param namespace null for all namespaces and for cluster-scoped resources
  * @param labels a label selector in query syntax; empty for all objects
  * @param name the name of a single object; null for all
- * @param whole whether the user requested this resource by name, which disables the default exclusions
+ * @param explicit whether the user requested this resource by name, which disables the default exclusions
  * @param scope the namespaces whose objects are kept from the response; null for all
  */
 record ListRequest(
@@ -22,17 +22,18 @@ record ListRequest(
         @Nullable String namespace,
         String labels,
         @Nullable String name,
-        boolean whole,
+        boolean explicit,
         @Nullable NamespaceScope scope) {
 
-    ListRequest(ApiResource resource, @Nullable String namespace, String labels, @Nullable String name, boolean whole) {
-        this(resource, namespace, labels, name, whole, null);
+    ListRequest(
+            ApiResource resource, @Nullable String namespace, String labels, @Nullable String name, boolean explicit) {
+        this(resource, namespace, labels, name, explicit, null);
     }
 
     /** Returns whether an object of the response belongs in the backup. */
     boolean includes(ObjectPath object) {
         String owner = object.resource().equals(SourceSelector.NAMESPACES) ? object.name() : object.namespace();
-        return (whole || !DefaultExclusions.isObject(object))
+        return (explicit || !DefaultExclusions.isObject(object))
                 && (scope == null || owner == null || scope.contains(owner));
     }
 
@@ -42,16 +43,16 @@ record ListRequest(
     String url(String more) {
         List<String> query = new ArrayList<>();
         if (!labels.isEmpty()) {
-            query.add("labelSelector=" + encoded(labels));
+            query.add("labelSelector=" + encode(labels));
         }
         if (name != null) {
-            query.add("fieldSelector=" + encoded("metadata.name=" + name));
+            query.add("fieldSelector=" + encode("metadata.name=" + name));
         }
         query.add(more);
         return resource.path(namespace) + "?" + String.join("&", query);
     }
 
-    static String encoded(String text) {
+    static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 

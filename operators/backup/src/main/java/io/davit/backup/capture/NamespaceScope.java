@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NamespaceScope {
 
-    private final List<String> named;
+    private final List<String> explicitNames;
     private final boolean clusterWide;
     private final @Nullable Set<String> selected;
     private final @Nullable Predicate<String> excluded;
@@ -30,21 +30,21 @@ final class NamespaceScope {
      * @param selected null for all namespaces that are not excluded
      */
     private NamespaceScope(
-            List<String> named,
+            List<String> explicitNames,
             boolean clusterWide,
             @Nullable Set<String> selected,
             @Nullable Predicate<String> excluded) {
-        this.named = named;
+        this.explicitNames = explicitNames;
         this.clusterWide = clusterWide;
         this.selected = selected;
         this.excluded = excluded;
     }
 
     /**
-     * @param home the Backup's namespace
+     * @param homeNamespace the Backup's namespace
      * @param existing lists the cluster's namespaces; called only for patterns and label selectors
      */
-    static NamespaceScope of(Source source, String home, Supplier<Stream<Namespace>> existing) {
+    static NamespaceScope of(Source source, String homeNamespace, Supplier<Stream<Namespace>> existing) {
         List<String> exclusions = Objects.requireNonNullElse(source.excludedNamespaces(), List.of());
         Predicate<String> excluded = NamespacePatterns.matcher(exclusions);
         if (source.cluster()) {
@@ -52,7 +52,7 @@ final class NamespaceScope {
         }
         List<String> items = source.namespaces() != null && !source.namespaces().isEmpty()
                 ? source.namespaces()
-                : List.of(source.namespaceSelector() == null ? home : "*");
+                : List.of(source.namespaceSelector() == null ? homeNamespace : "*");
         List<String> names = items.stream()
                 .filter(item -> !NamespacePatterns.isPattern(item) && !excluded.test(item))
                 .toList();
@@ -90,8 +90,8 @@ final class NamespaceScope {
     }
 
     /** Returns the selected namespaces that the source names without a pattern. */
-    List<String> named() {
-        return named;
+    List<String> explicitNames() {
+        return explicitNames;
     }
 
     /** Returns whether objects are listed in all namespaces and then filtered, instead of in each named one. */
@@ -99,7 +99,7 @@ final class NamespaceScope {
         return clusterWide;
     }
 
-    boolean isEverything() {
+    boolean isAllNamespaces() {
         return selected == null && excluded == null;
     }
 

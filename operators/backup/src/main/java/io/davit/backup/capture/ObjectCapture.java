@@ -34,8 +34,8 @@ import java.util.stream.Stream;
  */
 final class ObjectCapture {
 
-    private static final int TRIES = 4;
-    private static final int TOLD_EACH = 5_000;
+    private static final int MAX_ATTEMPTS = 4;
+    private static final int PROGRESS_INTERVAL = 5_000;
     private static final String API_SERVICES = "/apis/apiregistration.k8s.io/v1/apiservices";
 
     private final ClusterClient api;
@@ -47,7 +47,7 @@ final class ObjectCapture {
     /**
      * @param definitions the list of all CRDs
      */
-    private record Moment(
+    private record ListSnapshot(
             String revision,
             List<ListResult> lists,
             Optional<ListResult> definitions,
@@ -69,46 +69,47 @@ final class ObjectCapture {
         }
         for (int attempt = 1; ; attempt++) {
             try (Spool spool = new Spool()) {
-                Optional<Moment> moment = read(new ConsistentLister(api, spool), scopes, attempt == TRIES, progress);
-                if (moment.isPresent()) {
-                    return result(moment.get(), sources, write(moment.get(), run, progress, written));
+                Optional<ListSnapshot> snapshot =
+                        read(new ConsistentLister(api, spool), scopes, attempt == MAX_ATTEMPTS, progress);
+                if (snapshot.isPresent()) {
+                    return result(snapshot.get(), sources, write(snapshot.get(), run, progress, written));
                 }
             }
-            pause();
+            backoff();
         }
     }
 
-    private static CaptureResult result(Moment moment, List<Source> sources, Map<String, Long> counts) {
-        if (counts.isEmpty() && !moment.missing().isEmpty()) {
-            MissingResource first = moment.missing().getFirst();
+    private static CaptureResult result(ListSnapshot snapshot, List<Source> sources, Map<String, Long> counts) {
+        if (counts.isEmpty() && !snapshot.missing().isEmpty()) {
+            MissingResource first = snapshot.missing().getFirst();
             throw new BackupException(
                     "Unreadable", "%s are unavailable: %s".formatted(first.resource(), first.cause()));
         }
-        if (moment.missing().isEmpty()) {
-            refuseEmpty(sources, counts.keySet());
+        if (snapshot.missing().isEmpty()) {
+            rejectEmpty(sources, counts.keySet());
         }
         CaptureResult captureResult = CaptureResult.of(
-                moment.revision(),
-                Stream.concat(moment.lists().stream(), moment.definitions().stream())
+                snapshot.revision(),
+                Stream.concat(snapshot.lists().stream(), snapshot.definitions().stream())
                         .toList(),
-                moment.extensions(),
+                snapshot.extensions(),
                 counts);
-        moment.missing().forEach(missing -> MissingResources.record(captureResult.facts(), missing));
+        snapshot.missing().forEach(missing -> MissingResources.record(captureResult.metadata(), missing));
         return captureResult;
     }
 
     /** Reads all lists. Returns empty if the revision expired, except on the last attempt. */
-    private Optional<Moment> read(
+    private Optional<ListSnapshot> read(
             ConsistentLister consistentLister,
             Map<Source, NamespaceScope> scopes,
             boolean last,
             Consumer<String> progress) {
         List<Source> sources = List.copyOf(scopes.keySet());
         // Get the revision first, so that discovery includes everything that existed at that revision.
-        String revision = consistentLister.present();
+        String revision = consistentLister.currentRevision();
         ApiResources discovery = api.discover();
         List<ApiResource> served = discovery.resources();
-        sources.forEach(source -> SourceSelector.refuseUnknown(source, discovery));
+        sources.forEach(source -> SourceSelector.rejectUnknown(source, discovery));
         List<ListRequest> parts = scopes.entrySet().stream()
                 .flatMap(each -> SourceSelector.of(each.getKey(), each.getValue(), served).stream())
                 .distinct()
@@ -118,13 +119,13 @@ final class ObjectCapture {
             List<ListResult> lists = consistentLister.read(parts, revision, !last);
             Optional<ListResult> definitions = definitions(consistentLister, sources, served, revision, !last);
             if (last || definitions.stream().allMatch(list -> CrdDiscoveryCheck.areServed(list, served))) {
-                refuseMissingNamespaces(lists);
+                rejectMissingNamespaces(lists);
                 List<MissingResource> missing = Stream.concat(
                                 sources.stream()
                                         .flatMap(source -> SourceSelector.undiscovered(source, discovery).stream()),
                                 consistentLister.missing().stream())
                         .toList();
-                return Optional.of(new Moment(revision, lists, definitions, extensions(served), missing));
+                return Optional.of(new ListSnapshot(revision, lists, definitions, extensions(served), missing));
             }
         } catch (Outdated e) {
             progress.accept("starting over, because " + e.getMessage());
@@ -132,7 +133,7 @@ final class ObjectCapture {
         return Optional.empty();
     }
 
-    private static void pause() {
+    private static void backoff() {
         try {
             TimeUnit.MILLISECONDS.sleep(500);
         } catch (InterruptedException e) {
@@ -163,7 +164,7 @@ final class ObjectCapture {
      *
      * @param found the resources whose objects were backed up
      */
-    static void refuseEmpty(List<Source> sources, Set<String> found) {
+    static void rejectEmpty(List<Source> sources, Set<String> found) {
         // The Namespace objects are backed up regardless of their labels.
         boolean selected = sources.stream().allMatch(source -> source.selector() != null && !source.cluster());
         if (found.isEmpty() || (selected && found.equals(Set.of(SourceSelector.NAMESPACES)))) {
@@ -171,7 +172,7 @@ final class ObjectCapture {
         }
     }
 
-    private static void refuseMissingNamespaces(List<ListResult> lists) {
+    private static void rejectMissingNamespaces(List<ListResult> lists) {
         for (ListResult list : lists) {
             String namespace = list.part().name();
             if (namespace != null) {
@@ -216,23 +217,23 @@ final class ObjectCapture {
      * @return the object count per resource
      */
     private static Map<String, Long> write(
-            Moment moment, RunWriter run, Consumer<String> progress, Consumer<ObjectPath> listener) {
+            ListSnapshot snapshot, RunWriter run, Consumer<String> progress, Consumer<ObjectPath> listener) {
         Map<String, Long> counts = new TreeMap<>();
         Set<String> written = new HashSet<>();
-        for (ListResult list : moment.lists()) {
+        for (ListResult list : snapshot.lists()) {
             list.objects((path, json) -> {
                 if (list.part().includes(path) && written.add(path.path())) {
                     listener.accept(path);
                     run.add(path.path(), json);
                     counts.merge(path.resource(), 1L, Long::sum);
-                    if (written.size() % TOLD_EACH == 0) {
+                    if (written.size() % PROGRESS_INTERVAL == 0) {
                         progress.accept("backed up %d objects".formatted(written.size()));
                     }
                 }
             });
         }
         Set<String> used = Set.copyOf(counts.keySet());
-        moment.definitions()
+        snapshot.definitions()
                 .ifPresent(definitions -> definitions.objects((path, json) -> {
                     if (used.contains(path.name()) && written.add(path.path())) {
                         run.add(path.path(), json);

@@ -29,7 +29,7 @@ final class PendingSnapshot implements AutoCloseable {
     private final String uid;
     private final String snapshotClass;
     private final Backup.Snapshots timeouts;
-    private final String home;
+    private final String homeNamespace;
     private final RunId run;
     private final long created = System.nanoTime();
     private @Nullable String content;
@@ -38,7 +38,7 @@ final class PendingSnapshot implements AutoCloseable {
     /**
      * Creates the VolumeSnapshot.
      *
-     * @param home the namespace of the Backup; only runs of that namespace may release the snapshot
+     * @param homeNamespace the namespace of the Backup; only runs of that namespace may release the snapshot
      * @param run the run that owns the snapshot, which must be {@linkplain UncommittedSnapshots#settle settled} when the
      *     run completes
      */
@@ -47,27 +47,27 @@ final class PendingSnapshot implements AutoCloseable {
             PersistentVolumeClaim claim,
             String snapshotClass,
             Backup.Snapshots timeouts,
-            String home,
+            String homeNamespace,
             RunId run) {
         this.timeouts = timeouts;
         this.api = api;
         this.snapshotClass = snapshotClass;
-        this.home = home;
+        this.homeNamespace = homeNamespace;
         this.run = run;
         this.path = VolumeSnapshots.snapshot(claim.getMetadata().getNamespace(), "davit-" + UUID.randomUUID());
-        ObjectNode wanted = marked("true", run);
-        wanted.put("apiVersion", VolumeSnapshots.API_VERSION).put("kind", "VolumeSnapshot");
-        wanted.withObject("/metadata").put("name", path.name());
-        wanted.withObject("/spec")
+        ObjectNode desired = withMarkerLabel("true", run);
+        desired.put("apiVersion", VolumeSnapshots.API_VERSION).put("kind", "VolumeSnapshot");
+        desired.withObject("/metadata").put("name", path.name());
+        desired.withObject("/spec")
                 .put("volumeSnapshotClassName", snapshotClass)
                 .putObject("source")
                 .put("persistentVolumeClaimName", claim.getMetadata().getName());
-        this.uid = api.send("POST", path.listUrl(), CsiSnapshotter.JSON, wanted, JsonNode.class)
+        this.uid = api.send("POST", path.listUrl(), CsiSnapshotter.JSON, desired, JsonNode.class)
                 .at("/metadata/uid")
                 .asText();
     }
 
-    private static ObjectNode marked(String label, RunId run) {
+    private static ObjectNode withMarkerLabel(String label, RunId run) {
         ObjectNode object = ObjectJson.object();
         object.withObject("/metadata/labels").put(VolumeSnapshots.LABEL, label);
         object.withObject("/metadata/annotations").put(VolumeSnapshots.UNSETTLED, run.toString());
@@ -101,7 +101,7 @@ final class PendingSnapshot implements AutoCloseable {
                 status -> status.path("readyToUse").asBoolean());
     }
 
-    private JsonNode await(String state, long since, Duration patience, Predicate<JsonNode> condition) {
+    private JsonNode await(String state, long since, Duration timeout, Predicate<JsonNode> condition) {
         while (true) {
             JsonNode snapshot = Disruptions.retry(() -> api.read(path.url(), JsonNode.class));
             if (!snapshot.at("/metadata/uid").asText().equals(uid)) {
@@ -117,14 +117,14 @@ final class PendingSnapshot implements AutoCloseable {
             if (content != null && condition.test(status)) {
                 return status;
             }
-            if (System.nanoTime() - since > patience.toNanos()) {
+            if (System.nanoTime() - since > timeout.toNanos()) {
                 throw new BackupException(
                         "SnapshotFailed",
                         "%s is not %s after %d seconds (spec.snapshots): %s"
                                 .formatted(
                                         path,
                                         state,
-                                        patience.toSeconds(),
+                                        timeout.toSeconds(),
                                         status.at("/error/message").asText("see the CSI driver's log")));
             }
             try {
@@ -138,7 +138,7 @@ final class PendingSnapshot implements AutoCloseable {
     }
 
     private JsonNode setDeletionPolicy(String name, String policy) {
-        ObjectNode patch = marked(home, run);
+        ObjectNode patch = withMarkerLabel(homeNamespace, run);
         patch.withObject("/spec").put("deletionPolicy", policy);
         return api.send("PATCH", VolumeSnapshots.content(name).url(), CsiSnapshotter.MERGE, patch, JsonNode.class);
     }
@@ -165,7 +165,7 @@ final class PendingSnapshot implements AutoCloseable {
     public void close() {
         CsiSnapshotter.deleteWithClone(api, path, uid);
         if (content != null && !retained) {
-            CsiSnapshotter.release(api, content, home);
+            CsiSnapshotter.release(api, content, homeNamespace);
         }
     }
 }

@@ -9,9 +9,9 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
  * A PVC whose data is to be backed up.
  *
  * @param source the item of the Backup that selects it
- * @param namespaceNamed whether that item names the PVC's namespace, rather than matching it
+ * @param explicitNamespace whether that item names the PVC's namespace, rather than matching it
  */
-record SelectedVolume(Source source, PersistentVolumeClaim claim, Volume settings, boolean namespaceNamed) {
+record SelectedVolume(Source source, PersistentVolumeClaim claim, Volume settings, boolean explicitNamespace) {
 
     static DataPath path(PersistentVolumeClaim claim) {
         return new DataPath(

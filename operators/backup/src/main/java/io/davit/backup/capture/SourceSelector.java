@@ -32,7 +32,7 @@ final class SourceSelector {
         List<ListRequest> parts = new ArrayList<>();
         for (ApiResource resource : served) {
             String name = ObjectPath.resource(resource);
-            boolean named = names.isNamed(name);
+            boolean explicit = names.isExplicitlyIncluded(name);
             if (!resource.supports("list", "get")
                     || names.not().stream().anyMatch(not -> ResourceFilter.matches(not, name))) {
                 continue;
@@ -41,18 +41,19 @@ final class SourceSelector {
                 if (scope.isClusterWide()) {
                     parts.add(new ListRequest(resource, null, "", null, false, scope));
                 } else {
-                    scope.named()
+                    scope.explicitNames()
                             .forEach(namespace -> parts.add(new ListRequest(resource, null, "", namespace, false)));
                 }
-            } else if (named
+            } else if (explicit
                     || (names.only().isEmpty() && resource.supports("create") && !DefaultExclusions.isResource(name))) {
-                String chosen = named ? labels : both(labels, DefaultExclusions.labels(name));
+                String selected = explicit ? labels : joinSelectors(labels, DefaultExclusions.labels(name));
                 if (source.cluster() || (scope.isClusterWide() && resource.namespaced())) {
-                    parts.add(
-                            new ListRequest(resource, null, chosen, null, named, scope.isEverything() ? null : scope));
+                    parts.add(new ListRequest(
+                            resource, null, selected, null, explicit, scope.isAllNamespaces() ? null : scope));
                 } else if (resource.namespaced()) {
-                    scope.named()
-                            .forEach(namespace -> parts.add(new ListRequest(resource, namespace, chosen, null, named)));
+                    scope.explicitNames()
+                            .forEach(namespace ->
+                                    parts.add(new ListRequest(resource, namespace, selected, null, explicit)));
                 }
             }
         }
@@ -65,11 +66,11 @@ final class SourceSelector {
         List<MissingResource> missing = new ArrayList<>();
         for (String version : discovery.failed().keySet()) {
             String group = group(version);
-            boolean known =
+            boolean discovered =
                     discovery.resources().stream().anyMatch(each -> each.group().equals(group));
-            boolean wanted = names.contain("*." + group)
+            boolean desired = names.contain("*." + group)
                     || names.only().stream().anyMatch(name -> isOfGroup(name, group) && names.contain(name));
-            if (!known && wanted && !DefaultExclusions.isGroup(group)) {
+            if (!discovered && desired && !DefaultExclusions.isGroup(group)) {
                 missing.add(new MissingResource(
                         "*." + group, "%s cannot be discovered: check its APIService".formatted(version)));
             }
@@ -86,7 +87,7 @@ final class SourceSelector {
     }
 
     /** Rejects unknown resources, except in API groups that cannot be discovered. */
-    static void refuseUnknown(Source source, ApiResources discovery) {
+    static void rejectUnknown(Source source, ApiResources discovery) {
         List<String> unknown = ResourceFilter.of(source.resources(), null).only().stream()
                 .filter(name -> discovery.resources().stream()
                         .noneMatch(resource -> ResourceFilter.matches(name, ObjectPath.resource(resource))))
@@ -105,7 +106,7 @@ final class SourceSelector {
         return selector == null ? "" : LabelSelectors.format(selector);
     }
 
-    private static String both(String first, String second) {
+    private static String joinSelectors(String first, String second) {
         return Stream.of(first, second).filter(each -> !each.isEmpty()).collect(Collectors.joining(","));
     }
 }

@@ -34,7 +34,7 @@ public final class UncommittedSnapshots {
     /**
      * @param run the value of the annotation
      */
-    private record Unsettled(ObjectPath path, String uid, String run, Instant made) {
+    private record Unsettled(ObjectPath path, String uid, String run, Instant createdAt) {
 
         boolean isContent() {
             return path.namespace() == null;
@@ -48,14 +48,14 @@ public final class UncommittedSnapshots {
      * @param copy empty if the run is not committed
      */
     public static void settle(ClusterClient api, RunId id, Optional<Run> copy) {
-        Set<String> needed = copy.map(Capture::snapshots).orElse(Set.of());
+        Set<String> required = copy.map(Capture::snapshots).orElse(Set.of());
         all(api).filter(each -> each.run().equals(id.toString())).forEach(each -> {
             if (!each.isContent()) {
                 CsiSnapshotter.deleteWithClone(api, each.path(), each.uid());
-            } else if (needed.contains(each.path().name())) {
+            } else if (required.contains(each.path().name())) {
                 api.send("PATCH", each.path().url(), MERGE, withoutMark(), JsonNode.class);
             } else {
-                CsiSnapshotter.release(api, each.path().name(), Capture.home(id));
+                CsiSnapshotter.release(api, each.path().name(), Capture.backupNamespace(id));
             }
         });
     }
@@ -64,13 +64,13 @@ public final class UncommittedSnapshots {
      * Deletes the VolumeSnapshots and clones of runs that have ended. They are always temporary: a run references only
      * retained VolumeSnapshotContents.
      *
-     * @param hasEnded tests the namespace and the name of a BackupRun
+     * @param isFinished tests the namespace and the name of a BackupRun
      */
-    public static void deleteTemporary(ClusterClient api, BiPredicate<String, String> hasEnded) {
+    public static void deleteTemporary(ClusterClient api, BiPredicate<String, String> isFinished) {
         list(api, VolumeSnapshots.snapshots()).forEach(each -> {
             String[] run = each.run().split("/", -1);
             try {
-                if (run.length == 3 && hasEnded.test(run[0], run[2])) {
+                if (run.length == 3 && isFinished.test(run[0], run[2])) {
                     CsiSnapshotter.deleteWithClone(api, each.path(), each.uid());
                 }
             } catch (KubernetesClientException e) {
@@ -81,7 +81,7 @@ public final class UncommittedSnapshots {
 
     /** Returns the runs of a series that have unsettled snapshots older than the given time. */
     public static Set<RunId> runs(ClusterClient api, String series, Instant before) {
-        return all(api).filter(each -> each.made().isBefore(before))
+        return all(api).filter(each -> each.createdAt().isBefore(before))
                 .map(Unsettled::run)
                 .filter(run -> run.startsWith(series + "/"))
                 .map(run -> new RunId(series, run.substring(series.length() + 1)))
@@ -110,7 +110,7 @@ public final class UncommittedSnapshots {
                 JsonNode metadata = item.path("metadata");
                 String namespace = metadata.path("namespace").asText();
                 return new Unsettled(
-                        kind.named(metadata.path("name").asText()).in(namespace.isEmpty() ? null : namespace),
+                        kind.withName(metadata.path("name").asText()).in(namespace.isEmpty() ? null : namespace),
                         metadata.path("uid").asText(),
                         metadata.path("annotations")
                                 .path(VolumeSnapshots.UNSETTLED)

@@ -42,7 +42,7 @@ final class VolumeCapture implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeCapture.class);
     private static final int MAX_MISSING = 100;
-    private static final int QUOTA_TRIES = 20;
+    private static final int QUOTA_ATTEMPTS = 20;
 
     /** A volume that has been neither backed up nor given up. */
     private static final class Task {
@@ -68,7 +68,7 @@ final class VolumeCapture implements AutoCloseable {
     private final CsiSnapshotter snapshotter;
     private final AccessChecker accessChecker;
     private final DataCapture data;
-    private final ObjectNode facts;
+    private final ObjectNode metadata;
     private final Consumer<String> progress;
     private final List<Task> tasks = new CopyOnWriteArrayList<>();
     private final Set<String> permitted = new HashSet<>();
@@ -78,21 +78,21 @@ final class VolumeCapture implements AutoCloseable {
     private final List<DataPath> failed = new ArrayList<>();
 
     /**
-     * @param facts the run's metadata
+     * @param metadata the run's metadata
      */
     VolumeCapture(
             KubernetesClient client,
             ClusterClient api,
             DataCapture data,
             Backup.Snapshots snapshots,
-            ObjectNode facts,
+            ObjectNode metadata,
             Consumer<String> progress) {
         this.api = api;
         this.snapshotter = new CsiSnapshotter(client, api);
         this.accessChecker = new AccessChecker(client);
         this.data = data;
         this.snapshots = snapshots;
-        this.facts = facts;
+        this.metadata = metadata;
         this.progress = progress;
     }
 
@@ -159,21 +159,25 @@ final class VolumeCapture implements AutoCloseable {
 
     /** Takes the snapshots of a source's volumes, all at once, and copies the files of its other volumes. */
     void captureLive(Source source) {
-        List<Task> own = tasks.stream()
+        List<Task> matching = tasks.stream()
                 .filter(task -> task.volume.source().equals(source))
                 .toList();
-        List<Task> withSnapshot =
-                own.stream().filter(task -> task.method != VolumeMethod.Files).toList();
+        List<Task> withSnapshot = matching.stream()
+                .filter(task -> task.method != VolumeMethod.Files)
+                .toList();
         attempt(
                 withSnapshot,
                 task -> task.snapshot = new PendingSnapshot(
-                        api, task.volume.claim(), task.snapshotClass, snapshots, data.home(), data.runId()));
+                        api, task.volume.claim(), task.snapshotClass, snapshots, data.homeNamespace(), data.runId()));
         attempt(withSnapshot, task -> {
             progress.accept("taking a snapshot of " + task.volume);
             Objects.requireNonNull(task.snapshot).awaitTaken();
         });
         attemptInParallel(
-                own.stream().filter(task -> task.method == VolumeMethod.Files).toList(), task -> {
+                matching.stream()
+                        .filter(task -> task.method == VolumeMethod.Files)
+                        .toList(),
+                task -> {
                     progress.accept("backing up volume " + task.volume.path().name());
                     task.files = data.copyFiles(task.volume);
                 });
@@ -189,7 +193,7 @@ final class VolumeCapture implements AutoCloseable {
                 task.files.finish(api).forEach(this::warn);
             }
             copied.add(task.volume.path());
-            end(task);
+            finishTask(task);
         });
     }
 
@@ -198,7 +202,7 @@ final class VolumeCapture implements AutoCloseable {
         if (task.method == VolumeMethod.Snapshot) {
             var record = snapshot.retain();
             synchronized (this) {
-                facts.withArrayProperty(Capture.SNAPSHOTS)
+                metadata.withArrayProperty(Capture.SNAPSHOTS)
                         .add(record.path("content").asText());
             }
             data.addSnapshot(task.volume, record);
@@ -223,7 +227,7 @@ final class VolumeCapture implements AutoCloseable {
     synchronized void addMissing(DataPath volume, String cause) {
         failed.add(volume);
         MissingResources.record(
-                facts,
+                metadata,
                 failed.size() <= MAX_MISSING
                         ? new MissingResource(volume.toString(), cause)
                         : new MissingResource("volumes/*", "more volumes failed than can be listed"));
@@ -241,7 +245,7 @@ final class VolumeCapture implements AutoCloseable {
                 data.parallelism(),
                 all,
                 task -> attempt(List.of(task), _ -> {
-                    if (!tryStep(task, step, VolumeCapture::lacksCapacity)) {
+                    if (!tryStep(task, step, VolumeCapture::isOutOfCapacity)) {
                         deferred.add(task);
                     }
                 }));
@@ -252,11 +256,11 @@ final class VolumeCapture implements AutoCloseable {
         attempt(deferred, task -> {
             String namespace = task.volume.path().namespace();
             // The quota controller takes a moment to notice a deletion.
-            for (int tries = 0; tries < QUOTA_TRIES && !full.contains(namespace); tries++) {
+            for (int attempts = 0; attempts < QUOTA_ATTEMPTS && !full.contains(namespace); attempts++) {
                 if (tryStep(task, step, VolumeCapture::exceedsQuota)) {
                     return;
                 }
-                ExecPods.pause();
+                ExecPods.sleep();
             }
             full.add(namespace);
             step.accept(task);
@@ -276,7 +280,7 @@ final class VolumeCapture implements AutoCloseable {
         }
     }
 
-    private static boolean lacksCapacity(FailureCause cause) {
+    private static boolean isOutOfCapacity(FailureCause cause) {
         return exceedsQuota(cause)
                 || (cause.reason().equals("PodNotStarted") && !cause.message().contains("Image"));
     }
@@ -295,7 +299,7 @@ final class VolumeCapture implements AutoCloseable {
                     throw e;
                 }
                 addMissing(task.volume.path(), FailureCause.describe(e));
-                end(task);
+                finishTask(task);
             }
         }
     }
@@ -305,7 +309,7 @@ final class VolumeCapture implements AutoCloseable {
         // A retry is better than a partial run if the API server is unavailable, or if a permission will be granted.
         boolean retry = failure instanceof KubernetesClientException
                 ? cause.passes()
-                : cause.reason().equals("NotAllowed") && volume.namespaceNamed();
+                : cause.reason().equals("NotAllowed") && volume.explicitNamespace();
         return retry
                 || !volume.isDiscovered()
                 || data.isIncomplete(volume.path())
@@ -313,10 +317,10 @@ final class VolumeCapture implements AutoCloseable {
     }
 
     private synchronized void warn(String warning) {
-        RunWarnings.record(facts, warning);
+        RunWarnings.record(metadata, warning);
     }
 
-    private void end(Task task) {
+    private void finishTask(Task task) {
         tasks.remove(task);
         try {
             if (task.snapshot != null) {
@@ -329,6 +333,6 @@ final class VolumeCapture implements AutoCloseable {
 
     @Override
     public void close() {
-        List.copyOf(tasks).forEach(this::end);
+        List.copyOf(tasks).forEach(this::finishTask);
     }
 }

@@ -103,21 +103,21 @@ final class VolumeClone {
     static void requirePossible(ClusterClient api, SelectedVolume volume, Set<String> withUnclaimed) {
         String name = storageClass(volume);
         Optional<StorageClass> storageClass = api.get(StorageClass.class, null, name);
-        String obstacle;
+        String blocker;
         if (storageClass.isEmpty()) {
-            obstacle = "does not exist";
+            blocker = "does not exist";
         } else if ("Retain".equals(storageClass.get().getReclaimPolicy())) {
-            obstacle = "has the reclaim policy Retain, so each run would leave a volume behind";
+            blocker = "has the reclaim policy Retain, so each run would leave a volume behind";
         } else if (withUnclaimed.contains(name)) {
             // Kubernetes binds a PVC to a matching PV regardless of its data source.
-            obstacle = "has an unclaimed PV, which could be bound instead of a clone";
+            blocker = "has an unclaimed PV, which could be bound instead of a clone";
         } else {
             return;
         }
         throw new BackupException(
                 "CloneNotPossible",
                 "%s cannot be cloned: StorageClass %s %s. Set cloneStorageClassName, or use another method"
-                        .formatted(volume, name, obstacle));
+                        .formatted(volume, name, blocker));
     }
 
     /**

@@ -34,21 +34,21 @@ final class VolumeSelector {
     static final String EXCLUDE = "davit.io/exclude-volume-data";
 
     private final ClusterClient api;
-    private final String home;
+    private final String homeNamespace;
     private final Map<DataPath, SelectedVolume> selected = new LinkedHashMap<>();
     private final Map<DataPath, String> omitted = new LinkedHashMap<>();
     private final Map<DataPath, String> missing = new LinkedHashMap<>();
 
     /**
-     * @param home the Backup's namespace
+     * @param homeNamespace the Backup's namespace
      */
-    VolumeSelector(ClusterClient api, String home) {
+    VolumeSelector(ClusterClient api, String homeNamespace) {
         this.api = api;
-        this.home = home;
+        this.homeNamespace = homeNamespace;
     }
 
     /** Notes an object of the backup. A PVC counts as omitted until it is selected. */
-    void noteObject(ObjectPath object) {
+    void recordObject(ObjectPath object) {
         if (object.resource().equals("persistentvolumeclaims")) {
             omitted.put(
                     new DataPath(DataPath.VOLUMES, String.valueOf(object.namespace()), object.name()),
@@ -60,7 +60,7 @@ final class VolumeSelector {
     List<SelectedVolume> select(List<Source> sources, Map<Source, NamespaceScope> scopes) {
         for (Source source : sources) {
             if (source.volume() != null) {
-                add(new SelectedVolume(source, named(source.volume()), source.volume(), true));
+                add(new SelectedVolume(source, getNamedClaim(source.volume()), source.volume(), true));
             }
         }
         scopes.forEach((source, scope) -> {
@@ -88,8 +88,8 @@ final class VolumeSelector {
         selected.putIfAbsent(volume.path(), volume);
     }
 
-    private PersistentVolumeClaim named(Volume volume) {
-        String namespace = Objects.requireNonNullElse(volume.namespace(), home);
+    private PersistentVolumeClaim getNamedClaim(Volume volume) {
+        String namespace = Objects.requireNonNullElse(volume.namespace(), homeNamespace);
         return api.get(PersistentVolumeClaim.class, namespace, volume.claimName())
                 .orElseThrow(() -> new BackupException(
                         "VolumeNotFound",
@@ -99,10 +99,10 @@ final class VolumeSelector {
     private void discover(Source source, Volumes volumes, NamespaceScope scope) {
         Stream<PersistentVolumeClaim> claims = scope.isClusterWide()
                 ? api.list(PersistentVolumeClaim.class, null)
-                : scope.named().stream().flatMap(namespace -> api.list(PersistentVolumeClaim.class, namespace));
+                : scope.explicitNames().stream().flatMap(namespace -> api.list(PersistentVolumeClaim.class, namespace));
         Map<String, Set<String>> mounted = new HashMap<>();
         Predicate<DataPath> isMounted =
-                path -> mounted.computeIfAbsent(path.namespace(), namespace -> mounted(source, namespace))
+                path -> mounted.computeIfAbsent(path.namespace(), namespace -> mountedClaims(source, namespace))
                         .contains(path.name());
         claims.filter(claim -> scope.contains(claim.getMetadata().getNamespace())
                         && !claim.getMetadata().getLabels().containsKey(VolumeSnapshots.LABEL))
@@ -116,10 +116,10 @@ final class VolumeSelector {
                             volumes.cloneStorageClassName(),
                             volumes.excludedPaths());
                     Optional<String> exclusion = exclusion(claim, volumes);
-                    Optional<String> reason = exclusion.or(() -> obstacle(claim, source));
+                    Optional<String> reason = exclusion.or(() -> skipReason(claim, source));
                     if (reason.isEmpty()) {
                         add(new SelectedVolume(
-                                source, claim, settings, scope.named().contains(path.namespace())));
+                                source, claim, settings, scope.explicitNames().contains(path.namespace())));
                     } else if (exclusion.isEmpty() && isMounted.test(path)) {
                         missing.put(
                                 path,
@@ -132,10 +132,11 @@ final class VolumeSelector {
     }
 
     /** Returns the names of the PVCs that the source's scheduled pods mount. */
-    private Set<String> mounted(Source source, String namespace) {
+    private Set<String> mountedClaims(Source source, String namespace) {
         return api.list(Pod.class, namespace)
-                .filter(pod ->
-                        pod.getSpec().getNodeName() != null && !ExecPods.isOwn(pod) && matches(source.selector(), pod))
+                .filter(pod -> pod.getSpec().getNodeName() != null
+                        && !ExecPods.isHelperPod(pod)
+                        && matches(source.selector(), pod))
                 .flatMap(ExecPods::claims)
                 .collect(Collectors.toSet());
     }
@@ -150,7 +151,7 @@ final class VolumeSelector {
         return Optional.empty();
     }
 
-    private static Optional<String> obstacle(PersistentVolumeClaim claim, Source source) {
+    private static Optional<String> skipReason(PersistentVolumeClaim claim, Source source) {
         if (!matches(source.selector(), claim)) {
             return Optional.of("it does not match the source's selector: label it, or annotate it with " + EXCLUDE);
         }

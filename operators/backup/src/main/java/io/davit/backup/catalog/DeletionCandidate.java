@@ -11,25 +11,25 @@ import java.util.Optional;
  * A run that a user asks to delete, with the facts that decide whether this needs explicit intent.
  *
  * @param run empty if its manifest is corrupt
- * @param others the other readable runs of its Backup
+ * @param otherRuns the other readable runs of its Backup
  */
-public record DeletionCandidate(RunId id, Optional<Run> run, List<Run> others) {
+public record DeletionCandidate(RunId id, Optional<Run> run, List<Run> otherRuns) {
 
     /** The cluster of a run that records none, or that is corrupt. */
     public static final String UNKNOWN_CLUSTER = "unknown";
 
     /** Finds the run with exactly this ID. Unlike a restore, it never substitutes a run with a cluster suffix. */
     public static Optional<DeletionCandidate> find(Repository repository, RunId id) {
-        List<Run> others = repository.runsWithUntested(id.series()).stream()
+        List<Run> otherRuns = repository.runsWithUntested(id.series()).stream()
                 .filter(run -> !run.id().equals(id))
                 .toList();
         try {
-            return repository.run(id).map(run -> new DeletionCandidate(id, Optional.of(run), others));
+            return repository.run(id).map(run -> new DeletionCandidate(id, Optional.of(run), otherRuns));
         } catch (RepositoryException e) {
             if (e.reason() != RepositoryException.Reason.Damaged) {
                 throw e;
             }
-            return Optional.of(new DeletionCandidate(id, Optional.empty(), others));
+            return Optional.of(new DeletionCandidate(id, Optional.empty(), otherRuns));
         }
     }
 
@@ -41,10 +41,10 @@ public record DeletionCandidate(RunId id, Optional<Run> run, List<Run> others) {
     /** Returns whether the run is verified and no other run of its cluster replaces it. A partial run replaces only a partial one. */
     public boolean isLastVerified() {
         return run.filter(Run::isVerified)
-                .filter(own -> others.stream()
+                .filter(ownRun -> otherRuns.stream()
                         .noneMatch(other -> other.isVerified()
-                                && other.cluster().equals(own.cluster())
-                                && (own.isPartial() || !other.isPartial())))
+                                && other.cluster().equals(ownRun.cluster())
+                                && (ownRun.isPartial() || !other.isPartial())))
                 .isPresent();
     }
 }

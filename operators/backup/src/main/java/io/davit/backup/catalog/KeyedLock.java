@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /** Serializes work that has the same key, so that a slow location delays no other. Not reentrant. */
 public final class KeyedLock {
 
-    private final Set<String> held = new HashSet<>();
+    private final Set<String> lockedKeys = new HashSet<>();
 
     /** @throws Waiting if the thread is interrupted while it waits */
     public <T> T call(String key, Supplier<T> work) {
@@ -22,7 +22,7 @@ public final class KeyedLock {
 
     private synchronized void acquire(String key) {
         try {
-            while (!held.add(key)) {
+            while (!lockedKeys.add(key)) {
                 wait();
             }
         } catch (InterruptedException e) {
@@ -32,7 +32,7 @@ public final class KeyedLock {
     }
 
     private synchronized void release(String key) {
-        held.remove(key);
+        lockedKeys.remove(key);
         notifyAll();
     }
 }

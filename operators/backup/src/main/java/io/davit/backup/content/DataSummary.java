@@ -19,14 +19,17 @@ public record DataSummary(long volumes, long omittedVolumes, long bytes) {
     private static final String BYTES = "bytes";
 
     public static DataSummary of(Run run) {
-        JsonNode data = run.facts().path(KEY);
+        JsonNode data = run.metadata().path(KEY);
         return new DataSummary(
                 data.path(VOLUMES).asLong(0),
                 data.path(OMITTED).asLong(0),
                 data.path(BYTES).asLong(0));
     }
 
-    public void record(ObjectNode facts) {
-        facts.putObject(KEY).put(VOLUMES, volumes).put(OMITTED, omittedVolumes).put(BYTES, bytes);
+    public void record(ObjectNode metadata) {
+        metadata.putObject(KEY)
+                .put(VOLUMES, volumes)
+                .put(OMITTED, omittedVolumes)
+                .put(BYTES, bytes);
     }
 }

@@ -9,15 +9,15 @@ import java.util.TreeSet;
 /** Describes the fields in which an object differs from its backup, such as {@code spec.replicas (2, was 3)}. */
 public final class FieldDiff {
 
-    private static final int MOST = 5;
-    private static final int LONGEST = 40;
-    private static final int MOST_DETAILED = 20;
-    private static final int LONGEST_DETAILED = 160;
+    private static final int MAX_DIFFERENCES = 5;
+    private static final int MAX_LENGTH = 40;
+    private static final int MAX_DETAILED = 20;
+    private static final int MAX_DETAILED_LENGTH = 160;
 
     private final boolean secret;
     private final boolean ignoreAdditions;
     private final boolean detailed;
-    private final List<String> found = new ArrayList<>();
+    private final List<String> differences = new ArrayList<>();
     private int omitted;
 
     private FieldDiff(boolean secret, boolean ignoreAdditions, boolean detailed) {
@@ -31,20 +31,20 @@ public final class FieldDiff {
      *
      * @param secret whether to omit the values
      */
-    public static List<String> between(JsonNode backup, JsonNode present, boolean secret) {
+    public static List<String> between(JsonNode backup, JsonNode existing, boolean secret) {
         FieldDiff fieldDiff = new FieldDiff(secret, false, false);
-        fieldDiff.compare("", backup, present);
-        return fieldDiff.found;
+        fieldDiff.compare("", backup, existing);
+        return fieldDiff.differences;
     }
 
     /**
      * Returns the first few fields of the backup that are missing or changed in a recreated object. Fields that the API
      * server added, such as newer defaults, are ignored.
      */
-    public static List<String> lost(JsonNode backup, JsonNode created, boolean secret) {
+    public static List<String> lostFields(JsonNode backup, JsonNode created, boolean secret) {
         FieldDiff fieldDiff = new FieldDiff(secret, true, false);
         fieldDiff.compare("", backup, created);
-        return fieldDiff.found;
+        return fieldDiff.differences;
     }
 
     /** Returns the changed values one by one, also within added and removed maps and lists, and counts the rest. */
@@ -52,36 +52,38 @@ public final class FieldDiff {
         FieldDiff fieldDiff = new FieldDiff(secret, false, true);
         fieldDiff.compare("", backup, changed);
         if (fieldDiff.omitted > 0) {
-            fieldDiff.found.add("and %d more".formatted(fieldDiff.omitted));
+            fieldDiff.differences.add("and %d more".formatted(fieldDiff.omitted));
         }
-        return fieldDiff.found;
+        return fieldDiff.differences;
     }
 
-    private void compare(String path, JsonNode backup, JsonNode present) {
-        if ((!detailed && found.size() == MOST) || same(backup, present) || (ignoreAdditions && isUnset(backup))) {
+    private void compare(String path, JsonNode backup, JsonNode existing) {
+        if ((!detailed && differences.size() == MAX_DIFFERENCES)
+                || areEqual(backup, existing)
+                || (ignoreAdditions && isUnset(backup))) {
             return;
         }
-        if ((backup.isObject() && present.isObject()) || expands(backup, present, JsonNodeType.OBJECT)) {
+        if ((backup.isObject() && existing.isObject()) || expands(backup, existing, JsonNodeType.OBJECT)) {
             TreeSet<String> names = new TreeSet<>();
             backup.fieldNames().forEachRemaining(names::add);
-            present.fieldNames().forEachRemaining(names::add);
+            existing.fieldNames().forEachRemaining(names::add);
             for (String name : names) {
-                compare(path.isEmpty() ? name : path + "." + name, backup.path(name), present.path(name));
+                compare(path.isEmpty() ? name : path + "." + name, backup.path(name), existing.path(name));
             }
-        } else if (expands(backup, present, JsonNodeType.ARRAY)) {
-            for (int i = 0; i < Math.max(backup.size(), present.size()); i++) {
-                compare(path + "[" + i + "]", backup.path(i), present.path(i));
+        } else if (expands(backup, existing, JsonNodeType.ARRAY)) {
+            for (int i = 0; i < Math.max(backup.size(), existing.size()); i++) {
+                compare(path + "[" + i + "]", backup.path(i), existing.path(i));
             }
         } else if (backup.isArray()
-                && present.isArray()
-                && (ignoreAdditions ? backup.size() <= present.size() : backup.size() == present.size())) {
+                && existing.isArray()
+                && (ignoreAdditions ? backup.size() <= existing.size() : backup.size() == existing.size())) {
             for (int i = 0; i < backup.size(); i++) {
-                compare(path + "[" + i + "]", backup.get(i), present.get(i));
+                compare(path + "[" + i + "]", backup.get(i), existing.get(i));
             }
-        } else if (found.size() == MOST_DETAILED) {
+        } else if (differences.size() == MAX_DETAILED) {
             omitted++;
         } else {
-            found.add(path + (secret ? "" : " (%s, was %s)".formatted(value(present), value(backup))));
+            differences.add(path + (secret ? "" : " (%s, was %s)".formatted(value(existing), value(backup))));
         }
     }
 
@@ -103,7 +105,7 @@ public final class FieldDiff {
                 || (value.isObject() && value.valueStream().allMatch(FieldDiff::isUnset));
     }
 
-    private static boolean same(JsonNode one, JsonNode other) {
+    private static boolean areEqual(JsonNode one, JsonNode other) {
         return one.equals(other)
                 || (one.isNumber() && other.isNumber() && one.decimalValue().compareTo(other.decimalValue()) == 0);
     }
@@ -116,7 +118,7 @@ public final class FieldDiff {
             return value.size() + (value.isArray() ? " items" : " fields");
         }
         String text = value.asText();
-        int longest = detailed ? LONGEST_DETAILED : LONGEST;
-        return text.length() > longest ? text.substring(0, longest) + "…" : text;
+        int maxLength = detailed ? MAX_DETAILED_LENGTH : MAX_LENGTH;
+        return text.length() > maxLength ? text.substring(0, maxLength) + "…" : text;
     }
 }

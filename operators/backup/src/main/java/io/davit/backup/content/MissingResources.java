@@ -15,21 +15,21 @@ public final class MissingResources {
     private MissingResources() {}
 
     /** Records a missing resource, keeping only its first cause. */
-    public static void record(ObjectNode facts, MissingResource missing) {
+    public static void record(ObjectNode metadata, MissingResource missing) {
         String cause = missing.cause();
-        facts.withObjectProperty(Run.MISSING)
+        metadata.withObjectProperty(Run.MISSING)
                 .putIfAbsent(
                         missing.resource(),
-                        facts.stringNode(cause.length() > MAX_CAUSE ? cause.substring(0, MAX_CAUSE) + "…" : cause));
+                        metadata.stringNode(cause.length() > MAX_CAUSE ? cause.substring(0, MAX_CAUSE) + "…" : cause));
     }
 
     /** Returns the missing resources; empty for a complete run. */
     public static List<MissingResource> of(Run run) {
-        return of(run.facts());
+        return of(run.metadata());
     }
 
-    public static List<MissingResource> of(JsonNode facts) {
-        return facts.path(Run.MISSING).properties().stream()
+    public static List<MissingResource> of(JsonNode metadata) {
+        return metadata.path(Run.MISSING).properties().stream()
                 .map(each -> new MissingResource(each.getKey(), each.getValue().asString()))
                 .toList();
     }

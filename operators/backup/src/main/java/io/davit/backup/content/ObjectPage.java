@@ -83,7 +83,7 @@ public final class ObjectPage {
 
     private static void item(ApiResource resource, RecordingInputStream page, JsonParser parser, Visitor visitor)
             throws IOException {
-        long begin = parser.currentTokenLocation().getByteOffset();
+        long start = parser.currentTokenLocation().getByteOffset();
         String namespace = null;
         String name = null;
         boolean typed = false;
@@ -110,7 +110,7 @@ public final class ObjectPage {
                 resource,
                 namespace == null || namespace.isEmpty() ? null : namespace,
                 Objects.requireNonNull(name, "an object without a name"));
-        visitor.visit(path, typed ? page.take(begin, end) : withKind(resource, page.take(begin, end)));
+        visitor.visit(path, typed ? page.extract(start, end) : withKind(resource, page.extract(start, end)));
     }
 
     /** Adds the kind to an object, because lists of built-in kinds omit it from their items. */
@@ -128,8 +128,8 @@ public final class ObjectPage {
         return parser.currentToken() == JsonToken.VALUE_STRING ? parser.getText() : "";
     }
 
-    private static void expect(JsonParser parser, @Nullable JsonToken token, JsonToken wanted) throws IOException {
-        if (token != wanted) {
+    private static void expect(JsonParser parser, @Nullable JsonToken token, JsonToken desired) throws IOException {
+        if (token != desired) {
             throw new IOException(
                     "expected a list of objects, but found " + token + " at " + parser.currentTokenLocation());
         }

@@ -83,7 +83,7 @@ public record ObjectPath(
     }
 
     /** Returns this path with another name. */
-    public ObjectPath named(String other) {
+    public ObjectPath withName(String other) {
         return new ObjectPath(group, version, plural, namespace, other);
     }
 

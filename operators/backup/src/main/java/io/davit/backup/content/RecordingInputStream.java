@@ -49,8 +49,8 @@ final class RecordingInputStream extends InputStream {
     }
 
     /** Returns the bytes between two positions in the stream, and releases everything before the second. */
-    byte[] take(long begin, long end) {
+    byte[] extract(long start, long end) {
         from = Math.toIntExact(end - offset);
-        return Arrays.copyOfRange(retained, Math.toIntExact(begin - offset), from);
+        return Arrays.copyOfRange(retained, Math.toIntExact(start - offset), from);
     }
 }

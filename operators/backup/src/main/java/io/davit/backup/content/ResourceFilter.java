@@ -17,11 +17,12 @@ public record ResourceFilter(List<String> only, List<String> not) {
 
     /** @param resource such as {@code deployments.apps} */
     public boolean contain(String resource) {
-        return (only.isEmpty() || isNamed(resource)) && not.stream().noneMatch(name -> matches(name, resource));
+        return (only.isEmpty() || isExplicitlyIncluded(resource))
+                && not.stream().noneMatch(name -> matches(name, resource));
     }
 
     /** Returns whether the resource is explicitly included by name. */
-    public boolean isNamed(String resource) {
+    public boolean isExplicitlyIncluded(String resource) {
         return only.stream().anyMatch(name -> matches(name, resource));
     }
 

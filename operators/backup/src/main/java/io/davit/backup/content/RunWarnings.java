@@ -16,30 +16,30 @@ public final class RunWarnings {
     /** The key that earlier releases wrote. */
     private static final String FILE_WARNINGS = "fileWarnings";
 
-    private static final int MAX_KEPT = 100;
+    private static final int MAX_WARNINGS = 100;
     private static final int MAX_LENGTH = 1_000;
 
     private RunWarnings() {}
 
-    public static void record(ObjectNode facts, String warning) {
-        facts.put(COUNT, facts.path(COUNT).asLong(0) + 1);
-        ArrayNode kept = facts.withArrayProperty(WARNINGS);
-        if (kept.size() < MAX_KEPT) {
-            kept.add(warning.length() > MAX_LENGTH ? warning.substring(0, MAX_LENGTH) + "…" : warning);
+    public static void record(ObjectNode metadata, String warning) {
+        metadata.put(COUNT, metadata.path(COUNT).asLong(0) + 1);
+        ArrayNode retained = metadata.withArrayProperty(WARNINGS);
+        if (retained.size() < MAX_WARNINGS) {
+            retained.add(warning.length() > MAX_LENGTH ? warning.substring(0, MAX_LENGTH) + "…" : warning);
         }
     }
 
     /** Returns the first 100 warnings. */
     public static List<String> of(Run run) {
         return Stream.of(WARNINGS, FILE_WARNINGS)
-                .flatMap(key -> run.facts().path(key).valueStream())
+                .flatMap(key -> run.metadata().path(key).valueStream())
                 .map(JsonNode::asString)
-                .limit(MAX_KEPT)
+                .limit(MAX_WARNINGS)
                 .toList();
     }
 
     public static long count(Run run) {
-        return run.facts().path(COUNT).asLong(0)
-                + run.facts().path(FILE_WARNINGS).size();
+        return run.metadata().path(COUNT).asLong(0)
+                + run.metadata().path(FILE_WARNINGS).size();
     }
 }

@@ -27,7 +27,7 @@ import java.util.function.UnaryOperator;
  */
 public final class SpooledList {
 
-    private static final int PAGE = 500;
+    private static final int PAGE_SIZE = 500;
 
     /**
      * The page size for resources whose objects are often large: a page must arrive within the API server's request
@@ -38,7 +38,7 @@ public final class SpooledList {
     private static final Set<String> LARGE = Set.of("secrets", "configmaps", "customresourcedefinitions");
 
     /** Small objects are spooled together, so that they compress well. */
-    private static final int BATCH = 256 << 10;
+    private static final int BATCH_SIZE = 256 << 10;
 
     private final ApiResource resource;
     private final List<Supplier<byte[]>> batches = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class SpooledList {
     public static SpooledList read(
             ClusterClient api, ApiResource resource, UnaryOperator<String> url, String version, Spool spool) {
         SpooledList list = new SpooledList(resource);
-        String limit = "limit=" + (LARGE.contains(resource.plural()) ? SHORT_PAGE : PAGE);
+        String limit = "limit=" + (LARGE.contains(resource.plural()) ? SHORT_PAGE : PAGE_SIZE);
         ByteArrayOutputStream batch = new ByteArrayOutputStream();
         String query = version.isEmpty() ? limit : limit + "&" + version;
         Head head;
@@ -66,7 +66,7 @@ public final class SpooledList {
             try (InputStream page = api.open(url.apply(query))) {
                 head = ObjectPage.split(resource, page, (path, json) -> {
                     write(batch, path, json);
-                    if (batch.size() >= BATCH) {
+                    if (batch.size() >= BATCH_SIZE) {
                         list.flush(batch, spool);
                     }
                 });

@@ -47,9 +47,9 @@ public final class TruncatedArchives {
                 }
                 source.allowed = MAX_HEADER_BYTES;
             }
-            return source.ended;
+            return source.finished;
         } catch (IOException e) {
-            return source.ended;
+            return source.finished;
         }
     }
 
@@ -58,7 +58,7 @@ public final class TruncatedArchives {
 
         private final InputStream in;
         private long allowed = MAX_HEADER_BYTES;
-        private boolean ended;
+        private boolean finished;
 
         Source(InputStream in) {
             this.in = in;
@@ -76,7 +76,7 @@ public final class TruncatedArchives {
                 throw new IOException("the headers of a file are too large");
             }
             int count = in.read(into, offset, length);
-            ended |= count < 0;
+            finished |= count < 0;
             allowed -= Math.max(count, 0);
             return count;
         }

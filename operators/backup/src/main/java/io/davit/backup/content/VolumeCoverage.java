@@ -21,9 +21,9 @@ public final class VolumeCoverage {
 
     private VolumeCoverage() {}
 
-    public static void record(ObjectNode facts, Collection<DataPath> copied, Collection<DataPath> skipped) {
-        copied.stream().map(DataPath::toString).forEach(facts.putArray(COPIED)::add);
-        skipped.stream().map(DataPath::toString).forEach(facts.putArray(SKIPPED)::add);
+    public static void record(ObjectNode metadata, Collection<DataPath> copied, Collection<DataPath> skipped) {
+        copied.stream().map(DataPath::toString).forEach(metadata.putArray(COPIED)::add);
+        skipped.stream().map(DataPath::toString).forEach(metadata.putArray(SKIPPED)::add);
     }
 
     /**
@@ -32,16 +32,16 @@ public final class VolumeCoverage {
      * @param runs all runs of a Backup, newest first
      */
     public static List<Run> withoutLastCopies(List<Run> expired, List<Run> runs, Repository repository) {
-        Set<String> wanted = runs.stream()
+        Set<String> desired = runs.stream()
                 .filter(run -> !expired.contains(run))
                 .flatMap(run -> names(run, SKIPPED))
                 .collect(Collectors.toCollection(HashSet::new));
         List<Run> deletable = new ArrayList<>(expired);
         for (Run run : runs) {
             if (!deletable.isEmpty()
-                    && !wanted.isEmpty()
+                    && !desired.isEmpty()
                     && run.isVerified()
-                    && wanted.removeAll(copied(run, repository))) {
+                    && desired.removeAll(copy(run, repository))) {
                 deletable.remove(run);
             }
         }
@@ -49,8 +49,8 @@ public final class VolumeCoverage {
     }
 
     /** Runs of earlier releases have no record, so their entries are read. */
-    private static Set<String> copied(Run run, Repository repository) {
-        if (run.facts().has(COPIED)) {
+    private static Set<String> copy(Run run, Repository repository) {
+        if (run.metadata().has(COPIED)) {
             return names(run, COPIED).collect(Collectors.toSet());
         }
         try (RunReader reader = repository.read(run.id());
@@ -62,6 +62,6 @@ public final class VolumeCoverage {
     }
 
     private static Stream<String> names(Run run, String key) {
-        return run.facts().path(key).valueStream().map(JsonNode::asString);
+        return run.metadata().path(key).valueStream().map(JsonNode::asString);
     }
 }

@@ -65,7 +65,7 @@ public final class GitExporter implements RunWriter {
     private final String folder;
     private final InstantSource clock;
     private final Instant started;
-    private final Path home;
+    private final Path workDirectory;
     private final Git git;
     private final KubernetesSerialization yaml = KubernetesClients.serialization();
     private final Map<String, ObjectId> files = new ConcurrentSkipListMap<>();
@@ -77,9 +77,12 @@ public final class GitExporter implements RunWriter {
         this.folder = folder;
         this.clock = clock;
         this.started = clock.instant();
-        this.home = Files.createTempDirectory("davit-backup-git");
+        this.workDirectory = Files.createTempDirectory("davit-backup-git");
         try {
-            this.git = Git.init().setBare(true).setDirectory(home.toFile()).call();
+            this.git = Git.init()
+                    .setBare(true)
+                    .setDirectory(workDirectory.toFile())
+                    .call();
             // A detached gc would write to the directory while it is being deleted.
             git.getRepository().getConfig().setBoolean("gc", null, "autoDetach", false);
             git.getRepository().getConfig().setInt("gc", null, "auto", 0);
@@ -165,13 +168,14 @@ public final class GitExporter implements RunWriter {
     }
 
     @Override
-    public Run commit(tools.jackson.databind.node.ObjectNode facts) {
+    public Run commit(tools.jackson.databind.node.ObjectNode metadata) {
         Repository repository = git.getRepository();
         ObjectId parent = remote.exists() ? remote.fetch(repository) : null;
         try (ObjectInserter inserter = repository.newObjectInserter();
                 RevWalk commits = new RevWalk(repository)) {
             RevCommit before = parent == null ? null : commits.parseCommit(parent);
-            ObjectId tree = tree(repository, before, MissingResources.of(facts)).writeTree(inserter);
+            ObjectId tree =
+                    tree(repository, before, MissingResources.of(metadata)).writeTree(inserter);
             if (before == null || !AnyObjectId.isEqual(before.getTree(), tree)) {
                 ObjectId commit = inserter.insert(commit(tree, parent));
                 inserter.flush();
@@ -180,7 +184,7 @@ public final class GitExporter implements RunWriter {
         } catch (IOException e) {
             throw new RepositoryException(Reason.Unavailable, "cannot commit to Git: " + e.getMessage(), e);
         }
-        return new Run(id, started, clock.instant(), files.size(), bytes(), 0, facts, Optional.empty());
+        return new Run(id, started, clock.instant(), files.size(), bytes(), 0, metadata, Optional.empty());
     }
 
     /** Returns the previous tree without the Backup's directory, except for the files of missing resources. */
@@ -235,7 +239,7 @@ public final class GitExporter implements RunWriter {
     @Override
     public void close() {
         git.close();
-        try (Stream<Path> all = Files.walk(home)) {
+        try (Stream<Path> all = Files.walk(workDirectory)) {
             for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

@@ -55,8 +55,8 @@ public final class GitLocations {
             return null;
         }
         Secret secret = locations.secret(location, reference);
-        boolean named = secret.getData() != null && secret.getData().containsKey("username");
+        boolean hasUsername = secret.getData() != null && secret.getData().containsKey("username");
         return new GitCredentials(
-                named ? Resources.text(secret, "username") : "git", Resources.text(secret, "password"));
+                hasUsername ? Resources.text(secret, "username") : "git", Resources.text(secret, "password"));
     }
 }

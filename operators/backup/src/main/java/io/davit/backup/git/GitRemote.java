@@ -74,11 +74,11 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
                         .setRefSpecs(new RefSpec("+" + ref() + ":" + ref())))
                 .call());
         try {
-            Ref found = into.exactRef(ref());
-            if (found == null) {
+            Ref ref = into.exactRef(ref());
+            if (ref == null) {
                 throw new RepositoryException(Reason.Unavailable, "the Git repository has no branch " + branch);
             }
-            return found.getObjectId();
+            return ref.getObjectId();
         } catch (IOException e) {
             throw new RepositoryException(Reason.Unavailable, "cannot read the fetched branch: " + e.getMessage(), e);
         }

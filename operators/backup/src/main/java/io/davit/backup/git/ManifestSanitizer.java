@@ -20,11 +20,11 @@ final class ManifestSanitizer {
 
     /** Returns the manifest; empty for Secrets and for objects that controllers derive from other objects. */
     static Optional<ObjectNode> of(ObjectPath path, ObjectNode object) {
-        boolean made = object.path("metadata")
+        boolean created = object.path("metadata")
                 .path("ownerReferences")
                 .valueStream()
                 .anyMatch(owner -> owner.path("controller").asBoolean());
-        if (made || NEVER.contains(path.resource())) {
+        if (created || NEVER.contains(path.resource())) {
             return Optional.empty();
         }
         ObjectNode plain = ObjectJson.withoutBookkeeping(object);

@@ -50,13 +50,13 @@ public final class BackupHooks {
      *
      * @param warnings receives the failures of hooks whose policy is to continue
      */
-    public void around(
+    public void runAround(
             Backup backup, String runUid, Consumer<String> progress, Consumer<String> warnings, Runnable work) {
-        String home = backup.getMetadata().getNamespace();
+        String homeNamespace = backup.getMetadata().getNamespace();
         List<Hook> pre = hooks(backup, Backup.Hooks::pre);
         List<Hook> post = hooks(backup, Backup.Hooks::post);
         Stream.concat(pre.stream(), post.stream())
-                .map(hook -> hook.namespaceOr(home))
+                .map(hook -> hook.namespaceOr(homeNamespace))
                 .distinct()
                 .forEach(new AccessChecker(client)::requireCommands);
         if (!post.isEmpty()) {
@@ -65,7 +65,7 @@ public final class BackupHooks {
         try {
             for (Hook hook : pre) {
                 progress.accept("running pre hook " + hook.name());
-                runner.runInAll(hook, home).forEach(warnings);
+                runner.runInAll(hook, homeNamespace).forEach(warnings);
             }
             work.run();
         } catch (RuntimeException e) {
@@ -91,9 +91,9 @@ public final class BackupHooks {
 
     /** Runs the post hooks that are owed by runs that have ended or were deleted. */
     public void runAbandoned(Predicate<BackupRun> isInProgress) {
-        List<Backup> owed;
+        List<Backup> pending;
         try {
-            owed = api.list(Backup.class, null)
+            pending = api.list(Backup.class, null)
                     .filter(backup -> !PostHookFinalizer.runs(backup).isEmpty())
                     .toList();
         } catch (KubernetesClientException e) {
@@ -102,7 +102,7 @@ public final class BackupHooks {
             }
             throw e;
         }
-        for (Backup listed : owed) {
+        for (Backup listed : pending) {
             String namespace = listed.getMetadata().getNamespace();
             List<String> abandoned = new ArrayList<>(PostHookFinalizer.runs(listed));
             api.list(BackupRun.class, namespace)
@@ -139,11 +139,11 @@ public final class BackupHooks {
 
     /** Runs all post hooks even if some fail, and removes the finalizer unless a pod was unreachable. */
     private List<Failed> runAllPost(Backup backup, String runUid) {
-        String home = backup.getMetadata().getNamespace();
+        String homeNamespace = backup.getMetadata().getNamespace();
         List<Failed> failures = new ArrayList<>();
         boolean done = true;
         for (Hook hook : hooks(backup, Backup.Hooks::post)) {
-            done &= runEverywhere(hook, home, cause -> failures.add(new Failed(hook, cause)));
+            done &= runInAllPods(hook, homeNamespace, cause -> failures.add(new Failed(hook, cause)));
         }
         if (done) {
             new PostHookFinalizer(api, backup, runUid).remove();
@@ -152,10 +152,10 @@ public final class BackupHooks {
     }
 
     /** Returns false if the hook has to run again. */
-    private boolean runEverywhere(Hook hook, String home, Consumer<HookRunner.Failure> failures) {
-        List<Pod> pods = runner.pods(hook, home);
+    private boolean runInAllPods(Hook hook, String homeNamespace, Consumer<HookRunner.Failure> failures) {
+        List<Pod> pods = runner.pods(hook, homeNamespace);
         if (pods.isEmpty()) {
-            failures.accept(new HookRunner.Failure(HookRunner.noPod(hook, home), false));
+            failures.accept(new HookRunner.Failure(HookRunner.noPod(hook, homeNamespace), false));
         }
         boolean done = true;
         for (Pod pod : pods) {

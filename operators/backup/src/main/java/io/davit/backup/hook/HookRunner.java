@@ -46,17 +46,17 @@ public final class HookRunner {
     /**
      * Runs the hook in each running pod that it selects.
      *
-     * @param home the namespace of the object that defines the hook
+     * @param homeNamespace the namespace of the object that defines the hook
      * @return the failures, if the hook's policy is to continue
      * @throws BackupException at the first failure otherwise
      */
-    List<String> runInAll(Hook hook, String home) {
+    List<String> runInAll(Hook hook, String homeNamespace) {
         List<String> warnings = new ArrayList<>();
-        List<Pod> pods = pods(hook, home).stream()
+        List<Pod> pods = pods(hook, homeNamespace).stream()
                 .filter(pod -> !pod.isMarkedForDeletion())
                 .toList();
         if (pods.isEmpty()) {
-            warnings.add(tolerate(hook, new Failure(noPod(hook, home), false)));
+            warnings.add(tolerate(hook, new Failure(noPod(hook, homeNamespace), false)));
         }
         for (Pod pod : pods) {
             run(hook, pod).ifPresent(failure -> warnings.add(tolerate(hook, failure)));
@@ -64,9 +64,9 @@ public final class HookRunner {
         return warnings;
     }
 
-    static String noPod(Hook hook, String home) {
+    static String noPod(Hook hook, String homeNamespace) {
         return "hook %s: no pod in namespace %s with the labels %s is running"
-                .formatted(hook.name(), hook.namespaceOr(home), LabelSelectors.format(hook.podSelector()));
+                .formatted(hook.name(), hook.namespaceOr(homeNamespace), LabelSelectors.format(hook.podSelector()));
     }
 
     static String tolerate(Hook hook, Failure failure) {
@@ -77,15 +77,15 @@ public final class HookRunner {
     }
 
     /** Returns the running pods that the hook selects. They need not be ready: a frozen application often is not. */
-    List<Pod> pods(Hook hook, String home) {
+    List<Pod> pods(Hook hook, String homeNamespace) {
         return client
                 .pods()
-                .inNamespace(hook.namespaceOr(home))
+                .inNamespace(hook.namespaceOr(homeNamespace))
                 .withLabelSelector(hook.podSelector())
                 .list()
                 .getItems()
                 .stream()
-                .filter(pod -> !ExecPods.isOwn(pod)
+                .filter(pod -> !ExecPods.isHelperPod(pod)
                         && pod.getStatus() != null
                         && "Running".equals(pod.getStatus().getPhase()))
                 .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))

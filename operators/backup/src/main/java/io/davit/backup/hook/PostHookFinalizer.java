@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class PostHookFinalizer {
 
     private static final String PREFIX = "post-hooks.davit.io/";
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int CONFLICT = 409;
 
     private final ClusterClient api;
@@ -46,7 +46,7 @@ final class PostHookFinalizer {
 
     /** Adds the finalizer, once no other run has one. */
     void add(Consumer<String> progress) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             Backup current = current()
                     .filter(each -> !each.isMarkedForDeletion())
@@ -61,7 +61,7 @@ final class PostHookFinalizer {
             }
             if (!runs(current).isEmpty()) {
                 progress.accept("waiting for the post hooks of another run");
-                pause();
+                backoff();
             }
         }
     }
@@ -109,7 +109,7 @@ final class PostHookFinalizer {
         }
     }
 
-    private static void pause() {
+    private static void backoff() {
         try {
             TimeUnit.SECONDS.sleep(1);
         } catch (InterruptedException e) {

@@ -43,20 +43,20 @@ public final class RunDiff {
             while (one != null && other != null) {
                 int order = one.path().compareTo(other.path());
                 if (order < 0) {
-                    tell("- ", one, "");
+                    emit("- ", one, "");
                 } else if (order > 0) {
-                    tell("+ ", other, "");
+                    emit("+ ", other, "");
                 } else if (!one.sha256().equals(other.sha256())) {
-                    changed(one, other);
+                    emitChanged(one, other);
                 }
                 one = order <= 0 ? next(left) : one;
                 other = order >= 0 ? next(right) : other;
             }
             for (; one != null; one = next(left)) {
-                tell("- ", one, "");
+                emit("- ", one, "");
             }
             for (; other != null; other = next(right)) {
-                tell("+ ", other, "");
+                emit("+ ", other, "");
             }
         }
     }
@@ -65,10 +65,10 @@ public final class RunDiff {
         return entries.hasNext() ? entries.next() : null;
     }
 
-    private void changed(Entry old, Entry now) {
+    private void emitChanged(Entry old, Entry now) {
         Optional<ObjectPath> object = ObjectPath.parse(now.path());
         if (object.isEmpty()) {
-            tell("~ ", now, "");
+            emit("~ ", now, "");
             return;
         }
         boolean secret = object.get().resource().equals("secrets");
@@ -77,11 +77,11 @@ public final class RunDiff {
                 ObjectJson.withoutBookkeeping(ObjectJson.read(now.path(), after.read(now))),
                 secret);
         if (!fields.isEmpty()) {
-            tell("~ ", now, ": " + String.join(", ", fields));
+            emit("~ ", now, ": " + String.join(", ", fields));
         }
     }
 
-    private void tell(String sign, Entry entry, String detail) {
+    private void emit(String sign, Entry entry, String detail) {
         name(entry.path()).ifPresent(name -> lines.accept(sign + name + detail));
     }
 

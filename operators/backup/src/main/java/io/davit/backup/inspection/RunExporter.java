@@ -49,7 +49,7 @@ public final class RunExporter {
                 Entry entry = each.next();
                 Optional<ObjectPath> object = ObjectPath.parse(entry.path());
                 Optional<DataPath> volume = DataPath.parseTree(entry.path());
-                Path file = inside(
+                Path file = resolveSafely(
                         directory,
                         object.map(ObjectPath::file)
                                 .or(() -> volume.map(DataPath::data))
@@ -90,7 +90,7 @@ public final class RunExporter {
     }
 
     /** Resolves a path and prevents traversal, because users choose the names of application data. */
-    private static Path inside(Path directory, String path) {
+    private static Path resolveSafely(Path directory, String path) {
         Path file = directory
                 .resolve(Stream.of(path.split("/"))
                         .map(name -> PortableFiles.escapeName(directory, name))

@@ -22,7 +22,7 @@ public final class RunSummary {
             entries.forEach(entry -> ObjectPath.parse(entry.path())
                     .map(ObjectPath::resource)
                     .or(() -> DataPath.parse(entry.path()).map(data -> "(" + data.kind() + ")"))
-                    .ifPresent(what -> counts.merge(what, 1L, Long::sum)));
+                    .ifPresent(description -> counts.merge(description, 1L, Long::sum)));
         }
         return counts;
     }

@@ -64,7 +64,7 @@ final class ImageRegistryMapping {
     }
 
     String map(String image) {
-        String full = qualified(image);
+        String full = qualify(image);
         for (Rule rule : rules) {
             if (full.startsWith(rule.from()) && endsAtBoundary(full, rule.from())) {
                 matched.add(rule);
@@ -81,7 +81,7 @@ final class ImageRegistryMapping {
     }
 
     /** Adds the implicit registry and path, as container runtimes do. */
-    private static String qualified(String image) {
+    private static String qualify(String image) {
         boolean hasHost = image.contains("/") && isHost(firstComponent(image));
         String full = hasHost ? withCanonicalHost(image) : DOCKER_HUB + "/" + image;
         String path = full.substring(full.indexOf('/') + 1);

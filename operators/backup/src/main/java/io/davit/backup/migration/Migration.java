@@ -75,7 +75,7 @@ public final class Migration {
     }
 
     /** Returns a warning for each mapping and patch that has not matched any object so far. */
-    public List<String> unmatched() {
+    public List<String> unmatchedWarnings() {
         List<String> warnings = new ArrayList<>();
         classes.unmatched().forEach(name -> warnings.add("storageClassMapping: %s matches nothing".formatted(name)));
         registries

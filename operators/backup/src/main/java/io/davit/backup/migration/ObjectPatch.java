@@ -135,7 +135,7 @@ final class ObjectPatch {
             return switch (JsonPatch.parse(json).tryOn(object)) {
                 case JsonPatch.Result.Patched(ObjectNode patched) -> Optional.of(patched);
                 case JsonPatch.Result.TestFailed _ -> Optional.empty();
-                case JsonPatch.Result.Unfit(String why) -> throw failure(why);
+                case JsonPatch.Result.Unfit(String reason) -> throw failure(reason);
             };
         }
         boolean builtIn = KindCodec.of(kind) != null;
@@ -160,9 +160,9 @@ final class ObjectPatch {
     private void checkFields(GroupVersionKind kind, ObjectNode before, ObjectNode after, Consumer<String> warnings) {
         KindCodec codec = KindCodec.of(kind);
         if (codec != null) {
-            List<String> known = codec.decode(before).problems();
+            List<String> existingProblems = codec.decode(before).problems();
             codec.decode(after).problems().stream()
-                    .filter(problem -> !known.contains(problem))
+                    .filter(problem -> !existingProblems.contains(problem))
                     .findFirst()
                     .ifPresent(problem -> warnings.accept(field + ": " + problem));
         }

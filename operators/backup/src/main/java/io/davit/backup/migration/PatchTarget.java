@@ -56,8 +56,8 @@ final class PatchTarget {
                 && annotations.matches(strings(object.at("/metadata/annotations")));
     }
 
-    private static boolean accepts(@Nullable String wanted, String value) {
-        return wanted == null || wanted.equals(value);
+    private static boolean accepts(@Nullable String desired, String value) {
+        return desired == null || desired.equals(value);
     }
 
     private static Map<String, String> strings(JsonNode map) {

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 public final class TransferMeter {
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
-    private static final Duration LONGEST_ESTIMATE = Duration.ofDays(365);
+    private static final Duration MAX_ESTIMATE = Duration.ofDays(365);
 
     private final InstantSource clock;
     private final Consumer<Transfer> listener;
     private long done;
-    private long doneBefore;
+    private long initialBytes;
     private long total;
     private @Nullable Instant started;
     private Instant nextReport = Instant.MIN;
@@ -36,7 +36,7 @@ public final class TransferMeter {
     public synchronized void expect(long bytes) {
         total = bytes;
         started = null;
-        doneBefore = done;
+        initialBytes = done;
     }
 
     /** Counts transferred bytes, and calls the listener if a report is due. */
@@ -64,11 +64,11 @@ public final class TransferMeter {
         }
         Instant now = clock.instant();
         Duration elapsed = started == null ? Duration.ZERO : Duration.between(started, now);
-        if (done == doneBefore || elapsed.compareTo(INTERVAL) < 0) {
+        if (done == initialBytes || elapsed.compareTo(INTERVAL) < 0) {
             return new Transfer(done, total, null, null);
         }
-        double seconds = Math.ceil(elapsed.toMillis() / 1000.0 * (total - done) / (done - doneBefore));
-        Duration left = Duration.ofSeconds((long) Math.min(seconds, (double) LONGEST_ESTIMATE.toSeconds()));
+        double seconds = Math.ceil(elapsed.toMillis() / 1000.0 * (total - done) / (done - initialBytes));
+        Duration left = Duration.ofSeconds((long) Math.min(seconds, (double) MAX_ESTIMATE.toSeconds()));
         return new Transfer(done, total, now.plus(left).truncatedTo(ChronoUnit.SECONDS), format(left));
     }
 

@@ -27,13 +27,13 @@ final class ClusterObjects {
     private static final String JSON = "application/json";
     private static final String MERGE = "application/merge-patch+json";
     private static final String MANAGER = "fieldManager=davit-restore";
-    private static final int POLLS = 300;
+    private static final int MAX_POLLS = 300;
 
     private final ClusterClient api;
     private final String dryRun;
     private final Map<String, Boolean> versions = new ConcurrentHashMap<>();
     private final Map<String, KubernetesClientException> unavailable = new ConcurrentHashMap<>();
-    private volatile Map<String, ApiResource> served = Map.of();
+    private volatile Map<String, ApiResource> servedResources = Map.of();
 
     ClusterObjects(ClusterClient api, boolean dryRun) {
         this.api = api;
@@ -45,17 +45,17 @@ final class ClusterObjects {
     void discover() {
         Map<String, ApiResource> found = new HashMap<>();
         api.discover().resources().forEach(each -> found.put(ObjectPath.resource(each), each));
-        served = found;
+        servedResources = found;
         unavailable.clear();
     }
 
     boolean serves(String resource) {
-        return served.containsKey(resource);
+        return servedResources.containsKey(resource);
     }
 
     /** Returns the object's path in a served API version, preferring the version in the backup. */
-    ObjectPath served(ObjectPath object) {
-        ApiResource resource = served.get(object.resource());
+    ObjectPath servedPath(ObjectPath object) {
+        ApiResource resource = servedResources.get(object.resource());
         if (resource == null || resource.version().equals(object.version()) || hasVersion(object.apiVersion())) {
             return object;
         }
@@ -75,9 +75,9 @@ final class ClusterObjects {
 
     /** Visits all objects with the same resource and namespace as the given path. */
     void list(ObjectPath any, Spool spool, ObjectPage.Visitor visitor) {
-        ApiResource resource = served.get(any.resource());
+        ApiResource resource = servedResources.get(any.resource());
         if (resource != null) {
-            String url = served(any).listUrl();
+            String url = servedPath(any).listUrl();
             SpooledList.read(api, resource, query -> url + "?" + query, "", spool)
                     .forEach(visitor);
         }
@@ -86,7 +86,7 @@ final class ClusterObjects {
     Optional<ObjectNode> get(ObjectPath object) {
         try {
             return Optional.of(ObjectJson.read(
-                    object.toString(), api.readBytes(served(object).url())));
+                    object.toString(), api.readBytes(servedPath(object).url())));
         } catch (KubernetesClientException e) {
             if (e.getCode() == NOT_FOUND) {
                 return Optional.empty();
@@ -97,9 +97,9 @@ final class ClusterObjects {
 
     /** Like {@link #get}, but once a resource is unavailable, fails fast until the next {@link #discover}. */
     Optional<ObjectNode> getIfAvailable(ObjectPath object) {
-        KubernetesClientException known = unavailable.get(object.resource());
-        if (known != null) {
-            throw known;
+        KubernetesClientException cached = unavailable.get(object.resource());
+        if (cached != null) {
+            throw cached;
         }
         try {
             return get(object);
@@ -113,7 +113,7 @@ final class ClusterObjects {
 
     Optional<ApiResource> resource(String apiVersion, String kind) {
         String group = apiVersion.contains("/") ? apiVersion.substring(0, apiVersion.indexOf('/')) : "";
-        return served.values().stream()
+        return servedResources.values().stream()
                 .filter(resource ->
                         resource.group().equals(group) && resource.kind().equals(kind))
                 .findFirst();
@@ -141,22 +141,22 @@ final class ClusterObjects {
     }
 
     ObjectNode create(ObjectPath object, ObjectNode body) {
-        ObjectPath place = served(object);
-        body.put("apiVersion", place.apiVersion());
+        ObjectPath path = servedPath(object);
+        body.put("apiVersion", path.apiVersion());
         return api.send(
                 "POST",
-                place.listUrl() + "?" + MANAGER + dryRun,
+                path.listUrl() + "?" + MANAGER + dryRun,
                 JSON,
-                ControllerRevisions.encoded(body),
+                ControllerRevisions.encode(body),
                 ObjectNode.class);
     }
 
     /** Creates the object as a dry run, and throws any rejection except a name conflict. */
     void tryToCreate(ObjectPath object, ObjectNode body) {
-        ObjectPath place = served(object);
-        body.put("apiVersion", place.apiVersion());
+        ObjectPath path = servedPath(object);
+        body.put("apiVersion", path.apiVersion());
         try {
-            api.send("POST", place.listUrl() + "?" + MANAGER + "&dryRun=All", JSON, body);
+            api.send("POST", path.listUrl() + "?" + MANAGER + "&dryRun=All", JSON, body);
         } catch (KubernetesClientException e) {
             if (e.getCode() != CONFLICT) {
                 throw e;
@@ -174,19 +174,15 @@ final class ClusterObjects {
     }
 
     private ObjectNode replace(ObjectPath object, ObjectNode body, String options) {
-        ObjectPath place = served(object);
-        body.put("apiVersion", place.apiVersion());
+        ObjectPath path = servedPath(object);
+        body.put("apiVersion", path.apiVersion());
         return api.send(
-                "PUT",
-                place.url() + "?" + MANAGER + options,
-                JSON,
-                ControllerRevisions.encoded(body),
-                ObjectNode.class);
+                "PUT", path.url() + "?" + MANAGER + options, JSON, ControllerRevisions.encode(body), ObjectNode.class);
     }
 
     /** @param subresource such as {@code /status}; empty for the object itself */
     ObjectNode merge(ObjectPath object, String subresource, JsonNode patch) {
-        String url = served(object).url() + subresource + "?" + MANAGER + dryRun;
+        String url = servedPath(object).url() + subresource + "?" + MANAGER + dryRun;
         return api.send("PATCH", url, MERGE, patch, ObjectNode.class);
     }
 
@@ -200,25 +196,25 @@ final class ClusterObjects {
         options.put("propagationPolicy", propagationPolicy);
         options.putObject("preconditions").put("uid", uid);
         try {
-            api.send("DELETE", served(object).url() + "?" + MANAGER + dryRun, JSON, options);
+            api.send("DELETE", servedPath(object).url() + "?" + MANAGER + dryRun, JSON, options);
         } catch (KubernetesClientException e) {
             if (e.getCode() != NOT_FOUND && e.getCode() != CONFLICT) {
                 throw e;
             }
         }
         if (dryRun.isEmpty()) {
-            awaitGone(object, uid);
+            awaitDeleted(object, uid);
         }
     }
 
     /** Waits until the object with this UID no longer exists. */
-    void awaitGone(ObjectPath object, String uid) {
+    void awaitDeleted(ObjectPath object, String uid) {
         for (int i = 0; i < 600; i++) {
-            Optional<ObjectNode> present = get(object);
-            if (present.isEmpty() || !uid.equals(uid(present.get()))) {
+            Optional<ObjectNode> existing = get(object);
+            if (existing.isEmpty() || !uid.equals(uid(existing.get()))) {
                 return;
             }
-            pause(i < 10 ? 20 : 200);
+            sleep(i < 10 ? 20 : 200);
         }
         throw new BackupException(
                 "StillDeleting", object + " is stuck terminating: check its finalizers, then restore again");
@@ -226,15 +222,15 @@ final class ClusterObjects {
 
     /** Waits up to 30 seconds for a CRD to be established. */
     void awaitEstablished(ObjectPath definition) {
-        for (int i = 0; i < POLLS && !isEstablished(definition); i++) {
-            pause(i < 10 ? 20 : 100);
+        for (int i = 0; i < MAX_POLLS && !isEstablished(definition); i++) {
+            sleep(i < 10 ? 20 : 100);
         }
     }
 
     /** Also returns true for a missing CRD: it could not be restored, so there is nothing to wait for. */
     private boolean isEstablished(ObjectPath definition) {
         return get(definition)
-                .map(present -> present.path("status")
+                .map(existing -> existing.path("status")
                         .path("conditions")
                         .valueStream()
                         .anyMatch(condition -> condition.path("type").asText().equals("Established")
@@ -242,7 +238,7 @@ final class ClusterObjects {
                 .orElse(true);
     }
 
-    static void pause(long millis) {
+    static void sleep(long millis) {
         try {
             TimeUnit.MILLISECONDS.sleep(millis);
         } catch (InterruptedException e) {

@@ -12,7 +12,7 @@ final class ClusterOwnedObjects {
     private ClusterOwnedObjects() {}
 
     /** Returns the reason to skip the object, if any. */
-    static Optional<String> why(ObjectPath path, JsonNode copy) {
+    static Optional<String> skipReason(ObjectPath path, JsonNode copy) {
         if (path.resource().equals("pods") && isMirrorPod(copy)) {
             return Optional.of("it is a mirror pod, which the kubelet creates from a static manifest");
         }

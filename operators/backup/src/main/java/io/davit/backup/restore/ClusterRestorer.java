@@ -51,7 +51,7 @@ public final class ClusterRestorer {
     }
 
     public ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover mover) {
-        this(client, api, mover, RestoreProgress.MOST);
+        this(client, api, mover, RestoreProgress.MAX_LISTED);
     }
 
     private ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover mover, int listed) {
@@ -91,14 +91,14 @@ public final class ClusterRestorer {
                 new ObjectPreparer(ForeignSchedules.suspended(run, api), restoreFilter, migration, cluster);
         Map<String, Entry> data = data(run);
 
-        RestoreProgress beginning = new RestoreProgress(name, 0, listed, progress);
-        beginning.begin("comparing the backup with the cluster");
+        RestoreProgress initialProgress = new RestoreProgress(name, 0, listed, progress);
+        initialProgress.beginStep("comparing the backup with the cluster");
         RestorePlan plan = new RestorePlan(restoreFilter, cluster, objectPreparer);
         List<PlannedAction> planned = plan.all(run);
-        if (!dryRun && awaitLeavingNamespaces(planned, cluster, beginning)) {
+        if (!dryRun && awaitLeavingNamespaces(planned, cluster, initialProgress)) {
             planned = plan.all(run);
         }
-        List<DataPath> paths = wanted(data.keySet(), planned, restoreFilter);
+        List<DataPath> paths = selectData(data.keySet(), planned, restoreFilter);
         UnmatchedFilters.requireObjects(restoreFilter, planned, paths);
         hooks.requireRunnable(targets(planned, paths, restoreFilter));
         RestoreProgress restoreProgress = new RestoreProgress(name, planned.size(), listed, progress);
@@ -107,9 +107,9 @@ public final class ClusterRestorer {
                         restoreProgress.warn("the backup is partial, without %s: %s; an earlier run may have them"
                                 .formatted(missing.resource(), missing.cause())));
         UnmatchedFilters.warnings(restoreFilter, planned, paths).forEach(restoreProgress::warn);
-        migration.unmatched().forEach(restoreProgress::warn);
+        migration.unmatchedWarnings().forEach(restoreProgress::warn);
         if (!dryRun) {
-            refuseConflicts(planned, restoreProgress);
+            rejectConflicts(planned, restoreProgress);
         }
         new WriteAccessCheck(client).require(planned);
 
@@ -120,7 +120,7 @@ public final class ClusterRestorer {
                 restore.getMetadata().getUid(), () -> UUID.randomUUID().toString());
         RestoreTransfer transfer = dryRun
                 ? RestoreTransfer.none(CLOCK)
-                : RestoreTransfer.of(planned, paths, data, run.run(), CLOCK, restoreProgress::transferred);
+                : RestoreTransfer.of(planned, paths, data, run.run(), CLOCK, restoreProgress::recordTransfer);
         ExecPods pods = pods(restore, uid);
         DataMoverPlacement placement = new DataMoverPlacement(
                 api,
@@ -154,12 +154,12 @@ public final class ClusterRestorer {
                 restoreProgress,
                 transfer,
                 dryRun,
-                object -> applications.obstacle(object, () -> objectPreparer.read(object.entry()), paths));
-        restoreExecutor.all(() -> applications.volumes(paths, restore));
+                object -> applications.blocker(object, () -> objectPreparer.read(object.entry()), paths));
+        restoreExecutor.all(() -> applications.restoreVolumes(paths, restore));
         applications.awaitForeignSnapshots(paths);
-        applications.commands(paths, restore);
+        applications.restoreCommands(paths, restore);
         transfer.end();
-        return hooks.run(restoreProgress.end(dryRun), applications::failure);
+        return hooks.run(restoreProgress.finish(dryRun), applications::failure);
     }
 
     /** Returns the namespaces that objects or data are restored into. */
@@ -168,7 +168,7 @@ public final class ClusterRestorer {
                         planned.stream().map(each -> RestoreFilter.namespaceOf(each.from())),
                         data.stream().map(DataPath::namespace))
                 .filter(namespace -> !namespace.isEmpty())
-                .map(restoreFilter::mapped)
+                .map(restoreFilter::targetNamespace)
                 .collect(Collectors.toSet());
     }
 
@@ -189,14 +189,15 @@ public final class ClusterRestorer {
         }
     }
 
-    private static List<DataPath> wanted(Set<String> data, List<PlannedAction> planned, RestoreFilter restoreFilter) {
+    private static List<DataPath> selectData(
+            Set<String> data, List<PlannedAction> planned, RestoreFilter restoreFilter) {
         Set<String> objects =
                 planned.stream().map(each -> each.from().toString()).collect(Collectors.toSet());
         return data.stream()
                 .sorted()
                 .map(DataPath::parse)
                 .flatMap(Optional::stream)
-                .filter(path -> restoreFilter.wants(path, objects))
+                .filter(path -> restoreFilter.includes(path, objects))
                 .toList();
     }
 
@@ -206,25 +207,25 @@ public final class ClusterRestorer {
         boolean waited = false;
         for (PlannedAction each : planned) {
             if (each.to().resource().equals("namespaces")
-                    && each.present() != null
+                    && each.live() != null
                     && cluster.get(each.to())
-                            .filter(present -> present.path("metadata").has("deletionTimestamp"))
+                            .filter(existing -> existing.path("metadata").has("deletionTimestamp"))
                             .isPresent()) {
-                restoreProgress.begin("waiting until namespace " + each.to().name() + " is deleted");
-                cluster.awaitGone(
-                        each.to(), Objects.requireNonNull(each.present()).uid());
+                restoreProgress.beginStep("waiting until namespace " + each.to().name() + " is deleted");
+                cluster.awaitDeleted(
+                        each.to(), Objects.requireNonNull(each.live()).uid());
                 waited = true;
             }
         }
         return waited;
     }
 
-    private static void refuseConflicts(List<PlannedAction> planned, RestoreProgress restoreProgress) {
+    private static void rejectConflicts(List<PlannedAction> planned, RestoreProgress restoreProgress) {
         List<PlannedAction> conflicts =
                 planned.stream().filter(each -> each.action() == Action.REFUSE).toList();
         if (!conflicts.isEmpty()) {
             conflicts.forEach(each -> restoreProgress.add(each.to().toString(), Outcome.Failed, each.detail()));
-            restoreProgress.begin("nothing was changed");
+            restoreProgress.beginStep("nothing was changed");
             PlannedAction first = conflicts.getFirst();
             throw new BackupException(
                     "Conflict",

@@ -62,7 +62,7 @@ final class DataMoverPlacement {
             return;
         }
         PodSpec spec = template(workload).getSpec();
-        PodPlacement.tolerateLike(mover, spec);
+        PodPlacement.copyTolerations(mover, spec);
 
         PodPlacement.select(mover, spec.getNodeSelector());
         Affinity affinity = PodPlacement.affinity(spec);
@@ -70,13 +70,13 @@ final class DataMoverPlacement {
         if (VolumeBinding.isBound(claim)) {
             return;
         }
-        Set<String> own = PvcReferences.mountedWith(workload, volume.name());
+        Set<String> mountedClaims = PvcReferences.mountedWith(workload, volume.name());
         Set<Peer> peers = new HashSet<>();
         for (PersistentVolumeClaim other : api.list(
                         PersistentVolumeClaim.class, claim.getMetadata().getNamespace())
                 .toList()) {
             String name = other.getMetadata().getName();
-            if (!own.contains(name)) {
+            if (!mountedClaims.contains(name)) {
                 if (affinity.getPodAntiAffinity() != null
                         || affinity.getPodAffinity() != null
                         || !spec.getTopologySpreadConstraints().isEmpty()) {
@@ -91,8 +91,8 @@ final class DataMoverPlacement {
                                 .build());
             }
         }
-        Optional.ofNullable(affinity.getPodAntiAffinity()).ifPresent(terms -> keepApart(mover, terms, peers));
-        Optional.ofNullable(affinity.getPodAffinity()).ifPresent(terms -> keepTogether(mover, terms, peers));
+        Optional.ofNullable(affinity.getPodAntiAffinity()).ifPresent(terms -> addAntiAffinity(mover, terms, peers));
+        Optional.ofNullable(affinity.getPodAffinity()).ifPresent(terms -> addAffinity(mover, terms, peers));
         spec.getTopologySpreadConstraints()
                 .forEach(each -> spread(
                         mover, each.getTopologyKey(), domains(peers, each.getLabelSelector(), each.getTopologyKey())));
@@ -105,7 +105,7 @@ final class DataMoverPlacement {
         }
         if (VolumeBinding.isBound(claim)) {
             return !claim.getSpec().getAccessModes().contains("ReadWriteOncePod")
-                    || pods.using(
+                    || pods.findPodUsing(
                                     claim.getMetadata().getNamespace(),
                                     claim.getMetadata().getName())
                             .isEmpty();
@@ -116,12 +116,12 @@ final class DataMoverPlacement {
     }
 
     /** The scheduler avoids the pods that exist. Node affinity avoids those that will be restored. */
-    private static void keepApart(PodSpec mover, PodAntiAffinity terms, Set<Peer> peers) {
+    private static void addAntiAffinity(PodSpec mover, PodAntiAffinity terms, Set<Peer> peers) {
         for (PodAffinityTerm term : terms.getRequiredDuringSchedulingIgnoredDuringExecution()) {
-            Set<String> taken = domains(peers, term.getLabelSelector(), term.getTopologyKey())
+            Set<String> used = domains(peers, term.getLabelSelector(), term.getTopologyKey())
                     .keySet();
-            if (!taken.isEmpty()) {
-                PodPlacement.require(mover, List.of(PodPlacement.term(term.getTopologyKey(), "NotIn", taken)));
+            if (!used.isEmpty()) {
+                PodPlacement.require(mover, List.of(PodPlacement.term(term.getTopologyKey(), "NotIn", used)));
             }
         }
         terms.getPreferredDuringSchedulingIgnoredDuringExecution().stream()
@@ -132,15 +132,15 @@ final class DataMoverPlacement {
     }
 
     /** Only prefers the pods that the workload requires, because they may not have been restored yet. */
-    private static void keepTogether(PodSpec mover, PodAffinity terms, Set<Peer> peers) {
+    private static void addAffinity(PodSpec mover, PodAffinity terms, Set<Peer> peers) {
         PodAffinityBuilder preferred = new PodAffinityBuilder();
         for (PodAffinityTerm term : terms.getRequiredDuringSchedulingIgnoredDuringExecution()) {
             preferred.addToPreferredDuringSchedulingIgnoredDuringExecution(
                     new WeightedPodAffinityTerm(term, PodPlacement.MAX_WEIGHT));
-            Set<String> taken = domains(peers, term.getLabelSelector(), term.getTopologyKey())
+            Set<String> used = domains(peers, term.getLabelSelector(), term.getTopologyKey())
                     .keySet();
-            if (!taken.isEmpty()) {
-                PodPlacement.require(mover, List.of(PodPlacement.term(term.getTopologyKey(), "In", taken)));
+            if (!used.isEmpty()) {
+                PodPlacement.require(mover, List.of(PodPlacement.term(term.getTopologyKey(), "In", used)));
             }
         }
         PodPlacement.affinity(mover).setPodAffinity(preferred.build());
@@ -173,8 +173,8 @@ final class DataMoverPlacement {
         String name = claim.getMetadata().getName();
         // A pod that is running may have moved since, and the scheduler knows where it is.
         return Optional.ofNullable(claim.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_ON))
-                .filter(_ ->
-                        pods.using(claim.getMetadata().getNamespace(), name).isEmpty())
+                .filter(_ -> pods.findPodUsing(claim.getMetadata().getNamespace(), name)
+                        .isEmpty())
                 .flatMap(node -> consumers
                         .of(backedUpNamespace, name)
                         .map(workload -> new Peer(

@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DataRestorer {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final KubernetesClient client;
     private final ClusterClient api;
@@ -118,7 +118,7 @@ final class DataRestorer {
      *
      * @param content reads the object from the run
      */
-    Optional<String> obstacle(PlannedAction object, Supplier<JsonNode> content, List<DataPath> data) {
+    Optional<String> blocker(PlannedAction object, Supplier<JsonNode> content, List<DataPath> data) {
         String namespace = object.to().namespace();
         if (namespace == null
                 || !Set.of(Action.CREATE, Action.UPDATE, Action.RECREATE).contains(object.action())) {
@@ -130,11 +130,11 @@ final class DataRestorer {
                     String.valueOf(object.from().namespace()),
                     object.from().name());
             return object.action() == Action.CREATE && data.contains(path) && !isSnapshot(path)
-                    ? inUse(namespace, path.name(), dryRun ? Duration.ZERO : PATIENCE)
+                    ? inUseReason(namespace, path.name(), dryRun ? Duration.ZERO : TIMEOUT)
                     : Optional.empty();
         }
         List<DataPath> nearby = incomplete.stream()
-                .filter(path -> restoreFilter.mapped(path.namespace()).equals(namespace))
+                .filter(path -> restoreFilter.targetNamespace(path.namespace()).equals(namespace))
                 .toList();
         if (nearby.isEmpty()) {
             return Optional.empty();
@@ -147,15 +147,15 @@ final class DataRestorer {
                         .formatted(path.name(), path));
     }
 
-    private Optional<String> inUse(String namespace, String claim, Duration patience) {
-        return pods.blocking(namespace, claim, patience)
+    private Optional<String> inUseReason(String namespace, String claim, Duration timeout) {
+        return pods.findBlockingPod(namespace, claim, timeout)
                 .map(pod ->
                         "pod %s/%s uses PVC %s, and must not run while its files are restored: stop it, such as with kubectl scale --replicas=0, then restore again"
                                 .formatted(namespace, pod.getMetadata().getName(), claim));
     }
 
-    void volumes(List<DataPath> data, Restore restore) {
-        Set<String> done = restoredBefore(restore);
+    void restoreVolumes(List<DataPath> data, Restore restore) {
+        Set<String> done = alreadyRestored(restore);
         // Snapshots come first, because a data mover waits for all volumes of its workload.
         for (DataPath path : data.stream()
                 .sorted(Comparator.comparing(each -> !isSnapshot(each)))
@@ -164,9 +164,9 @@ final class DataRestorer {
                 if (done.contains(path.toString())) {
                     restoreProgress.add(path.toString(), Outcome.Restored, "");
                 } else {
-                    restoreProgress.begin("restoring " + path);
+                    restoreProgress.beginStep("restoring " + path);
                     incomplete.add(path);
-                    attempt(path, () -> volume(path));
+                    attempt(path, () -> restoreVolume(path));
                 }
                 transfer.finish(path);
             }
@@ -176,12 +176,12 @@ final class DataRestorer {
     /** Waits for the PVCs whose snapshots another cluster took: its retention does not know that they need them. */
     void awaitForeignSnapshots(List<DataPath> data) {
         for (DataPath path : data) {
-            String namespace = restoreFilter.mapped(path.namespace());
+            String namespace = restoreFilter.targetNamespace(path.namespace());
             if (!dryRun
                     && !incomplete.contains(path)
                     && isSnapshot(path)
                     && !snapshots.isRegistered(snapshot(path), path.namespace())) {
-                restoreProgress.begin(
+                restoreProgress.beginStep(
                         "waiting until PVC %s/%s is provisioned from its snapshot".formatted(namespace, path.name()));
                 attempt(path, () -> snapshots.awaitBound(namespace, path.name()));
             }
@@ -189,7 +189,7 @@ final class DataRestorer {
     }
 
     /** Returns the data that an interrupted attempt already restored. Applications may have changed it since. */
-    private static Set<String> restoredBefore(Restore restore) {
+    private static Set<String> alreadyRestored(Restore restore) {
         Restore.Status before = restore.getStatus();
         return before == null || before.changes() == null
                 ? Set.of()
@@ -199,17 +199,17 @@ final class DataRestorer {
                         .collect(Collectors.toSet());
     }
 
-    void commands(List<DataPath> data, Restore restore) {
-        Set<String> done = restoredBefore(restore);
+    void restoreCommands(List<DataPath> data, Restore restore) {
+        Set<String> done = alreadyRestored(restore);
         String created = restore.getMetadata().getCreationTimestamp();
-        Instant began = created == null ? Instant.now() : Instant.parse(created);
+        Instant startTime = created == null ? Instant.now() : Instant.parse(created);
         for (DataPath path : data) {
             if (path.kind().equals(DataPath.COMMANDS)) {
                 if (done.contains(path.toString())) {
                     restoreProgress.add(path.toString(), Outcome.Restored, "");
                 } else {
-                    restoreProgress.begin("restoring " + path);
-                    attempt(path, () -> command(path, began));
+                    restoreProgress.beginStep("restoring " + path);
+                    attempt(path, () -> restoreCommand(path, startTime));
                 }
                 transfer.finish(path);
             }
@@ -222,7 +222,7 @@ final class DataRestorer {
     }
 
     private void fail(DataPath path, String cause) {
-        failures.putIfAbsent(restoreFilter.mapped(path.namespace()), path);
+        failures.putIfAbsent(restoreFilter.targetNamespace(path.namespace()), path);
         restoreProgress.add(path.toString(), Outcome.Failed, cause);
     }
 
@@ -250,8 +250,8 @@ final class DataRestorer {
         }
     }
 
-    private void volume(DataPath path) throws IOException {
-        String namespace = restoreFilter.mapped(path.namespace());
+    private void restoreVolume(DataPath path) throws IOException {
+        String namespace = restoreFilter.targetNamespace(path.namespace());
         PersistentVolumeClaim claim = client.persistentVolumeClaims()
                 .inNamespace(namespace)
                 .withName(path.name())
@@ -284,7 +284,7 @@ final class DataRestorer {
         }
         List<String> warnings = List.of();
         if (!isSnapshot(path)) {
-            requireUnused(claim, dryRun ? Duration.ZERO : PATIENCE);
+            requireUnused(claim, dryRun ? Duration.ZERO : TIMEOUT);
             warnings = dryRun ? warnings : writeFiles(path, claim, replace);
         } else if (!dryRun) {
             restoreSnapshot(path, claim, awaits);
@@ -294,8 +294,8 @@ final class DataRestorer {
         restoreProgress.add(path.toString(), Outcome.Restored, String.join("; ", warnings));
     }
 
-    private void requireUnused(PersistentVolumeClaim claim, Duration patience) {
-        inUse(claim.getMetadata().getNamespace(), claim.getMetadata().getName(), patience)
+    private void requireUnused(PersistentVolumeClaim claim, Duration timeout) {
+        inUseReason(claim.getMetadata().getNamespace(), claim.getMetadata().getName(), timeout)
                 .ifPresent(message -> {
                     throw new BackupException("VolumeInUse", message);
                 });
@@ -328,10 +328,10 @@ final class DataRestorer {
     /** Writes the files and returns warnings about those that were not restored exactly. */
     private List<String> writeFiles(DataPath path, PersistentVolumeClaim claim, boolean replace) throws IOException {
         String namespace = claim.getMetadata().getNamespace();
-        JsonNode how = how(path, JsonNode.class);
-        String requested = how.path("image").asText(DataMover.BUSYBOX);
-        VolumeArchive archive = how.has(VolumeArchive.FIELD)
-                ? api.fromTree(how.path(VolumeArchive.FIELD), VolumeArchive.class)
+        JsonNode descriptor = readDescriptor(path, JsonNode.class);
+        String requested = descriptor.path("image").asText(DataMover.BUSYBOX);
+        VolumeArchive archive = descriptor.has(VolumeArchive.FIELD)
+                ? api.fromTree(descriptor.path(VolumeArchive.FIELD), VolumeArchive.class)
                 : new VolumeArchive(Tar.OTHER, requested, null, List.of());
         String image = pods.mover().imageFor(requested, archive.image());
         if (!image.equals(pods.mover().image())) {
@@ -343,12 +343,12 @@ final class DataRestorer {
         }
         List<String> warnings = new ArrayList<>();
         archive.warnings().forEach(warning -> warnings.add("in the backup, " + warning));
-        Pod wanted = HelperPodSpecs.withVolume(namespace, image, path.name(), false, null);
+        Pod desired = HelperPodSpecs.withVolume(namespace, image, path.name(), false, null);
         pods.deleteLeftovers(namespace);
-        placement.place(wanted.getSpec(), path, claim);
+        placement.place(desired.getSpec(), path, claim);
         HelperPod mover = claim.getSpec().getVolumeName() == null
-                ? pods.startFirstConsumer(wanted, archive.user(), PATIENCE)
-                : pods.start(wanted, archive.user(), PATIENCE);
+                ? pods.startFirstConsumer(desired, archive.user(), TIMEOUT)
+                : pods.start(desired, archive.user(), TIMEOUT);
         try (VolumeFiles files = new VolumeFiles(client, mover)) {
             Tar tar = files.tar();
             if (source instanceof FileSource.Archive && archive.tar() == Tar.GNU && tar != Tar.GNU) {
@@ -356,7 +356,7 @@ final class DataRestorer {
                         "GNU tar wrote the archive, and image %s has another tar, which would corrupt sparse files: use Davit's data mover image"
                                 .formatted(image));
             }
-            requireUnused(claim, PATIENCE);
+            requireUnused(claim, TIMEOUT);
             if (replace) {
                 markAwaitingFiles(namespace, path.name());
                 if (!incomplete.contains(path)) {
@@ -366,7 +366,7 @@ final class DataRestorer {
             }
             warnings.addAll(source.writeTo(files, tar));
             // A controller or a user may have created a pod in the meantime.
-            requireUnused(claim, PATIENCE);
+            requireUnused(claim, TIMEOUT);
         }
         markRestored(namespace, path.name(), mover.nodeName());
         return warnings;
@@ -422,53 +422,53 @@ final class DataRestorer {
     }
 
     private JsonNode snapshot(DataPath path) {
-        return how(path, JsonNode.class).path("snapshot");
+        return readDescriptor(path, JsonNode.class).path("snapshot");
     }
 
-    private void command(DataPath path, Instant began) throws IOException {
-        Command how = how(path, Command.class);
-        String namespace = restoreFilter.mapped(path.namespace());
-        List<String> command = how.restore();
+    private void restoreCommand(DataPath path, Instant startTime) throws IOException {
+        Command descriptor = readDescriptor(path, Command.class);
+        String namespace = restoreFilter.targetNamespace(path.namespace());
+        List<String> command = descriptor.restore();
         if (command == null || command.isEmpty()) {
             restoreProgress.add(path.toString(), Outcome.Skipped, "its Backup has no restore command");
             return;
         }
         ConflictPolicy policy = restoreFilter.policyOfData(path.kind());
         boolean overwrite = policy == ConflictPolicy.Update || policy == ConflictPolicy.Recreate;
-        if (how.podSelector() == null && !overwrite) {
+        if (descriptor.podSelector() == null && !overwrite) {
             skip(path, "live data would be overwritten");
         } else if (dryRun) {
             restoreProgress.add(
                     path.toString(), Outcome.Restored, overwrite ? "" : "only if its pod is created after the Restore");
-        } else if (how.podSelector() != null) {
-            Pod pod = pods.ready(namespace, how.podSelector(), PATIENCE);
+        } else if (descriptor.podSelector() != null) {
+            Pod pod = pods.ready(namespace, descriptor.podSelector(), TIMEOUT);
             if (!overwrite
-                    && Instant.parse(pod.getMetadata().getCreationTimestamp()).isBefore(began)) {
+                    && Instant.parse(pod.getMetadata().getCreationTimestamp()).isBefore(startTime)) {
                 skip(path, "its pod existed before the restore");
                 return;
             }
-            feed(ExecPods.container(pod, how.container()), command, path);
+            streamToCommand(ExecPods.container(pod, descriptor.container()), command, path);
             restoreProgress.add(path.toString(), Outcome.Restored, "");
         } else {
-            Pod wanted = HelperPodSpecs.withImage(
+            Pod desired = HelperPodSpecs.withImage(
                     namespace,
-                    migration.image(Objects.requireNonNull(how.image())),
-                    Objects.requireNonNullElse(how.env(), List.of()));
-            try (HelperPod pod = pods.start(wanted, PodUser.NOBODY, PATIENCE)) {
-                feed(pod.container(), command, path);
+                    migration.image(Objects.requireNonNull(descriptor.image())),
+                    Objects.requireNonNullElse(descriptor.env(), List.of()));
+            try (HelperPod pod = pods.start(desired, PodUser.NOBODY, TIMEOUT)) {
+                streamToCommand(pod.container(), command, path);
             }
             restoreProgress.add(path.toString(), Outcome.Restored, "");
         }
     }
 
-    private void skip(DataPath path, String why) {
+    private void skip(DataPath path, String reason) {
         restoreProgress.add(
                 path.toString(),
                 Outcome.Skipped,
-                why + ": to restore it anyway, set conflictPolicies: {commands: Update}");
+                reason + ": to restore it anyway, set conflictPolicies: {commands: Update}");
     }
 
-    private <T> T how(DataPath path, Class<T> type) {
+    private <T> T readDescriptor(DataPath path, Class<T> type) {
         Entry entry = entry(path.description());
         return api.fromTree(ObjectJson.read(entry.path(), run.read(entry)), type);
     }
@@ -481,17 +481,17 @@ final class DataRestorer {
         return entry;
     }
 
-    private void feed(PodContainer place, List<String> command, DataPath path) throws IOException {
-        boolean hasShell = AcknowledgedCommand.isSupported(client, place);
+    private void streamToCommand(PodContainer container, List<String> command, DataPath path) throws IOException {
+        boolean hasShell = AcknowledgedCommand.isSupported(client, container);
         if (!hasShell) {
             restoreProgress.warn("%s: %s has no sh, so the input may be truncated; use an image with a shell"
-                    .formatted(path, place));
+                    .formatted(path, container));
         }
         try (InputStream data = transfer.counting(run.open(entry(path.data())));
                 RunningCommand running = hasShell
-                        ? AcknowledgedCommand.startWithInput(client, place, command)
-                        : RunningCommand.start(client, place, command, true)) {
-            running.feed(data);
+                        ? AcknowledgedCommand.startWithInput(client, container, command)
+                        : RunningCommand.start(client, container, command, true)) {
+            running.sendInput(data);
         }
     }
 }

@@ -17,7 +17,7 @@ final class FinishedObjects {
     private FinishedObjects() {}
 
     /** Returns the reason to skip the object; empty if it is restored. */
-    static String why(String resource, JsonNode copy) {
+    static String skipReason(String resource, JsonNode copy) {
         if (!copy.path("metadata").path("deletionTimestamp").isMissingNode()) {
             return "it was being deleted";
         }
@@ -28,9 +28,9 @@ final class FinishedObjects {
                         yield "its Job recreates it";
                     }
                 }
-                boolean ended =
+                boolean finished =
                         PHASES.contains(copy.path("status").path("phase").asText());
-                yield ended ? RAN : "";
+                yield finished ? RAN : "";
             }
             case "jobs.batch" -> {
                 for (JsonNode condition : copy.path("status").path("conditions")) {

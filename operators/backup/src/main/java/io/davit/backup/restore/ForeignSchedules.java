@@ -54,7 +54,7 @@ final class ForeignSchedules implements RunReader {
                     .map(id -> api.get(Namespace.class, null, "kube-system")
                             .filter(system -> system.getMetadata().getUid().equals(ClusterIdentity.uid(id)))
                             .isPresent())
-                    .orElseGet(() -> entries.anyMatch(entry -> isPresentNamespace(run, entry, api)));
+                    .orElseGet(() -> entries.anyMatch(entry -> isSameLiveNamespace(run, entry, api)));
         } catch (KubernetesClientException e) {
             if (e.getCode() == 403) {
                 return false;
@@ -63,12 +63,12 @@ final class ForeignSchedules implements RunReader {
         }
     }
 
-    private static boolean isPresentNamespace(RunReader run, Entry entry, ClusterClient api) {
+    private static boolean isSameLiveNamespace(RunReader run, Entry entry, ClusterClient api) {
         return ObjectPath.parse(entry.path())
                 .filter(path -> path.resource().equals("namespaces"))
                 .flatMap(path -> api.get(Namespace.class, null, path.name()))
-                .filter(present -> ClusterObjects.uid(ObjectJson.read(entry.path(), run.read(entry)))
-                        .equals(present.getMetadata().getUid()))
+                .filter(existing -> ClusterObjects.uid(ObjectJson.read(entry.path(), run.read(entry)))
+                        .equals(existing.getMetadata().getUid()))
                 .isPresent();
     }
 

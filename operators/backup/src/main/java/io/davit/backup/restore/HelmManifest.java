@@ -35,7 +35,7 @@ record HelmManifest(
 
     private static final String NAMESPACE = "namespace";
 
-    String mapped(String manifest) {
+    String mapManifest(String manifest) {
         return Stream.of(manifest.split("(?m)^(?=---)")).map(this::document).collect(Collectors.joining());
     }
 

@@ -46,7 +46,7 @@ final class HelmRelease {
             byte[] stored = Base64.getDecoder().decode(data.path(RELEASE).asText());
             ObjectNode release = decompress(secret ? Base64.getDecoder().decode(stored) : stored);
             release.put("namespace", mapping.target(release.path("namespace").asText()));
-            release.put(MANIFEST, manifest.mapped(release.path(MANIFEST).asText()));
+            release.put(MANIFEST, manifest.mapManifest(release.path(MANIFEST).asText()));
             if (release.path("hooks") instanceof ArrayNode hooks) {
                 moveHooks(hooks, manifest);
             }
@@ -64,7 +64,7 @@ final class HelmRelease {
     private static void moveHooks(ArrayNode hooks, HelmManifest manifest) {
         for (Iterator<JsonNode> each = hooks.iterator(); each.hasNext(); ) {
             if (each.next() instanceof ObjectNode hook) {
-                String mapped = manifest.mapped(hook.path(MANIFEST).asText());
+                String mapped = manifest.mapManifest(hook.path(MANIFEST).asText());
                 hook.put(MANIFEST, mapped);
                 if (mapped.isBlank()) {
                     each.remove();

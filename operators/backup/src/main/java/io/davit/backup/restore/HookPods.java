@@ -63,7 +63,7 @@ final class HookPods {
 
     private List<Pod> list() {
         return client.pods().inNamespace(namespace).withLabelSelector(hook.podSelector()).list().getItems().stream()
-                .filter(pod -> !ExecPods.isOwn(pod)
+                .filter(pod -> !ExecPods.isHelperPod(pod)
                         && pod.getMetadata().getDeletionTimestamp() == null
                         && !"Succeeded".equals(pod.getStatus().getPhase())
                         && !"Failed".equals(pod.getStatus().getPhase()))
@@ -98,7 +98,7 @@ final class HookPods {
         Optional<OwnerReference> growing = pods.stream()
                 .flatMap(pod -> pod.getMetadata().getOwnerReferences().stream())
                 .distinct()
-                .filter(owner -> lacksPods(owner, pods))
+                .filter(owner -> expectsMorePods(owner, pods))
                 .findFirst();
         return growing.isEmpty()
                 ? new Step.Done()
@@ -119,8 +119,8 @@ final class HookPods {
     }
 
     /** Returns whether a controller will create more pods that the hook selects. A StatefulSet creates one at a time. */
-    private boolean lacksPods(OwnerReference owner, List<Pod> pods) {
-        long present = pods.stream()
+    private boolean expectsMorePods(OwnerReference owner, List<Pod> pods) {
+        long existing = pods.stream()
                 .filter(pod -> pod.hasOwnerReferenceFor(owner.getUid()))
                 .count();
         if (!owner.getApiVersion().equals("apps/v1")) {
@@ -133,7 +133,7 @@ final class HookPods {
                     .withName(owner.getName())
                     .get();
             return set != null
-                    && present < set.getSpec().getReplicas()
+                    && existing < set.getSpec().getReplicas()
                     && selects(set.getSpec().getTemplate());
         }
         if (owner.getKind().equals("ReplicaSet")) {
@@ -143,7 +143,7 @@ final class HookPods {
                     .withName(owner.getName())
                     .get();
             return set != null
-                    && present < set.getSpec().getReplicas()
+                    && existing < set.getSpec().getReplicas()
                     && selects(set.getSpec().getTemplate());
         }
         return false;

@@ -156,7 +156,7 @@ record NamespaceMapping(Map<String, String> targets) {
     }
 
     private void search(String path, JsonNode node, boolean base64, List<String> found) {
-        if (node.isTextual() && refersToOriginal(path, base64 ? decoded(node.asText()) : node.asText())) {
+        if (node.isTextual() && refersToOriginal(path, base64 ? decode(node.asText()) : node.asText())) {
             found.add(path);
         } else if (node.isArray()) {
             for (int i = 0; i < node.size(); i++) {
@@ -178,7 +178,7 @@ record NamespaceMapping(Map<String, String> targets) {
         return targets.keySet().stream().filter(namespace -> !targets.containsValue(namespace));
     }
 
-    private static String decoded(String base64) {
+    private static String decode(String base64) {
         try {
             return new String(Base64.getDecoder().decode(base64), StandardCharsets.ISO_8859_1);
         } catch (IllegalArgumentException e) {

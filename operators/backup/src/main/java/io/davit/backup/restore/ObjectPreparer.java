@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /** Prepares the objects of a run for writing to the cluster and for comparison with live objects. */
 final class ObjectPreparer {
 
-    private static final int NAMED = 5;
+    private static final int MAX_LISTED = 5;
 
     private final RunReader run;
     private final RestoreFilter restoreFilter;
@@ -70,35 +70,35 @@ final class ObjectPreparer {
 
     /** Returns the fields that a restore sets, or tries to. */
     private ObjectNode restorable(String resource, ObjectNode object) {
-        ObjectNode kept = object.deepCopy();
-        tidy(resource, kept);
+        ObjectNode retained = object.deepCopy();
+        sanitize(resource, retained);
         if (resource.equals("services")) {
-            kept.set("spec", object.path("spec"));
+            retained.set("spec", object.path("spec"));
         }
         if (resource.equals(VolumeBinding.CLAIMS) && object.path("spec").has("volumeName")) {
-            kept.withObject("/spec").set("volumeName", object.at("/spec/volumeName"));
+            retained.withObject("/spec").set("volumeName", object.at("/spec/volumeName"));
         }
         if (object.path("metadata").has("ownerReferences")) {
-            kept.withObject("/metadata").set("ownerReferences", object.at("/metadata/ownerReferences"));
+            retained.withObject("/metadata").set("ownerReferences", object.at("/metadata/ownerReferences"));
         }
-        return kept;
+        return retained;
     }
 
     /**
      * Returns whether restoring a patched object would leave the live object as it is. A patch omits defaults, which
      * only the API server knows.
      */
-    boolean matchesWithDefaults(PlannedAction planned, ObjectNode present) {
+    boolean matchesWithDefaults(PlannedAction planned, ObjectNode existing) {
         try {
-            ObjectNode body = wanted(planned, _ -> {});
-            body.withObject("/metadata").set("resourceVersion", present.at("/metadata/resourceVersion"));
+            ObjectNode body = prepare(planned, _ -> {});
+            body.withObject("/metadata").set("resourceVersion", existing.at("/metadata/resourceVersion"));
             if (planned.from().resource().equals("services")) {
                 ServerPopulatedFields.removeAddresses(body.withObject("/spec"));
             }
             ObjectNode one = cluster.tryToReplace(planned.to(), body);
-            ObjectNode other = present.deepCopy();
-            tidy(planned.from().resource(), one);
-            tidy(planned.from().resource(), other);
+            ObjectNode other = existing.deepCopy();
+            sanitize(planned.from().resource(), one);
+            sanitize(planned.from().resource(), other);
             return one.equals(other);
         } catch (KubernetesClientException | BackupException e) {
             return false;
@@ -111,12 +111,12 @@ final class ObjectPreparer {
      *
      * @param warnings receives warnings about references from a mapped object to the original
      */
-    ObjectNode wanted(PlannedAction planned, Consumer<String> warnings) {
+    ObjectNode prepare(PlannedAction planned, Consumer<String> warnings) {
         ObjectNode object = read(planned.entry());
         String resource = planned.from().resource();
         // A Released PV keeps the UID in its claimRef: without it, the next PVC of that name would get its data.
         boolean released = resource.equals(VolumeBinding.VOLUMES) && VolumeBinding.isReleased(object);
-        tidy(resource, object);
+        sanitize(resource, object);
         if (released || resource.equals("services")) {
             object.set("spec", read(planned.entry()).withObject("/spec"));
         }
@@ -133,28 +133,29 @@ final class ObjectPreparer {
     }
 
     private static String first(List<String> names) {
-        return names.size() <= NAMED
+        return names.size() <= MAX_LISTED
                 ? String.join(", ", names)
-                : "%s and %d more".formatted(String.join(", ", names.subList(0, NAMED)), names.size() - NAMED);
+                : "%s and %d more"
+                        .formatted(String.join(", ", names.subList(0, MAX_LISTED)), names.size() - MAX_LISTED);
     }
 
     /**
      * Returns the fields that differ between the backup and a live object. Owner references and a PV's claimRef are
      * ignored.
      */
-    List<String> differences(ObjectPath from, JsonNode copy, JsonNode present) {
+    List<String> differences(ObjectPath from, JsonNode copy, JsonNode existing) {
         ObjectNode one = copy.deepCopy();
-        ObjectNode other = present.deepCopy();
-        tidy(from.resource(), one);
+        ObjectNode other = existing.deepCopy();
+        sanitize(from.resource(), one);
         try {
             move(from, one);
         } catch (BackupException e) {
             return List.of(String.valueOf(e.getMessage()));
         }
-        tidy(from.resource(), other);
+        sanitize(from.resource(), other);
         other.set("apiVersion", one.get("apiVersion"));
         if (from.resource().equals(VolumeBinding.CLAIMS)) {
-            SnapshotRestorer.keepRaisedRequest(present, one);
+            SnapshotRestorer.keepRaisedRequest(existing, one);
         }
         if (from.resource().equals(VolumeBinding.VOLUMES)) {
             one.withObject("/spec").remove("claimRef");
@@ -163,7 +164,7 @@ final class ObjectPreparer {
         return FieldDiff.between(one, other, from.resource().equals("secrets"));
     }
 
-    private void tidy(String resource, ObjectNode object) {
+    private void sanitize(String resource, ObjectNode object) {
         ServerPopulatedFields.removeCommon(object);
         ServerPopulatedFields.removeSpecial(resource, object);
         if (!restoreFilter.statusOf().contains(resource)) {

@@ -8,7 +8,7 @@ import io.davit.backup.content.ExtensionResources;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.restore.PlannedAction.Action;
-import io.davit.backup.restore.PlannedAction.Present;
+import io.davit.backup.restore.PlannedAction.LiveObject;
 import io.davit.backup.restore.RestoreProgress.Outcome;
 import io.davit.locations.BackupException;
 import io.davit.locations.Disruptions;
@@ -28,7 +28,7 @@ final class ObjectWriter {
 
     private static final Set<Integer> TRANSIENT = Set.of(-1, 0, 429, 500, 502, 503, 504);
     private static final Set<Integer> REJECTED = Set.of(400, 403, 422);
-    private static final int TRIES = 3;
+    private static final int MAX_ATTEMPTS = 3;
     private static final String SERVICES = "services";
 
     /** Immutable spec fields that were stripped from the backup or are specific to the source cluster. */
@@ -77,17 +77,17 @@ final class ObjectWriter {
      *
      * @param uid the object's current UID; empty if it was not restored
      * @param owners its current owner references
-     * @param again whether a retry may succeed
+     * @param retriable whether a retry may succeed
      */
-    record Result(PlannedAction planned, Outcome done, String detail, String uid, JsonNode owners, boolean again) {
+    record Result(PlannedAction planned, Outcome done, String detail, String uid, JsonNode owners, boolean retriable) {
 
-        static Result without(PlannedAction planned, Outcome outcome, String detail, boolean again) {
-            return new Result(planned, outcome, detail, "", MissingNode.getInstance(), again);
+        static Result without(PlannedAction planned, Outcome outcome, String detail, boolean retriable) {
+            return new Result(planned, outcome, detail, "", MissingNode.getInstance(), retriable);
         }
 
-        Result noting(String more) {
+        Result withDetail(String more) {
             String both = detail.isEmpty() || more.isEmpty() ? detail + more : detail + "; " + more;
-            return new Result(planned, done, both, uid, owners, again);
+            return new Result(planned, done, both, uid, owners, retriable);
         }
     }
 
@@ -97,26 +97,27 @@ final class ObjectWriter {
      */
     Result restore(PlannedAction planned, boolean reassign) {
         try {
-            Result result = checked(planned.action() == Action.CREATE ? create(planned, reassign) : attempt(planned));
+            Result result =
+                    postProcess(planned.action() == Action.CREATE ? create(planned, reassign) : attempt(planned));
             if (!result.uid().isEmpty()) {
                 owners.put(planned.uid(), result.uid());
             }
             return result;
         } catch (KubernetesClientException e) {
-            return failed(planned, e);
+            return failedResult(planned, e);
         } catch (BackupException e) {
             return Result.without(planned, Outcome.Failed, Objects.toString(e.getMessage()), false);
         }
     }
 
     /** Rebinds a PVC, and reports the node ports of a Service that was not written. */
-    private Result checked(Result result) {
+    private Result postProcess(Result result) {
         PlannedAction planned = result.planned();
         if (result.uid().isEmpty()) {
             return result;
         }
         if (planned.to().resource().equals(VolumeBinding.CLAIMS)) {
-            return result.noting(
+            return result.withDetail(
                     binding.rebind(planned, objectPreparer.read(planned.entry()), result.done() == Outcome.Created));
         }
         if (planned.to().resource().equals(SERVICES)
@@ -135,7 +136,7 @@ final class ObjectWriter {
         return changes;
     }
 
-    private Result failed(PlannedAction planned, KubernetesClientException cause) {
+    private Result failedResult(PlannedAction planned, KubernetesClientException cause) {
         rethrowDisruption(planned, cause);
         if (planned.action() == Action.CREATE
                 && planned.to().resource().equals("pods")
@@ -149,12 +150,12 @@ final class ObjectWriter {
         }
         boolean unknown = cause.getCode() == ClusterObjects.NOT_FOUND
                 && !cluster.serves(planned.to().resource());
-        String why = unknown
+        String reason = unknown
                 ? "the cluster has no " + planned.to().resource()
                         + ": install its CRD or API service, then restore again"
                 : Objects.toString(cause.getMessage());
-        boolean again = TRANSIENT.contains(cause.getCode()) || cause.getCode() == ClusterObjects.NOT_FOUND;
-        return Result.without(planned, Outcome.Failed, why, again);
+        boolean retriable = TRANSIENT.contains(cause.getCode()) || cause.getCode() == ClusterObjects.NOT_FOUND;
+        return Result.without(planned, Outcome.Failed, reason, retriable);
     }
 
     /** An unavailable API server is not a failure of the object. An unavailable extension is. */
@@ -171,16 +172,16 @@ final class ObjectWriter {
             case UNDECIDED -> attempt(plan.decide(planned));
             case UPDATE -> update(planned);
             case RECREATE -> recreate(planned);
-            case KEEP -> there(planned, Outcome.Kept);
-            case SKIP -> there(planned, Outcome.Skipped);
+            case KEEP -> existingResult(planned, Outcome.Kept);
+            case SKIP -> existingResult(planned, Outcome.Skipped);
             case REFUSE, FAIL -> Result.without(planned, Outcome.Failed, planned.detail(), false);
             case LEAVE_OUT -> Result.without(planned, Outcome.Omitted, planned.detail(), false);
         };
     }
 
-    private static Result there(PlannedAction planned, Outcome outcome) {
-        Present present = Objects.requireNonNull(planned.present());
-        return new Result(planned, outcome, planned.detail(), present.uid(), present.owners(), false);
+    private static Result existingResult(PlannedAction planned, Outcome outcome) {
+        LiveObject existing = Objects.requireNonNull(planned.live());
+        return new Result(planned, outcome, planned.detail(), existing.uid(), existing.owners(), false);
     }
 
     /** Recreates an object. Nothing is deleted until a dry run shows that the cluster accepts the backed-up object. */
@@ -191,14 +192,14 @@ final class ObjectWriter {
             ServerPopulatedFields.removeAddresses(body.withObject("/spec"));
         }
         cluster.tryToCreate(planned.to(), body);
-        cluster.delete(planned.to(), Objects.requireNonNull(planned.present()).uid());
-        Result made = create(planned, true);
-        return new Result(planned, Outcome.Recreated, planned.detail(), made.uid(), made.owners(), false)
-                .noting(made.detail());
+        cluster.delete(planned.to(), Objects.requireNonNull(planned.live()).uid());
+        Result created = create(planned, true);
+        return new Result(planned, Outcome.Recreated, planned.detail(), created.uid(), created.owners(), false)
+                .withDetail(created.detail());
     }
 
     private ObjectNode newObject(PlannedAction planned) {
-        ObjectNode body = wanted(planned);
+        ObjectNode body = desired(planned);
         ArrayNode references = owners.references(planned.owners(), planned.to());
         if (!references.isEmpty()) {
             body.withObject("/metadata").set("ownerReferences", references);
@@ -206,8 +207,8 @@ final class ObjectWriter {
         return body;
     }
 
-    private ObjectNode wanted(PlannedAction planned) {
-        return objectPreparer.wanted(planned, warning -> restoreProgress.warn(planned.to(), warning));
+    private ObjectNode desired(PlannedAction planned) {
+        return objectPreparer.prepare(planned, warning -> restoreProgress.warn(planned.to(), warning));
     }
 
     /** Sends the request, and retries a Service without the addresses that are already allocated or out of range. */
@@ -232,8 +233,8 @@ final class ObjectWriter {
     }
 
     private Result create(PlannedAction planned, boolean reassign) {
-        if (planned.action() == Action.CREATE && planned.present() != null) {
-            cluster.awaitGone(planned.to(), planned.present().uid());
+        if (planned.action() == Action.CREATE && planned.live() != null) {
+            cluster.awaitDeleted(planned.to(), planned.live().uid());
         }
         ObjectNode body = newObject(planned);
         String detail = planned.to().resource().equals(VolumeBinding.CLAIMS)
@@ -242,20 +243,20 @@ final class ObjectWriter {
         for (int attempt = 1; ; attempt++) {
             try {
                 ObjectNode created = send(planned, body, reassign, each -> cluster.create(planned.to(), each));
-                return written(planned, Outcome.Created, detail, created);
+                return writtenResult(planned, Outcome.Created, detail, created);
             } catch (KubernetesClientException e) {
                 if (e.getCode() == ClusterObjects.CONFLICT) {
-                    Optional<ObjectNode> present = cluster.get(planned.to());
-                    if (present.isPresent()) {
-                        return madeMeanwhile(planned, present.get());
+                    Optional<ObjectNode> existing = cluster.get(planned.to());
+                    if (existing.isPresent()) {
+                        return handleConcurrentCreate(planned, existing.get());
                     }
-                } else if (attempt == TRIES || !TRANSIENT.contains(e.getCode())) {
+                } else if (attempt == MAX_ATTEMPTS || !TRANSIENT.contains(e.getCode())) {
                     throw e;
                 }
-                if (attempt == TRIES) {
+                if (attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
-                ClusterObjects.pause(100L * attempt);
+                ClusterObjects.sleep(100L * attempt);
             }
         }
     }
@@ -265,9 +266,9 @@ final class ObjectWriter {
      * service account) or a response was lost. It is overwritten regardless of the policy, since the restore itself
      * caused its creation.
      */
-    private Result madeMeanwhile(PlannedAction planned, ObjectNode present) {
+    private Result handleConcurrentCreate(PlannedAction planned, ObjectNode existing) {
         List<String> differences =
-                objectPreparer.differences(planned.from(), objectPreparer.read(planned.entry()), present);
+                objectPreparer.differences(planned.from(), objectPreparer.read(planned.entry()), existing);
         PlannedAction again = new PlannedAction(
                 planned.entry(),
                 planned.from(),
@@ -276,37 +277,37 @@ final class ObjectWriter {
                 planned.owners(),
                 differences.isEmpty() ? Action.KEEP : Action.UPDATE,
                 String.join(", ", differences),
-                new Present(
-                        ClusterObjects.uid(present), present.path("metadata").path("ownerReferences")),
+                new LiveObject(
+                        ClusterObjects.uid(existing), existing.path("metadata").path("ownerReferences")),
                 planned.migration());
         return attempt(again);
     }
 
     private Result update(PlannedAction planned) {
         for (int attempt = 1; ; attempt++) {
-            Optional<ObjectNode> present = cluster.get(planned.to());
-            if (present.isEmpty()) {
+            Optional<ObjectNode> existing = cluster.get(planned.to());
+            if (existing.isEmpty()) {
                 return create(planned, true);
             }
-            ObjectNode body = wanted(planned);
-            keep(planned.to(), present.get(), body);
+            ObjectNode body = desired(planned);
+            preserveAssignedValues(planned.to(), existing.get(), body);
             try {
                 ObjectNode updated = send(planned, body, true, each -> cluster.replace(planned.to(), each));
-                return written(planned, Outcome.Updated, planned.detail(), updated);
+                return writtenResult(planned, Outcome.Updated, planned.detail(), updated);
             } catch (KubernetesClientException e) {
                 boolean changed = e.getCode() == ClusterObjects.CONFLICT || TRANSIENT.contains(e.getCode());
-                if (!changed || attempt == TRIES) {
+                if (!changed || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
-                ClusterObjects.pause(100L * attempt);
+                ClusterObjects.sleep(100L * attempt);
             }
         }
     }
 
     /** Preserves the values that the cluster assigned to the live object. */
-    static void keep(ObjectPath path, ObjectNode present, ObjectNode body) {
+    static void preserveAssignedValues(ObjectPath path, ObjectNode existing, ObjectNode body) {
         ObjectNode metadata = body.withObject("/metadata");
-        JsonNode old = present.path("metadata");
+        JsonNode old = existing.path("metadata");
         for (String field : List.of("uid", "resourceVersion", "ownerReferences", "finalizers")) {
             if (old.has(field)) {
                 metadata.set(field, old.get(field));
@@ -314,17 +315,17 @@ final class ObjectWriter {
         }
         ObjectNode spec = body.path("spec") instanceof ObjectNode found ? found : ObjectJson.object();
         for (String field : IMMUTABLE.getOrDefault(path.resource(), List.of())) {
-            if (present.path("spec").has(field)) {
-                spec.set(field, present.path("spec").get(field));
+            if (existing.path("spec").has(field)) {
+                spec.set(field, existing.path("spec").get(field));
             }
         }
         if (path.resource().equals(VolumeBinding.VOLUMES)
-                && !present.path("spec").has("claimRef")) {
+                && !existing.path("spec").has("claimRef")) {
             spec.remove("claimRef");
         }
         if (path.resource().equals(VolumeBinding.CLAIMS)) {
-            SnapshotRestorer.keepRaisedRequest(present, body);
-            ServerPopulatedFields.keepClaimAnnotations(present, body);
+            SnapshotRestorer.keepRaisedRequest(existing, body);
+            ServerPopulatedFields.keepClaimAnnotations(existing, body);
         }
         if (path.resource().equals(SERVICES)) {
             // Cluster IPs are immutable, and are preserved if omitted.
@@ -333,21 +334,21 @@ final class ObjectWriter {
         }
     }
 
-    private Result written(PlannedAction planned, Outcome outcome, String detail, ObjectNode answer) {
-        String uid = ClusterObjects.uid(answer);
-        JsonNode has = answer.path("metadata").path("ownerReferences");
+    private Result writtenResult(PlannedAction planned, Outcome outcome, String detail, ObjectNode response) {
+        String uid = ClusterObjects.uid(response);
+        JsonNode has = response.path("metadata").path("ownerReferences");
         if (restoreFilter.statusOf().contains(planned.from().resource())) {
             restoreStatus(planned);
         }
-        ForeignSchedules.warning(planned.to(), answer)
+        ForeignSchedules.warning(planned.to(), response)
                 .ifPresent(warning -> restoreProgress.warn(planned.to(), warning));
         Result result = new Result(planned, outcome, detail, uid, has, false);
         if (!planned.to().resource().equals(SERVICES)) {
             return result;
         }
-        List<String> changes = new ArrayList<>(reportPorts(planned, answer));
-        changes.addAll(ServiceAddresses.changedIps(objectPreparer.read(planned.entry()), answer));
-        return result.noting(String.join(", ", changes));
+        List<String> changes = new ArrayList<>(reportPorts(planned, response));
+        changes.addAll(ServiceAddresses.changedIps(objectPreparer.read(planned.entry()), response));
+        return result.withDetail(String.join(", ", changes));
     }
 
     private void restoreStatus(PlannedAction planned) {
@@ -376,7 +377,7 @@ final class ObjectWriter {
         }
         try {
             ArrayNode references = owners.references(planned.owners(), planned.to());
-            if (OwnerReferenceMapper.together(result.owners(), references).size()
+            if (OwnerReferenceMapper.merge(result.owners(), references).size()
                     > result.owners().size()) {
                 restoreOwners(result, references);
             }
@@ -396,14 +397,14 @@ final class ObjectWriter {
     }
 
     private void restoreOwners(Result result, ArrayNode references) {
-        Optional<ObjectNode> present = cluster.get(result.planned().to());
-        if (present.isPresent() && ClusterObjects.uid(present.get()).equals(result.uid())) {
+        Optional<ObjectNode> existing = cluster.get(result.planned().to());
+        if (existing.isPresent() && ClusterObjects.uid(existing.get()).equals(result.uid())) {
             // A controller may have adopted it in the meantime.
-            JsonNode has = present.get().path("metadata").path("ownerReferences");
+            JsonNode has = existing.get().path("metadata").path("ownerReferences");
             ObjectNode patch = ObjectJson.object();
             patch.withObject("/metadata")
                     .put("uid", result.uid())
-                    .set("ownerReferences", OwnerReferenceMapper.together(has, references));
+                    .set("ownerReferences", OwnerReferenceMapper.merge(has, references));
             cluster.merge(result.planned().to(), "", patch);
         }
     }
@@ -421,8 +422,8 @@ final class ObjectWriter {
             }
         }
         if (!managers.isEmpty()) {
-            String mapped =
-                    owners.mapped(new String(ObjectJson.write(managers), StandardCharsets.UTF_8), planned.owners());
+            String mapped = owners.replaceUids(
+                    new String(ObjectJson.write(managers), StandardCharsets.UTF_8), planned.owners());
             ObjectNode patch = ObjectJson.object();
             patch.withObject("/metadata").set("managedFields", ObjectJson.readAny(mapped));
             try {

@@ -19,24 +19,24 @@ import java.util.function.BiPredicate;
  */
 final class OwnerReferenceMapper {
 
-    private final Map<String, String> restored = new ConcurrentHashMap<>();
+    private final Map<String, String> restoredUids = new ConcurrentHashMap<>();
     private final Set<String> inRun;
-    private final BiPredicate<JsonNode, ObjectPath> isThere;
+    private final BiPredicate<JsonNode, ObjectPath> exists;
 
     /**
      * @param inRun the UIDs of all objects being restored
-     * @param isThere tests whether an object's original owner still exists in the cluster
+     * @param exists tests whether an object's original owner still exists in the cluster
      */
-    OwnerReferenceMapper(Set<String> inRun, BiPredicate<JsonNode, ObjectPath> isThere) {
+    OwnerReferenceMapper(Set<String> inRun, BiPredicate<JsonNode, ObjectPath> exists) {
         this.inRun = inRun;
-        this.isThere = isThere;
+        this.exists = exists;
     }
 
     /**
      * @param now the UID of the restored object
      */
     void put(String before, String now) {
-        restored.put(before, now);
+        restoredUids.put(before, now);
     }
 
     /** Returns whether one of the owners is a built-in workload that is also being restored. */
@@ -51,10 +51,10 @@ final class OwnerReferenceMapper {
         ArrayNode mapped = ObjectJson.object().arrayNode();
         for (JsonNode owner : owners) {
             String before = owner.path("uid").asText();
-            if (!inRun.contains(before) && !restored.containsKey(before) && isThere.test(owner, dependent)) {
-                restored.put(before, before);
+            if (!inRun.contains(before) && !restoredUids.containsKey(before) && exists.test(owner, dependent)) {
+                restoredUids.put(before, before);
             }
-            String now = restored.get(before);
+            String now = restoredUids.get(before);
             if (now != null) {
                 mapped.add(((ObjectNode) owner.deepCopy()).put("uid", now));
             }
@@ -63,10 +63,10 @@ final class OwnerReferenceMapper {
     }
 
     /** Merges the restored owner references into the existing ones. */
-    static ArrayNode together(JsonNode present, ArrayNode restored) {
+    static ArrayNode merge(JsonNode existing, ArrayNode restored) {
         ArrayNode all = ObjectJson.object().arrayNode();
         Set<String> uids = new HashSet<>();
-        present.forEach(owner -> {
+        existing.forEach(owner -> {
             all.add(owner);
             uids.add(owner.path("uid").asText());
         });
@@ -79,11 +79,11 @@ final class OwnerReferenceMapper {
     }
 
     /** Replaces owner UIDs in a string. Managed fields contain them in their keys. */
-    String mapped(String text, JsonNode owners) {
+    String replaceUids(String text, JsonNode owners) {
         String mapped = text;
         for (JsonNode owner : owners) {
             String before = owner.path("uid").asText();
-            mapped = mapped.replace(before, restored.getOrDefault(before, before));
+            mapped = mapped.replace(before, restoredUids.getOrDefault(before, before));
         }
         return mapped;
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param uid its UID in the backup
  * @param owners its owner references in the backup
  * @param detail the fields that differ, or the reason it is skipped
- * @param present the live object, or null; if the action is still to create, the live object is terminating
+ * @param live the live object, or null; if the action is still to create, the live object is terminating
  * @param migration what mappings and patches change in the object
  */
 record PlannedAction(
@@ -25,7 +25,7 @@ record PlannedAction(
         JsonNode owners,
         Action action,
         String detail,
-        @Nullable Present present,
+        @Nullable LiveObject live,
         Changes migration) {
 
     enum Action {
@@ -46,8 +46,8 @@ record PlannedAction(
         UNDECIDED
     }
 
-    PlannedAction with(Action other, String why) {
-        return new PlannedAction(entry, from, to, uid, owners, other, why, present, migration);
+    PlannedAction with(Action other, String reason) {
+        return new PlannedAction(entry, from, to, uid, owners, other, reason, live, migration);
     }
 
     /** Returns whether the object is restored into another namespace. */
@@ -66,5 +66,5 @@ record PlannedAction(
     }
 
     /** The live object of the same name. */
-    record Present(String uid, JsonNode owners) {}
+    record LiveObject(String uid, JsonNode owners) {}
 }

@@ -41,7 +41,7 @@ final class PostRestoreHooks {
 
     private final KubernetesClient client;
     private final RestoreHooks spec;
-    private final String home;
+    private final String homeNamespace;
     private final boolean dryRun;
     private final InstantSource clock;
     private final Consumer<Restore.Status> listener;
@@ -56,7 +56,7 @@ final class PostRestoreHooks {
             Consumer<Restore.Status> listener) {
         this.client = client;
         this.spec = Objects.requireNonNullElse(restore.getSpec().hooks(), new RestoreHooks(List.of(), 1, false));
-        this.home = Objects.requireNonNullElse(restore.getMetadata().getNamespace(), "default");
+        this.homeNamespace = Objects.requireNonNullElse(restore.getMetadata().getNamespace(), "default");
         this.dryRun = restore.getSpec().dryRun();
         this.clock = clock;
         this.listener = listener;
@@ -69,7 +69,7 @@ final class PostRestoreHooks {
         if (!restoreFilter.namespaces().isEmpty()) {
             // The admission policy has checked the user's permissions, including pods/exec, only in these.
             requireWithin(restoreFilter.namespaces().stream()
-                    .map(restoreFilter::mapped)
+                    .map(restoreFilter::targetNamespace)
                     .collect(Collectors.toSet()));
         }
     }
@@ -83,7 +83,7 @@ final class PostRestoreHooks {
         requireWithin(targets);
         AccessChecker access = new AccessChecker(client);
         for (Hook hook : spec.post()) {
-            String namespace = hook.namespaceOr(home);
+            String namespace = hook.namespaceOr(homeNamespace);
             if (!access.has(new ResourceAttributesBuilder()
                     .withNamespace(namespace)
                     .withVerb("create")
@@ -98,11 +98,11 @@ final class PostRestoreHooks {
 
     private void requireWithin(Set<String> targets) {
         for (Hook hook : spec.post()) {
-            if (!targets.contains(hook.namespaceOr(home))) {
+            if (!targets.contains(hook.namespaceOr(homeNamespace))) {
                 throw new BackupException(
                         "InvalidSpec",
                         "hook %s: nothing is restored into namespace %s; set the hook's namespace to one that is, after namespaceMapping"
-                                .formatted(hook.name(), hook.namespaceOr(home)));
+                                .formatted(hook.name(), hook.namespaceOr(homeNamespace)));
             }
         }
     }
@@ -122,7 +122,7 @@ final class PostRestoreHooks {
             return status(restored, "hooks not run");
         }
         for (Hook hook : spec.post()) {
-            failedData.apply(hook.namespaceOr(home)).ifPresent(path -> skip(hook, path + " was not restored"));
+            failedData.apply(hook.namespaceOr(homeNamespace)).ifPresent(path -> skip(hook, path + " was not restored"));
         }
         return runPending(restored);
     }
@@ -164,7 +164,7 @@ final class PostRestoreHooks {
     }
 
     private void run(Hook hook, Consumer<String> report) {
-        HookPods pods = new HookPods(client, hook, hook.namespaceOr(home), spec.waitForReady());
+        HookPods pods = new HookPods(client, hook, hook.namespaceOr(homeNamespace), spec.waitForReady());
         results.put(hook.name(), result(hook).in(Phase.Running, result(hook).message()));
         Instant deadline = clock.instant().plusSeconds(spec.waitTimeoutSeconds());
         while (result(hook).phase() == Phase.Running) {
@@ -184,7 +184,7 @@ final class PostRestoreHooks {
                                         .formatted(reason, spec.waitTimeoutSeconds()));
                     } else {
                         report.accept("hook %s is waiting: %s".formatted(hook.name(), reason));
-                        ClusterObjects.pause(POLL_MILLIS);
+                        ClusterObjects.sleep(POLL_MILLIS);
                     }
                 }
                 case Step.Fail(String reason) -> fail(hook, reason);

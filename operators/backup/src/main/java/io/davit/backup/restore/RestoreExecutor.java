@@ -22,13 +22,13 @@ import java.util.stream.Gatherers;
 /** Restores the planned objects step by step, concurrently within each step. */
 final class RestoreExecutor {
 
-    private static final int AT_ONCE = 16;
+    private static final int CONCURRENCY = 16;
 
     /**
      * Retry delays in milliseconds, for objects rejected by a webhook or extension API server that is itself being
      * restored.
      */
-    private static final List<Integer> LATER = List.of(500, 1_000, 2_000, 4_000, 8_000);
+    private static final List<Integer> RETRY_DELAYS_MILLIS = List.of(500, 1_000, 2_000, 4_000, 8_000);
 
     private final List<PlannedAction> planned;
     private final ClusterObjects cluster;
@@ -39,12 +39,12 @@ final class RestoreExecutor {
     private final boolean dryRun;
 
     /** Returns the reason an object must not be written, if any. */
-    private final Function<PlannedAction, Optional<String>> obstacles;
+    private final Function<PlannedAction, Optional<String>> blockers;
 
     /**
      * Resources, and groups written as {@code *.example.com}, that become available once other objects are restored.
      */
-    private final Set<String> coming = new HashSet<>();
+    private final Set<String> pendingResources = new HashSet<>();
 
     private final Set<String> newNamespaces = new HashSet<>();
     private final List<Result> results = new ArrayList<>();
@@ -56,8 +56,8 @@ final class RestoreExecutor {
             RestoreProgress restoreProgress,
             RestoreTransfer transfer,
             boolean dryRun,
-            Function<PlannedAction, Optional<String>> obstacles) {
-        this.obstacles = obstacles;
+            Function<PlannedAction, Optional<String>> blockers) {
+        this.blockers = blockers;
         this.planned = planned;
         this.cluster = cluster;
         this.writer = writer;
@@ -68,9 +68,9 @@ final class RestoreExecutor {
         for (PlannedAction each : planned) {
             switch (each.to().resource()) {
                 case "customresourcedefinitions.apiextensions.k8s.io" ->
-                    coming.add(each.to().name());
+                    pendingResources.add(each.to().name());
                 case "apiservices.apiregistration.k8s.io" ->
-                    coming.add(each.to().name().replaceFirst("^[^.]+", "*"));
+                    pendingResources.add(each.to().name().replaceFirst("^[^.]+", "*"));
                 default -> {
                     // defines no resources
                 }
@@ -87,14 +87,14 @@ final class RestoreExecutor {
                         each -> RestoreOrder.of(each.from().resource()), TreeMap::new, Collectors.toList()));
         steps.putIfAbsent(RestoreOrder.NAMESPACES, List.of());
         steps.putIfAbsent(RestoreOrder.BEFORE_PODS, List.of());
-        List<PlannedAction> later = new ArrayList<>();
+        List<PlannedAction> postponed = new ArrayList<>();
         steps.forEach((step, objects) -> {
             if (!objects.isEmpty()) {
-                restoreProgress.begin("restoring " + objects.getFirst().to().resource());
+                restoreProgress.beginStep("restoring " + objects.getFirst().to().resource());
             }
-            later.addAll(restore(objects, !dryRun));
+            postponed.addAll(restore(objects, !dryRun));
             switch (step) {
-                case RestoreOrder.DEFINITIONS -> awaitDefinitions(objects);
+                case RestoreOrder.CRDS -> awaitDefinitions(objects);
                 case RestoreOrder.NAMESPACES -> addNamespaces();
                 case RestoreOrder.BEFORE_PODS -> files.run();
                 default -> {
@@ -102,7 +102,7 @@ final class RestoreExecutor {
                 }
             }
         });
-        again(later);
+        retry(postponed);
         if (!dryRun) {
             finish();
         }
@@ -111,18 +111,21 @@ final class RestoreExecutor {
     /**
      * @return the objects to retry later
      */
-    private List<PlannedAction> restore(List<PlannedAction> objects, boolean later) {
+    private List<PlannedAction> restore(List<PlannedAction> objects, boolean canPostpone) {
         List<PlannedAction> postponed = new ArrayList<>();
         Queue<PlannedAction> reassigned = new ConcurrentLinkedQueue<>();
         List<Result> all = new ArrayList<>(objects.stream()
-                .gather(Gatherers.mapConcurrent(AT_ONCE, object -> restoreOrDefer(object, reassigned)))
+                .gather(Gatherers.mapConcurrent(CONCURRENCY, object -> restoreOrDefer(object, reassigned)))
                 .flatMap(Optional::stream)
                 .toList());
         reassigned.stream()
-                .gather(Gatherers.mapConcurrent(AT_ONCE, service -> Disruptions.retry(() -> restore(service, true))))
+                .gather(Gatherers.mapConcurrent(
+                        CONCURRENCY, service -> Disruptions.retry(() -> restore(service, true))))
                 .forEach(all::add);
         for (Result result : all) {
-            if (later && result.again() && mayCome(result.planned().to())) {
+            if (canPostpone
+                    && result.retriable()
+                    && mayBecomeServed(result.planned().to())) {
                 postponed.add(result.planned());
             } else {
                 results.add(result);
@@ -132,10 +135,10 @@ final class RestoreExecutor {
         return postponed;
     }
 
-    private boolean mayCome(ObjectPath object) {
+    private boolean mayBecomeServed(ObjectPath object) {
         return cluster.serves(object.resource())
-                || coming.contains(object.resource())
-                || coming.contains("*." + object.group());
+                || pendingResources.contains(object.resource())
+                || pendingResources.contains("*." + object.group());
     }
 
     private Optional<Result> restoreOrDefer(PlannedAction object, Queue<PlannedAction> deferred) {
@@ -149,14 +152,14 @@ final class RestoreExecutor {
     }
 
     private Result restore(PlannedAction object, boolean reassign) {
-        Optional<String> obstacle = obstacles.apply(object);
-        if (obstacle.isPresent()) {
-            return Result.without(object, Outcome.Failed, obstacle.get(), false);
+        Optional<String> blocker = blockers.apply(object);
+        if (blocker.isPresent()) {
+            return Result.without(object, Outcome.Failed, blocker.get(), false);
         }
         if (dryRun) {
-            boolean known = cluster.serves(object.to().resource())
+            boolean isServed = cluster.serves(object.to().resource())
                     && !newNamespaces.contains(String.valueOf(object.to().namespace()));
-            if (object.action() == Action.CREATE && (!known || object.present() != null)) {
+            if (object.action() == Action.CREATE && (!isServed || object.live() != null)) {
                 return Result.without(object, Outcome.Created, "", false);
             }
             if (object.action() == Action.RECREATE) {
@@ -166,13 +169,13 @@ final class RestoreExecutor {
         return InFlightBytes.with(object.entry(), () -> writer.restore(object, reassign));
     }
 
-    private void again(List<PlannedAction> postponed) {
+    private void retry(List<PlannedAction> postponed) {
         List<PlannedAction> left = postponed;
-        for (int i = 0; i < LATER.size() && !left.isEmpty(); i++) {
-            restoreProgress.begin("retrying %d objects".formatted(left.size()));
-            ClusterObjects.pause(LATER.get(i));
+        for (int i = 0; i < RETRY_DELAYS_MILLIS.size() && !left.isEmpty(); i++) {
+            restoreProgress.beginStep("retrying %d objects".formatted(left.size()));
+            ClusterObjects.sleep(RETRY_DELAYS_MILLIS.get(i));
             cluster.discover();
-            left = restore(left, i < LATER.size() - 1);
+            left = restore(left, i < RETRY_DELAYS_MILLIS.size() - 1);
         }
     }
 
@@ -216,11 +219,11 @@ final class RestoreExecutor {
     }
 
     private void finish() {
-        restoreProgress.begin("restoring owner references and managed fields");
+        restoreProgress.beginStep("restoring owner references and managed fields");
         results.stream()
                 .filter(result -> !result.uid().isEmpty())
                 .gather(Gatherers.mapConcurrent(
-                        AT_ONCE,
+                        CONCURRENCY,
                         result -> InFlightBytes.with(
                                 result.planned().entry(), () -> Disruptions.retry(() -> writer.finish(result)))))
                 .flatMap(Optional::stream)

@@ -28,12 +28,12 @@ record RestoreFilter(
         Map<String, String> mapping,
         @Nullable LabelSelector selector,
         ResourceFilter names,
-        ConflictPolicy usual,
+        ConflictPolicy defaultPolicy,
         Map<String, ConflictPolicy> policies,
         Set<String> statusOf) {
 
     private static final String NAMESPACES = "namespaces";
-    private static final String OWN_GROUP = "davit.io";
+    private static final String DAVIT_GROUP = "davit.io";
     private static final Set<String> NEVER_DELETED = Set.of(
             NAMESPACES,
             "persistentvolumes",
@@ -64,12 +64,12 @@ record RestoreFilter(
      * <p>Backups and similar resources are excluded if namespaces are specified, because the admission policies would
      * check the operator's permissions instead of the user's.
      */
-    boolean wants(ObjectPath object) {
+    boolean includes(ObjectPath object) {
         return names.contain(object.resource())
                 && (objects.isEmpty() || objects.contains(object.toString()))
                 && (namespaces.isEmpty()
                         || (namespaces.contains(namespaceOf(object))
-                                && !object.group().equals(OWN_GROUP)));
+                                && !object.group().equals(DAVIT_GROUP)));
     }
 
     /**
@@ -77,7 +77,7 @@ record RestoreFilter(
      *
      * @param restored the display names of all objects being restored
      */
-    boolean wants(DataPath data, Set<String> restored) {
+    boolean includes(DataPath data, Set<String> restored) {
         boolean ofClaim = data.kind().equals(DataPath.VOLUMES)
                 && restored.contains("persistentvolumeclaims/" + data.namespace() + "/" + data.name());
         return names.contain(data.kind())
@@ -86,7 +86,7 @@ record RestoreFilter(
                 && (selector == null || ofClaim);
     }
 
-    boolean wantsLabels(JsonNode object) {
+    boolean matchesLabels(JsonNode object) {
         Map<String, String> labels = new HashMap<>();
         object.path("metadata")
                 .path("labels")
@@ -105,11 +105,11 @@ record RestoreFilter(
     /** Returns the path that an object is restored to. */
     ObjectPath target(ObjectPath object) {
         return object.resource().equals(NAMESPACES)
-                ? object.named(mapped(object.name()))
-                : object.namespace() == null ? object : object.in(mapped(object.namespace()));
+                ? object.withName(targetNamespace(object.name()))
+                : object.namespace() == null ? object : object.in(targetNamespace(object.namespace()));
     }
 
-    String mapped(String namespace) {
+    String targetNamespace(String namespace) {
         return mapping.getOrDefault(namespace, namespace);
     }
 
@@ -128,7 +128,7 @@ record RestoreFilter(
      * @param resource such as {@code deployments.apps}
      */
     ConflictPolicy policyOfObject(String resource) {
-        ConflictPolicy policy = policies.getOrDefault(resource, usual);
+        ConflictPolicy policy = policies.getOrDefault(resource, defaultPolicy);
         return policy == ConflictPolicy.Recreate && NEVER_DELETED.contains(resource) ? ConflictPolicy.Update : policy;
     }
 }

@@ -14,7 +14,7 @@ import java.util.Set;
  */
 final class RestoreOrder {
 
-    static final int DEFINITIONS = 0;
+    static final int CRDS = 0;
     static final int NAMESPACES = 1;
 
     /**
@@ -71,12 +71,12 @@ final class RestoreOrder {
 
     private static final int CUSTOM = 17;
 
-    private static final Map<String, Integer> NAMED = new HashMap<>();
+    private static final Map<String, Integer> STEP_BY_RESOURCE = new HashMap<>();
 
     static {
         for (int step = 0; step < STEPS.size(); step++) {
             for (String resource : STEPS.get(step)) {
-                NAMED.put(resource, step);
+                STEP_BY_RESOURCE.put(resource, step);
             }
         }
     }
@@ -85,6 +85,6 @@ final class RestoreOrder {
 
     /** @param resource such as {@code deployments.apps} */
     static int of(String resource) {
-        return NAMED.getOrDefault(resource, ExtensionResources.isExtension(resource) ? CUSTOM : BEFORE_PODS);
+        return STEP_BY_RESOURCE.getOrDefault(resource, ExtensionResources.isExtension(resource) ? CUSTOM : BEFORE_PODS);
     }
 }

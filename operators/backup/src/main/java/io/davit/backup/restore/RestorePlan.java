@@ -8,7 +8,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.migration.Migration;
 import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.backup.restore.PlannedAction.Changes;
-import io.davit.backup.restore.PlannedAction.Present;
+import io.davit.backup.restore.PlannedAction.LiveObject;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.locations.BackupException;
 import io.davit.repository.crypto.Spool;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Compares a run with the cluster and plans an action for each object. */
 final class RestorePlan {
 
-    private static final int AT_ONCE = 8;
+    private static final int CONCURRENCY = 8;
     private static final String NAMESPACES = "namespaces";
     private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
     private static final Set<String> NEEDED_BY_OTHERS = Set.of(NAMESPACES, DEFINITIONS);
@@ -47,66 +47,67 @@ final class RestorePlan {
     }
 
     /**
-     * @param needed whether the object is only a dependency of others, and so is restored only if missing
+     * @param dependencyOnly whether the object is only a dependency of others, and so is restored only if missing
      */
-    private record Wanted(Entry entry, ObjectPath from, boolean needed) {}
+    private record Candidate(Entry entry, ObjectPath from, boolean dependencyOnly) {}
 
     List<PlannedAction> all(RunReader run) {
-        List<Wanted> others = new ArrayList<>();
-        List<Wanted> foundations = new ArrayList<>();
+        List<Candidate> others = new ArrayList<>();
+        List<Candidate> foundations = new ArrayList<>();
         try (var entries = run.entries()) {
             entries.forEach(entry -> ObjectPath.parse(entry.path()).ifPresent(path -> {
                 boolean foundation = NEEDED_BY_OTHERS.contains(path.resource());
-                boolean own = restoreFilter.wants(path);
-                if (own || foundation) {
-                    (foundation ? foundations : others).add(new Wanted(entry, path, !own));
+                boolean included = restoreFilter.includes(path);
+                if (included || foundation) {
+                    (foundation ? foundations : others).add(new Candidate(entry, path, !included));
                 }
             }));
         }
-        List<PlannedAction> planned = new ArrayList<>(look(others));
-        Set<String> needed = new HashSet<>();
+        List<PlannedAction> planned = new ArrayList<>(planAgainstCluster(others));
+        Set<String> required = new HashSet<>();
         for (PlannedAction each : planned) {
             if (restoreFilter.namespaces().isEmpty()) {
                 // Permission to restore a namespace must not allow creating CRDs, which affect all namespaces.
-                needed.add(DEFINITIONS + "/" + each.from().resource());
+                required.add(DEFINITIONS + "/" + each.from().resource());
             }
             if (each.from().namespace() != null) {
-                needed.add(NAMESPACES + "/" + each.from().namespace());
+                required.add(NAMESPACES + "/" + each.from().namespace());
             }
         }
-        planned.addAll(look(foundations.stream()
+        planned.addAll(planAgainstCluster(foundations.stream()
                 .map(this::byLabels)
-                .filter(each -> !each.needed() || needed.contains(each.from().toString()))
+                .filter(each ->
+                        !each.dependencyOnly() || required.contains(each.from().toString()))
                 .toList()));
         return planned;
     }
 
     /** Treats a Namespace or CRD that does not match the selector as only a dependency. */
-    private Wanted byLabels(Wanted foundation) {
-        return foundation.needed()
+    private Candidate byLabels(Candidate foundation) {
+        return foundation.dependencyOnly()
                         || restoreFilter.selector() == null
-                        || restoreFilter.wantsLabels(objectPreparer.original(foundation.entry()))
+                        || restoreFilter.matchesLabels(objectPreparer.original(foundation.entry()))
                 ? foundation
-                : new Wanted(foundation.entry(), foundation.from(), true);
+                : new Candidate(foundation.entry(), foundation.from(), true);
     }
 
     /** Plans the objects with one list request per resource and namespace. */
-    private List<PlannedAction> look(List<Wanted> wanted) {
-        Collection<List<Wanted>> groups = wanted.stream()
+    private List<PlannedAction> planAgainstCluster(List<Candidate> candidates) {
+        Collection<List<Candidate>> groups = candidates.stream()
                 .collect(Collectors.groupingBy(
                         each -> restoreFilter.target(each.from()).listUrl(), LinkedHashMap::new, Collectors.toList()))
                 .values();
         try (Spool spool = new Spool()) {
             return groups.stream()
-                    .gather(Gatherers.mapConcurrent(AT_ONCE, group -> group(group, spool)))
+                    .gather(Gatherers.mapConcurrent(CONCURRENCY, group -> group(group, spool)))
                     .flatMap(List::stream)
                     .toList();
         }
     }
 
     /** Plans a group, holding one of its objects in memory at a time. */
-    private List<PlannedAction> group(List<Wanted> group, Spool spool) {
-        Map<String, List<Wanted>> unseen = group.stream()
+    private List<PlannedAction> group(List<Candidate> group, Spool spool) {
+        Map<String, List<Candidate>> unseen = group.stream()
                 .collect(Collectors.groupingBy(
                         each -> restoreFilter.target(each.from()).name(), LinkedHashMap::new, Collectors.toList()));
         List<PlannedAction> planned = new ArrayList<>();
@@ -114,7 +115,7 @@ final class RestorePlan {
         boolean listed = true;
         try {
             cluster.list(any, spool, (path, json) -> {
-                for (Wanted each : Objects.requireNonNullElse(unseen.remove(path.name()), List.<Wanted>of())) {
+                for (Candidate each : Objects.requireNonNullElse(unseen.remove(path.name()), List.<Candidate>of())) {
                     plan(each, json).ifPresent(planned::add);
                 }
             });
@@ -136,70 +137,73 @@ final class RestorePlan {
     /** Plans an object whose resource was unavailable earlier. */
     PlannedAction decide(PlannedAction undecided) {
         return decide(
-                new Wanted(undecided.entry(), undecided.from(), false),
+                new Candidate(undecided.entry(), undecided.from(), false),
                 objectPreparer.original(undecided.entry()),
                 cluster.getIfAvailable(undecided.to()).orElse(null));
     }
 
-    private Optional<PlannedAction> plan(Wanted wanted, byte @Nullable [] present) {
+    private Optional<PlannedAction> plan(Candidate candidate, byte @Nullable [] existing) {
         return InFlightBytes.with(
-                wanted.entry(),
-                () -> Optional.of(objectPreparer.original(wanted.entry()))
-                        .filter(copy -> wanted.needed() || restoreFilter.wantsLabels(copy))
+                candidate.entry(),
+                () -> Optional.of(objectPreparer.original(candidate.entry()))
+                        .filter(copy -> candidate.dependencyOnly() || restoreFilter.matchesLabels(copy))
                         .map(copy -> decide(
-                                wanted,
+                                candidate,
                                 copy,
-                                present == null
+                                existing == null
                                         ? null
-                                        : ObjectJson.read(wanted.from().toString(), present))));
+                                        : ObjectJson.read(candidate.from().toString(), existing))));
     }
 
-    private PlannedAction decide(Wanted wanted, ObjectNode original, @Nullable ObjectNode present) {
-        ObjectPath from = wanted.from();
-        String why =
-                ClusterOwnedObjects.why(from, original).orElseGet(() -> FinishedObjects.why(from.resource(), original));
-        if (!why.isEmpty()) {
-            return creation(wanted, original, present, Changes.NONE).with(Action.LEAVE_OUT, why);
+    private PlannedAction decide(Candidate candidate, ObjectNode original, @Nullable ObjectNode existing) {
+        ObjectPath from = candidate.from();
+        String reason = ClusterOwnedObjects.skipReason(from, original)
+                .orElseGet(() -> FinishedObjects.skipReason(from.resource(), original));
+        if (!reason.isEmpty()) {
+            return creation(candidate, original, existing, Changes.NONE).with(Action.LEAVE_OUT, reason);
         }
         Migration.Result migrated;
         try {
             migrated = objectPreparer.migrate(from, original);
         } catch (BackupException e) {
-            return creation(wanted, original, present, Changes.NONE).with(Action.FAIL, String.valueOf(e.getMessage()));
+            return creation(candidate, original, existing, Changes.NONE)
+                    .with(Action.FAIL, String.valueOf(e.getMessage()));
         }
         ObjectNode copy = migrated.object();
-        PlannedAction planned = creation(wanted, copy, present, objectPreparer.changes(from, original, migrated));
-        if (present == null || present.path("metadata").has("deletionTimestamp")) {
+        PlannedAction planned = creation(candidate, copy, existing, objectPreparer.changes(from, original, migrated));
+        if (existing == null || existing.path("metadata").has("deletionTimestamp")) {
             return planned;
         }
-        ConflictPolicy policy = wanted.needed() ? ConflictPolicy.Skip : restoreFilter.policyOfObject(from.resource());
-        List<String> differences = new ArrayList<>(objectPreparer.differences(from, copy, present));
-        if (!differences.isEmpty() && migrated.patched() && objectPreparer.matchesWithDefaults(planned, present)) {
+        ConflictPolicy policy =
+                candidate.dependencyOnly() ? ConflictPolicy.Skip : restoreFilter.policyOfObject(from.resource());
+        List<String> differences = new ArrayList<>(objectPreparer.differences(from, copy, existing));
+        if (!differences.isEmpty() && migrated.patched() && objectPreparer.matchesWithDefaults(planned, existing)) {
             differences.clear();
         }
         // Not a conflict under Fail: an interrupted restore may have had to change the addresses.
         if (from.resource().equals("services") && policy != ConflictPolicy.Fail) {
-            differences.addAll(ServiceAddresses.changedPorts(copy, present));
+            differences.addAll(ServiceAddresses.changedPorts(copy, existing));
         }
         return planned.with(action(true, differences.isEmpty(), policy), String.join(", ", differences));
     }
 
-    private PlannedAction creation(Wanted wanted, ObjectNode copy, @Nullable ObjectNode present, Changes migration) {
-        Present found = present == null
+    private PlannedAction creation(
+            Candidate candidate, ObjectNode copy, @Nullable ObjectNode existing, Changes migration) {
+        LiveObject present = existing == null
                 ? null
-                : new Present(
-                        ClusterObjects.uid(present),
-                        present.path("metadata").path("ownerReferences").deepCopy());
+                : new LiveObject(
+                        ClusterObjects.uid(existing),
+                        existing.path("metadata").path("ownerReferences").deepCopy());
         JsonNode owners = copy.path("metadata").path("ownerReferences").deepCopy();
         return new PlannedAction(
-                wanted.entry(),
-                wanted.from(),
-                restoreFilter.target(wanted.from()),
+                candidate.entry(),
+                candidate.from(),
+                restoreFilter.target(candidate.from()),
                 ClusterObjects.uid(copy),
                 owners,
                 Action.CREATE,
                 "",
-                found,
+                present,
                 migration);
     }
 

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Counts the outcomes of a restore and reports progress periodically. */
 final class RestoreProgress {
 
-    static final int MOST = 100;
-    private static final long PAUSE = Duration.ofSeconds(1).toNanos();
+    static final int MAX_LISTED = 100;
+    private static final long REPORT_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final String run;
     private long total;
@@ -33,7 +33,7 @@ final class RestoreProgress {
     private boolean moreWarnings;
     private @Nullable Transfer transfer;
     private String progress = "";
-    private long told = System.nanoTime();
+    private long lastReportTime = System.nanoTime();
 
     /** The outcome for an object, in descending order of importance. */
     enum Outcome {
@@ -58,18 +58,18 @@ final class RestoreProgress {
         this.listener = listener;
     }
 
-    synchronized void begin(String step) {
+    synchronized void beginStep(String step) {
         progress = step;
-        tell();
+        report();
     }
 
-    synchronized void transferred(Transfer current) {
+    synchronized void recordTransfer(Transfer current) {
         transfer = current;
-        tell();
+        report();
     }
 
     synchronized void warn(String warning) {
-        if (warnings.size() < MOST) {
+        if (warnings.size() < MAX_LISTED) {
             warnings.add(warning);
         } else {
             moreWarnings |= !warnings.contains(warning);
@@ -120,8 +120,8 @@ final class RestoreProgress {
         if ((outcome != Outcome.Kept || !detail.isEmpty()) && same.size() < listed) {
             same.add(change);
         }
-        if (System.nanoTime() - told > PAUSE) {
-            tell();
+        if (System.nanoTime() - lastReportTime > REPORT_INTERVAL_NANOS) {
+            report();
         }
     }
 
@@ -133,18 +133,18 @@ final class RestoreProgress {
         return (outcome == Outcome.Omitted || outcome == Outcome.Kept ? Outcome.Skipped : outcome).name();
     }
 
-    private void tell() {
-        told = System.nanoTime();
+    private void report() {
+        lastReportTime = System.nanoTime();
         listener.accept(status());
     }
 
-    private long count(Outcome... which) {
-        return sum(counts, which);
+    private long count(Outcome... outcomes) {
+        return sum(counts, outcomes);
     }
 
-    private static long sum(Map<Outcome, Long> counts, Outcome... which) {
+    private static long sum(Map<Outcome, Long> counts, Outcome... outcomes) {
         long sum = 0;
-        for (Outcome each : which) {
+        for (Outcome each : outcomes) {
             sum += counts.getOrDefault(each, 0L);
         }
         return sum;
@@ -174,14 +174,14 @@ final class RestoreProgress {
      * Returns the final status. An object that already matched the backup counts as restored; one that is never
      * restored is not counted.
      */
-    synchronized Restore.Status end(boolean dryRun) {
+    synchronized Restore.Status finish(boolean dryRun) {
         List<String> parts = new ArrayList<>();
         long restored = sum(objects, Outcome.Created, Outcome.Updated, Outcome.Recreated, Outcome.Kept);
         parts.add("%s %d of %d objects"
                 .formatted(dryRun ? "would restore" : "restored", restored, total - count(Outcome.Omitted)));
-        BiConsumer<Long, String> part = (count, what) -> {
+        BiConsumer<Long, String> part = (count, description) -> {
             if (count > 0) {
-                parts.add(count + " " + what);
+                parts.add(count + " " + description);
             }
         };
         part.accept(count(Outcome.Kept), "of them unchanged");

@@ -31,8 +31,8 @@ final class ServerPopulatedFields {
     private static final String LABELS = "labels";
     private static final String TOKEN = "kubernetes.io/service-account-token";
 
-    private static final Set<String> OF_DELETION = Set.of("foregroundDeletion", "orphan");
-    private static final List<String> OF_CLAIMS = List.of(
+    private static final Set<String> DELETION_FINALIZERS = Set.of("foregroundDeletion", "orphan");
+    private static final List<String> PVC_ANNOTATIONS = List.of(
             AWAITS_FILES,
             RESTORED_BY,
             RESTORED_ON,
@@ -41,7 +41,7 @@ final class ServerPopulatedFields {
             "volume.kubernetes.io/selected-node",
             "volume.kubernetes.io/storage-provisioner",
             "volume.beta.kubernetes.io/storage-provisioner");
-    private static final List<String> OF_JOBS = List.of("controller-uid", "batch.kubernetes.io/controller-uid");
+    private static final List<String> JOB_LABELS = List.of("controller-uid", "batch.kubernetes.io/controller-uid");
 
     private ServerPopulatedFields() {}
 
@@ -51,7 +51,7 @@ final class ServerPopulatedFields {
             metadata.remove(ObjectJson.BOOKKEEPING);
             metadata.remove("ownerReferences");
             if (metadata.path("finalizers") instanceof ArrayNode finalizers) {
-                removeIf(finalizers, finalizer -> OF_DELETION.contains(finalizer.asText()));
+                removeIf(finalizers, finalizer -> DELETION_FINALIZERS.contains(finalizer.asText()));
                 removeIfEmpty(metadata, "finalizers");
             }
         }
@@ -71,10 +71,10 @@ final class ServerPopulatedFields {
             case "services" -> removeAddresses(spec);
             case "persistentvolumeclaims" -> {
                 spec.remove(List.of("volumeName", "dataSource", "dataSourceRef"));
-                remove(object, ANNOTATIONS, OF_CLAIMS);
+                remove(object, ANNOTATIONS, PVC_ANNOTATIONS);
             }
             case "persistentvolumes" -> {
-                remove(object, ANNOTATIONS, OF_CLAIMS);
+                remove(object, ANNOTATIONS, PVC_ANNOTATIONS);
                 if (spec.path("claimRef") instanceof ObjectNode claim) {
                     claim.remove(List.of("uid", "resourceVersion"));
                 }
@@ -83,7 +83,7 @@ final class ServerPopulatedFields {
                 if (!spec.path("manualSelector").asBoolean()) {
                     spec.remove("selector");
                     if (spec.path("template") instanceof ObjectNode template) {
-                        remove(template, LABELS, OF_JOBS);
+                        remove(template, LABELS, JOB_LABELS);
                     }
                 }
             }
@@ -134,7 +134,7 @@ final class ServerPopulatedFields {
     /** Copies the annotations that record a live PVC's binding and the state of its data. */
     static void keepClaimAnnotations(JsonNode live, ObjectNode claim) {
         JsonNode annotations = live.path(METADATA).path(ANNOTATIONS);
-        OF_CLAIMS.stream()
+        PVC_ANNOTATIONS.stream()
                 .filter(annotations::has)
                 .forEach(key -> claim.withObject("/metadata/annotations").set(key, annotations.get(key)));
     }

@@ -68,27 +68,27 @@ final class ServiceAddresses {
                     .valueStream()
                     .filter(other -> other.path("port").equals(port.path("port"))
                             && other.path("protocol").equals(port.path("protocol")))
-                    .forEach(other -> changed(NODE_PORT, port, other).ifPresent(changes::add));
+                    .forEach(other -> describeChange(NODE_PORT, port, other).ifPresent(changes::add));
         }
-        changed(HEALTH_CHECK, backup.path("spec"), service.path("spec")).ifPresent(changes::add);
+        describeChange(HEALTH_CHECK, backup.path("spec"), service.path("spec")).ifPresent(changes::add);
         return changes;
     }
 
     /** Describes the cluster IP and IP families if they differ from the backup. */
     static List<String> changedIps(JsonNode backup, JsonNode service) {
         List<String> changes = new ArrayList<>();
-        changed(CLUSTER_IP, backup.path("spec"), service.path("spec")).ifPresent(changes::add);
-        changed("ipFamilies", backup.path("spec"), service.path("spec")).ifPresent(changes::add);
+        describeChange(CLUSTER_IP, backup.path("spec"), service.path("spec")).ifPresent(changes::add);
+        describeChange("ipFamilies", backup.path("spec"), service.path("spec")).ifPresent(changes::add);
         return changes;
     }
 
-    private static Optional<String> changed(String field, JsonNode before, JsonNode now) {
+    private static Optional<String> describeChange(String field, JsonNode before, JsonNode now) {
         return before.has(field) && !before.get(field).equals(now.get(field))
-                ? Optional.of("%s (%s, was %s)".formatted(field, shown(now.path(field)), shown(before.get(field))))
+                ? Optional.of("%s (%s, was %s)".formatted(field, format(now.path(field)), format(before.get(field))))
                 : Optional.empty();
     }
 
-    private static String shown(JsonNode value) {
+    private static String format(JsonNode value) {
         return value.isArray() ? value.toString() : value.asText("unassigned");
     }
 }

@@ -82,12 +82,15 @@ public final class SnapshotRestorer {
 
     /** Returns whether this cluster took the snapshot in this namespace. The record is untrusted. */
     boolean isRegistered(JsonNode record, String namespace) {
-        JsonNode known = original(record);
+        JsonNode originalSnapshot = original(record);
         String handle = record.path("handle").asText();
         return !handle.isEmpty()
-                && known.at("/status/snapshotHandle").asText().equals(handle)
-                && known.at("/spec/driver").equals(record.path("driver"))
-                && known.at("/spec/volumeSnapshotRef/namespace").asText().equals(namespace);
+                && originalSnapshot.at("/status/snapshotHandle").asText().equals(handle)
+                && originalSnapshot.at("/spec/driver").equals(record.path("driver"))
+                && originalSnapshot
+                        .at("/spec/volumeSnapshotRef/namespace")
+                        .asText()
+                        .equals(namespace);
     }
 
     /** Creates the VolumeSnapshot that the PVC references, and waits until the driver confirms that it has the data. */
@@ -96,7 +99,7 @@ public final class SnapshotRestorer {
         String name = claim.getSpec().getDataSource().getName();
         ObjectPath snapshot = VolumeSnapshots.snapshot(namespace, name);
         ObjectPath content = VolumeSnapshots.content(name);
-        ObjectNode known = labelled("VolumeSnapshotContent", content);
+        ObjectNode known = newLabeledObject("VolumeSnapshotContent", content);
         ObjectNode spec = known.withObject("/spec");
         spec.put("deletionPolicy", "Retain").put("driver", record.path("driver").asText());
         spec.put("volumeSnapshotClassName", record.path("class").asText());
@@ -106,12 +109,12 @@ public final class SnapshotRestorer {
         spec.putObject("source").put("snapshotHandle", record.path("handle").asText());
         spec.putObject("volumeSnapshotRef").put("namespace", namespace).put("name", snapshot.name());
         create(content, known);
-        ObjectNode wanted = labelled("VolumeSnapshot", snapshot);
-        wanted.withObject("/spec")
+        ObjectNode desired = newLabeledObject("VolumeSnapshot", snapshot);
+        desired.withObject("/spec")
                 .put("volumeSnapshotClassName", record.path("class").asText())
                 .putObject("source")
                 .put("volumeSnapshotContentName", content.name());
-        create(snapshot, wanted);
+        create(snapshot, desired);
         awaitReady(snapshot, content);
     }
 
@@ -133,7 +136,7 @@ public final class SnapshotRestorer {
                         "its snapshot is not available in the storage system: %s is not ready: %s"
                                 .formatted(snapshot, error.isEmpty() ? "see the CSI driver's log" : error));
             }
-            ClusterObjects.pause(500);
+            ClusterObjects.sleep(500);
         }
     }
 
@@ -149,7 +152,7 @@ public final class SnapshotRestorer {
                         "PVC %s/%s is still pending, and the cluster that took its snapshot may delete that: start a pod that mounts the PVC"
                                 .formatted(namespace, claim));
             }
-            ClusterObjects.pause(500);
+            ClusterObjects.sleep(500);
         }
     }
 
@@ -168,7 +171,7 @@ public final class SnapshotRestorer {
         }
     }
 
-    private static ObjectNode labelled(String kind, ObjectPath path) {
+    private static ObjectNode newLabeledObject(String kind, ObjectPath path) {
         ObjectNode object = ObjectJson.object();
         object.put("apiVersion", VolumeSnapshots.API_VERSION).put("kind", kind);
         object.withObject("/metadata")

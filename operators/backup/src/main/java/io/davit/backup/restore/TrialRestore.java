@@ -34,9 +34,9 @@ public final class TrialRestore {
     private static final String NAMESPACES = "namespaces";
     private static final String CRDS = "customresourcedefinitions.apiextensions.k8s.io";
     private static final String OWNERS = "ownerReferences";
-    private static final int AT_ONCE = 8;
-    private static final int WINDOW = 1_000;
-    private static final int TRIES = 3;
+    private static final int CONCURRENCY = 8;
+    private static final int WINDOW_SIZE = 1_000;
+    private static final int MAX_ATTEMPTS = 3;
     private static final int MAX_CAUSE = 400;
 
     private final RunReader run;
@@ -72,13 +72,13 @@ public final class TrialRestore {
         prepare(failures);
         try (Stream<Item> items = items()) {
             items.filter(item -> !item.resource().equals(NAMESPACES) && !skipped.contains(item.resource()))
-                    .gather(Gatherers.windowFixed(WINDOW))
+                    .gather(Gatherers.windowFixed(WINDOW_SIZE))
                     .forEach(window -> window.stream()
                             .collect(Collectors.groupingBy(Item::resource, LinkedHashMap::new, Collectors.toList()))
                             .forEach((name, objects) -> {
                                 serve(name);
                                 objects.stream()
-                                        .gather(Gatherers.mapConcurrent(AT_ONCE, item -> check(dryRun, item)))
+                                        .gather(Gatherers.mapConcurrent(CONCURRENCY, item -> check(dryRun, item)))
                                         .flatMap(Optional::stream)
                                         .forEach(failures);
                             }));
@@ -93,12 +93,12 @@ public final class TrialRestore {
 
     /** Finds the CRDs, and creates all namespaces that objects need. */
     private void prepare(Consumer<Unrestorable> failures) {
-        Set<String> needed = new HashSet<>();
+        Set<String> required = new HashSet<>();
         Set<String> created = new HashSet<>();
         try (Stream<Item> items = items()) {
             items.forEach(item -> {
                 if (item.path().namespace() != null) {
-                    needed.add(item.path().namespace());
+                    required.add(item.path().namespace());
                 } else if (item.resource().equals(CRDS)) {
                     crds.put(item.path().name(), item);
                 } else if (item.resource().equals(NAMESPACES)) {
@@ -108,8 +108,8 @@ public final class TrialRestore {
                 }
             });
         }
-        needed.removeAll(created);
-        for (String name : needed) {
+        required.removeAll(created);
+        for (String name : required) {
             ObjectPath path = new ObjectPath("", "v1", NAMESPACES, null, name);
             if (stored.get(path).isEmpty()) {
                 stored.create(path, RestorePlan.namespace(name));
@@ -145,19 +145,19 @@ public final class TrialRestore {
     }
 
     private Optional<String> cause(ClusterObjects server, Item item) {
-        ObjectNode wanted =
-                normalized(item.resource(), ObjectJson.read(item.entry().path(), run.read(item.entry())));
+        ObjectNode desired =
+                normalize(item.resource(), ObjectJson.read(item.entry().path(), run.read(item.entry())));
         ObjectPath path = item.path();
         if (ClusterOwnedObjects.isDefaultServiceCidr(path)) {
             // This server already has a ServiceCIDR of that name, with different immutable ranges.
-            path = path.named("source");
-            wanted.withObject("/metadata").put("name", path.name());
+            path = path.withName("source");
+            desired.withObject("/metadata").put("name", path.name());
         }
         for (int attempt = 1; ; attempt++) {
             try {
-                ObjectNode created = normalized(item.resource(), write(server, path, wanted));
+                ObjectNode created = normalize(item.resource(), write(server, path, desired));
                 List<String> lost =
-                        FieldDiff.lost(wanted, created, item.resource().equals("secrets"));
+                        FieldDiff.lostFields(desired, created, item.resource().equals("secrets"));
                 return lost.isEmpty() ? Optional.empty() : Optional.of("differs: " + String.join(", ", lost));
             } catch (KubernetesClientException e) {
                 boolean unanswered = e.getCode() < 400 || e.getCode() == 429 || e.getCode() == 504;
@@ -165,10 +165,10 @@ public final class TrialRestore {
                     return Optional.of(
                             e.getCode() == ClusterObjects.NOT_FOUND ? notServed(item) : String.valueOf(e.getMessage()));
                 }
-                if (attempt == TRIES) {
+                if (attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
-                ClusterObjects.pause(100L * attempt);
+                ClusterObjects.sleep(100L * attempt);
             }
         }
     }
@@ -181,21 +181,21 @@ public final class TrialRestore {
     }
 
     /** Creates or replaces the object, because a new server already has some, such as the default roles. */
-    private static ObjectNode write(ClusterObjects server, ObjectPath path, ObjectNode wanted) {
+    private static ObjectNode write(ClusterObjects server, ObjectPath path, ObjectNode desired) {
         try {
-            return server.create(path, wanted);
+            return server.create(path, desired);
         } catch (KubernetesClientException e) {
             if (e.getCode() != ClusterObjects.CONFLICT) {
                 throw e;
             }
-            ObjectNode body = wanted.deepCopy();
-            ObjectWriter.keep(path, server.get(path).orElseThrow(() -> e), body);
+            ObjectNode body = desired.deepCopy();
+            ObjectWriter.preserveAssignedValues(path, server.get(path).orElseThrow(() -> e), body);
             return server.replace(path, body);
         }
     }
 
     /** Removes server-populated fields and those that depend on the source cluster's network. */
-    private static ObjectNode normalized(String resource, ObjectNode object) {
+    private static ObjectNode normalize(String resource, ObjectNode object) {
         JsonNode owners = object.path("metadata").path(OWNERS);
         ServerPopulatedFields.removeCommon(object);
         ServerPopulatedFields.removeSpecial(resource, object);

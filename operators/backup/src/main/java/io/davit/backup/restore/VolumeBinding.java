@@ -37,7 +37,7 @@ final class VolumeBinding {
     private static final String CLASS = "/spec/storageClassName";
     private static final String CLAIM_REF = "/spec/claimRef";
     private static final int FORBIDDEN = 403;
-    private static final int TRIES = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
     private final ClusterObjects cluster;
     private final RestorableVolumes volumes;
@@ -91,7 +91,7 @@ final class VolumeBinding {
         }
         JsonNode volume = get(volume(name));
         if (otherClass
-                && stays(volume)
+                && isLive(volume)
                 && !StorageClassMapping.classOf(volume).equals(StorageClassMapping.classOf(backup))) {
             return replace(planned, backup, claim, "has another StorageClass", false);
         }
@@ -102,7 +102,7 @@ final class VolumeBinding {
             return replace(planned, backup, claim, "keeps its current files", false);
         }
         if (!free && !released && !isReservedFor(planned.to(), volume) && !restored.contains(name)) {
-            return replace(planned, backup, claim, obstacle(volume), isUnclaimed(volume));
+            return replace(planned, backup, claim, blocker(volume), isUnclaimed(volume));
         }
         claim.withObject("/spec").put("volumeName", name);
         if (hasData && (released || (free && isProvisioned(volume)))) {
@@ -119,10 +119,10 @@ final class VolumeBinding {
     /**
      * @param exposed whether the original's PV is unclaimed, so that the restored PVC could be bound to it
      */
-    private String replace(PlannedAction planned, JsonNode backup, ObjectNode claim, String obstacle, boolean exposed) {
+    private String replace(PlannedAction planned, JsonNode backup, ObjectNode claim, String blocker, boolean exposed) {
         volumes.awaitData(planned, claim);
         String name = backup.at(VOLUME_NAME).asText();
-        String cause = "PV %s %s".formatted(name, obstacle);
+        String cause = "PV %s %s".formatted(name, blocker);
         boolean hasData = volumes.hasData(planned.from());
         JsonNode annotations = backup.at("/metadata/annotations");
         boolean provisioned = annotations.has("volume.kubernetes.io/storage-provisioner")
@@ -189,7 +189,7 @@ final class VolumeBinding {
             if (!isReleasedBy(planned.to(), volume)
                     || !name.equals(backup.at(VOLUME_NAME).asText())) {
                 if (!created) {
-                    restoreProgress.warn(planned.to(), "is pending: PV %s %s".formatted(name, obstacle(volume)));
+                    restoreProgress.warn(planned.to(), "is pending: PV %s %s".formatted(name, blocker(volume)));
                 }
                 return "";
             }
@@ -200,7 +200,7 @@ final class VolumeBinding {
                 cluster.merge(volume(name), "", patch);
                 return "bound to the Released PV %s again".formatted(name);
             } catch (KubernetesClientException e) {
-                if (e.getCode() != ClusterObjects.CONFLICT || attempt == TRIES) {
+                if (e.getCode() != ClusterObjects.CONFLICT || attempt == MAX_ATTEMPTS) {
                     restoreProgress.warn(
                             planned.to(),
                             "is pending until spec.claimRef.uid is removed from the Released PV %s: %s"
@@ -229,7 +229,7 @@ final class VolumeBinding {
     }
 
     private static boolean isUnclaimed(JsonNode volume) {
-        return stays(volume) && !volume.at(CLAIM_REF).has("name");
+        return isLive(volume) && !volume.at(CLAIM_REF).has("name");
     }
 
     private static boolean isReservedFor(ObjectPath claim, JsonNode volume) {
@@ -242,17 +242,17 @@ final class VolumeBinding {
 
     private static boolean refersTo(ObjectPath claim, JsonNode volume) {
         JsonNode reference = volume.at(CLAIM_REF);
-        return stays(volume)
+        return isLive(volume)
                 && reference.path("name").asText().equals(claim.name())
                 && reference.path("namespace").asText().equals(claim.namespace());
     }
 
-    private static boolean stays(JsonNode volume) {
+    private static boolean isLive(JsonNode volume) {
         return !volume.isMissingNode() && !volume.path("metadata").has("deletionTimestamp");
     }
 
-    private static String obstacle(JsonNode volume) {
-        if (!stays(volume)) {
+    private static String blocker(JsonNode volume) {
+        if (!isLive(volume)) {
             return volume.isMissingNode() ? "was not found" : "is being deleted";
         }
         JsonNode reference = volume.at(CLAIM_REF);
@@ -279,12 +279,12 @@ final class VolumeBinding {
     }
 
     private List<Unclaimed> listUnclaimed() {
-        List<Unclaimed> found = new ArrayList<>();
+        List<Unclaimed> unclaimeds = new ArrayList<>();
         try (Spool spool = new Spool()) {
             cluster.list(volume("any"), spool, (path, json) -> {
                 JsonNode volume = ObjectJson.read(path.toString(), json);
                 if (isUnclaimed(volume)) {
-                    found.add(
+                    unclaimeds.add(
                             new Unclaimed(path.name(), volume.at(CLASS).asText(), bytes(volume.at("/spec/capacity"))));
                 }
             });
@@ -293,7 +293,7 @@ final class VolumeBinding {
                 throw e;
             }
         }
-        return found;
+        return unclaimeds;
     }
 
     private static BigDecimal bytes(JsonNode resources) {

@@ -44,7 +44,7 @@ final class VolumeConsumers {
     private final RestoreFilter filter;
     private final Set<ObjectPath> overwritten;
     private final List<Workload> workloads = new ArrayList<>();
-    private String loaded = "";
+    private String loadedNamespace = "";
 
     VolumeConsumers(
             RunReader run,
@@ -69,11 +69,11 @@ final class VolumeConsumers {
      * @param namespace the PVC's namespace in the backup
      */
     Optional<JsonNode> of(String namespace, String claim) {
-        if (!loaded.equals(namespace)) {
+        if (!loadedNamespace.equals(namespace)) {
             workloads.clear();
-            loadLive(filter.mapped(namespace));
+            loadLive(filter.targetNamespace(namespace));
             loadBackedUp(namespace);
-            loaded = namespace;
+            loadedNamespace = namespace;
         }
         return workloads.stream()
                 .filter(each -> PvcReferences.mounts(each.object(), claim))
@@ -87,7 +87,8 @@ final class VolumeConsumers {
                 cluster.list(kind.in(namespace), spool, (path, json) -> {
                     ObjectNode object = ObjectJson.read(path.toString(), json);
                     if (!overwritten.contains(path)
-                            && FinishedObjects.why(path.resource(), object).isEmpty()) {
+                            && FinishedObjects.skipReason(path.resource(), object)
+                                    .isEmpty()) {
                         add(Source.LIVE, object);
                     }
                 });
@@ -111,7 +112,7 @@ final class VolumeConsumers {
         try {
             ObjectNode original = preparer.original(entry);
             ObjectNode object = preparer.migrate(path, original).object();
-            if (FinishedObjects.why(path.resource(), original).isEmpty()) {
+            if (FinishedObjects.skipReason(path.resource(), original).isEmpty()) {
                 add(pod ? Source.POD : object.equals(original) ? Source.CONTROLLER : Source.MIGRATED, object);
             }
         } catch (BackupException e) {

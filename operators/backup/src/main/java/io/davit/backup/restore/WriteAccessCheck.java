@@ -26,11 +26,11 @@ final class WriteAccessCheck {
 
     /** Throws an exception that lists the missing permissions, if any. */
     void require(List<PlannedAction> planned) {
-        Set<ResourceAttributes> needed = new LinkedHashSet<>();
+        Set<ResourceAttributes> required = new LinkedHashSet<>();
         for (PlannedAction each : planned) {
             String verb = VERBS.get(each.action());
             if (verb != null) {
-                needed.add(new ResourceAttributesBuilder()
+                required.add(new ResourceAttributesBuilder()
                         .withNamespace(each.to().namespace())
                         .withVerb(verb)
                         .withGroup(each.to().group())
@@ -38,11 +38,11 @@ final class WriteAccessCheck {
                         .build());
             }
         }
-        if (needed.isEmpty() || accessChecker.hasAll(null)) {
+        if (required.isEmpty() || accessChecker.hasAll(null)) {
             return;
         }
         Set<String> open = new LinkedHashSet<>();
-        for (ResourceAttributes request : needed) {
+        for (ResourceAttributes request : required) {
             String namespace = request.getNamespace();
             boolean allowed = namespace != null && (open.contains(namespace) || accessChecker.hasAll(namespace));
             if (allowed) {

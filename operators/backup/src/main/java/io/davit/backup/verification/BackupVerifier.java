@@ -37,8 +37,8 @@ import tools.jackson.databind.JsonNode;
 public final class BackupVerifier {
 
     private static final Set<Reason> DAMAGE = Set.of(Reason.Damaged, Reason.Missing, Reason.WrongKey);
-    private static final int NAMED = 3;
-    private static final int LISTED = 100;
+    private static final int MAX_NAMED = 3;
+    private static final int MAX_LISTED = 100;
 
     private final Clock clock;
     private final boolean readReused;
@@ -62,7 +62,7 @@ public final class BackupVerifier {
      */
     public Verification verify(RunReader run) {
         try {
-            return judge(run);
+            return evaluate(run);
         } catch (RepositoryException e) {
             if (!DAMAGE.contains(e.reason())) {
                 throw e;
@@ -76,9 +76,9 @@ public final class BackupVerifier {
         }
     }
 
-    private Verification judge(RunReader run) {
+    private Verification evaluate(RunReader run) {
         Set<String> extensions = new HashSet<>();
-        for (JsonNode extension : run.run().facts().path("extensions")) {
+        for (JsonNode extension : run.run().metadata().path("extensions")) {
             extensions.add(extension.asString());
         }
         for (StoredVolume stored : run.run().volumes()) {
@@ -95,7 +95,7 @@ public final class BackupVerifier {
         List<Unrestorable> listed = new ArrayList<>();
         try (ScratchApiServer scratch = new ScratchApiServer()) {
             new TrialRestore(scratch.api(), run).restore(extensions, failure -> {
-                if (failures.incrementAndGet() <= LISTED) {
+                if (failures.incrementAndGet() <= MAX_LISTED) {
                     listed.add(failure);
                 }
             });
@@ -104,18 +104,18 @@ public final class BackupVerifier {
         String message = (failed == 0 ? "" : "%d of ".formatted(objects - failed))
                 + "%d objects were restored unchanged".formatted(objects)
                 + (read == 0 ? "" : ", %d data streams are readable".formatted(read))
-                + (failed == 0 ? "" : "; %d cannot be recreated: %s".formatted(failed, named(listed)))
+                + (failed == 0 ? "" : "; %d cannot be recreated: %s".formatted(failed, formatNames(listed)))
                 + (run.run().isPartial() ? "; " + MissingResources.summary(MissingResources.of(run.run())) : "");
         return new Verification(
                 clock.instant(), failed < objects + read, objects + read, message, failed, List.copyOf(listed));
     }
 
-    private static String named(List<Unrestorable> objects) {
+    private static String formatNames(List<Unrestorable> objects) {
         return objects.stream()
-                        .limit(NAMED)
+                        .limit(MAX_NAMED)
                         .map(each -> "%s (%s)".formatted(each.object(), each.cause()))
                         .collect(Collectors.joining(", "))
-                + (objects.size() > NAMED ? ", …" : "");
+                + (objects.size() > MAX_NAMED ? ", …" : "");
     }
 
     /** Reads application data and the objects of extension API servers. */

@@ -29,8 +29,8 @@ import java.util.UUID;
  */
 final class ScratchApiServer implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final List<String> OFF = List.of(
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final List<String> DISABLED_PLUGINS = List.of(
             "DefaultIngressClass",
             "DefaultStorageClass",
             "DefaultTolerationSeconds",
@@ -61,17 +61,17 @@ final class ScratchApiServer implements AutoCloseable {
         server = DavitServer.start(DavitServerOptions.of(store, keyring)
                 .withTokens(List.of(
                         new StaticToken(token, new Caller("verifier", "", List.of(Keyring.ADMINISTRATORS), Map.of()))))
-                .withAdmissionPlugins(List.of(), OFF));
-        String authority = Pem.certificates(List.of(keyring.authority()));
+                .withAdmissionPlugins(List.of(), DISABLED_PLUGINS));
+        String caData = Pem.certificates(List.of(keyring.authority()));
         Config config = new ConfigBuilder(Config.empty())
                 .withMasterUrl(server.url().toString())
-                .withCaCertData(Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)))
+                .withCaCertData(Base64.getEncoder().encodeToString(caData.getBytes(StandardCharsets.US_ASCII)))
                 .withOauthToken(token)
-                .withConnectionTimeout((int) PATIENCE.toMillis())
-                .withRequestTimeout((int) PATIENCE.toMillis())
+                .withConnectionTimeout((int) TIMEOUT.toMillis())
+                .withRequestTimeout((int) TIMEOUT.toMillis())
                 .build();
         client = KubernetesClients.create(config);
-        api = ClusterClient.of(client, PATIENCE);
+        api = ClusterClient.of(client, TIMEOUT);
     }
 
     ClusterClient api() {

@@ -136,7 +136,7 @@ class BackupHooksTest {
     }
 
     @Test
-    void postHooksThatAKilledOperatorOwedRunBeforeThoseOfTheNextRun() {
+    void pendingPostHooksOfAKilledOperatorRunFirst() {
         String spec = OBJECTS + "hooks: {pre: [%s], post: [%s]}".formatted(hook("freeze"), hook("thaw"));
         Backup backup = shop.define("killed", spec);
         client.resource(backup).patch(PatchContext.of(PatchType.JSON_MERGE), """

@@ -97,7 +97,7 @@ class BackupOperatorTest {
     }
 
     @Test
-    void copiesOnScheduleKeepsTheNewestAndRestores(TestCluster cluster) {
+    void backsUpOnScheduleAppliesRetentionAndRestores(TestCluster cluster) {
         cluster.apply(config("ship", "sound"));
         cluster.apply(backup(
                 "nightly", "schedule: '%d %d * * *', retention: 2".formatted(later().getMinute(), later().getHour())));
@@ -147,7 +147,7 @@ class BackupOperatorTest {
     }
 
     @Test
-    void countsWhatWasMissedAndStartsTheLast(TestCluster cluster) {
+    void countsMissedRunsAndStartsTheLatest(TestCluster cluster) {
         cluster.apply(backup("hourly", "schedule: '%d * * * *'".formatted(later().getMinute())));
         cluster.awaitQuiet();
         cluster.advance(Duration.ofHours(5));
@@ -159,7 +159,7 @@ class BackupOperatorTest {
     }
 
     @Test
-    void startsByHandAndTellsWhyARunFails(TestCluster cluster) {
+    void runsOnDemandAndReportsFailures(TestCluster cluster) {
         cluster.apply(backup("manual", "locationRef: {name: box}"));
         BackupRun early = cluster.apply(run("by-hand", "manual"));
         assertThat(cluster.awaitReason(early, "Missing").getMessage()).contains("BackupLocation");
@@ -195,7 +195,7 @@ class BackupOperatorTest {
 
     /** The second copy shares the objects of the first. */
     @Test
-    void damageThatOneTestFindsShowsInEarlierRunsToo(TestCluster cluster) throws IOException {
+    void corruptionFoundByOneVerificationMarksEarlierRuns(TestCluster cluster) throws IOException {
         BackupLocation cellar = cluster.apply("""
                 apiVersion: davit.io/v1
                 kind: BackupLocation
@@ -223,7 +223,7 @@ class BackupOperatorTest {
     }
 
     @Test
-    void refusesASchedule(TestCluster cluster) {
+    void rejectsAnInvalidSchedule(TestCluster cluster) {
         assertThatThrownBy(() -> cluster.apply(backup("none", "gfs: {}"))).hasMessageContaining("must be positive");
         Backup noon = cluster.apply(backup("noon", "schedule: at noon"));
         assertThat(cluster.awaitReason(noon, "InvalidSchedule").getMessage()).contains("'at noon'");

@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 class BackupPropertiesTest {
 
     @Test
-    void keepNothingHereByDefault() {
+    void hasNoLocalDirectoryByDefault() {
         assertThat(new Binder(new MapConfigurationPropertySource())
                         .bindOrCreate("davit.backup", BackupProperties.class))
                 .isEqualTo(new BackupProperties(null, null, 2));

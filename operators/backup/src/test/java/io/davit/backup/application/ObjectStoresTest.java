@@ -51,24 +51,24 @@ class ObjectStoresTest {
             Process operator = start(azurite.workloadIdentity(Azurite.SERVICE_ACCOUNT_TOKEN));
             try {
                 backUp("local", "{directory: {path: local}}");
-                assertThat(loaded(List.of("io.davit.repository."))).isNotEmpty();
-                assertThat(loaded(AWS)).isEmpty();
-                assertThat(loaded(AZURE)).isEmpty();
-                assertThat(loaded(GOOGLE)).isEmpty();
+                assertThat(load(List.of("io.davit.repository."))).isNotEmpty();
+                assertThat(load(AWS)).isEmpty();
+                assertThat(load(AZURE)).isEmpty();
+                assertThat(load(GOOGLE)).isEmpty();
 
                 secret("google", "serviceAccountKey", Json.text(gcs.serviceAccountKey()));
                 backUp(
                         "google",
                         "{gcs: {bucket: backups, secretRef: {name: google}, endpoint: '%s', caBundle: %s}}"
                                 .formatted(gcs.endpoint(), Json.quote(LocalHttps.CA_BUNDLE)));
-                assertThat(loaded(GOOGLE)).isNotEmpty();
-                assertThat(loaded(AZURE)).isEmpty();
+                assertThat(load(GOOGLE)).isNotEmpty();
+                assertThat(load(AZURE)).isEmpty();
 
                 String azure = "{azure: {account: davit, container: backups, endpoint: '%s', caBundle: %s"
                         .formatted(azurite.endpoint(), Json.quote(LocalHttps.CA_BUNDLE));
                 backUp("azure", azure + "}}");
-                assertThat(loaded(AZURE)).isNotEmpty();
-                assertThat(loaded(AWS)).isEmpty();
+                assertThat(load(AZURE)).isNotEmpty();
+                assertThat(load(AWS)).isEmpty();
 
                 // The operator's identity would work, but a location with a Secret must not use it.
                 secret("unrelated", "password", "hidden");
@@ -166,7 +166,7 @@ class ObjectStoresTest {
         return Files.readString(directory.resolve("log"));
     }
 
-    private List<String> loaded(List<String> packages) throws IOException {
+    private List<String> load(List<String> packages) throws IOException {
         try (Stream<String> classes = Files.lines(directory.resolve("classes"))) {
             return classes.filter(line -> packages.stream().anyMatch(line::startsWith))
                     .toList();

@@ -102,7 +102,7 @@ record SimulatedCsiDriver(Workload workload) {
     }
 
     /** Reports a snapshot as taken, but not as ready. */
-    void take(String snapshot) {
+    void markTaken(String snapshot) {
         cluster().apply("""
                 apiVersion: %s
                 kind: VolumeSnapshotContent
@@ -115,7 +115,7 @@ record SimulatedCsiDriver(Workload workload) {
                         .formatted(snapshot));
     }
 
-    void makeReady(String snapshot) {
+    void markReady(String snapshot) {
         setStatus(snapshot, "\"readyToUse\": true, \"restoreSize\": \"2Mi\"");
     }
 

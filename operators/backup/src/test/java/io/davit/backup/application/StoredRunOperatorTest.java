@@ -104,10 +104,10 @@ class StoredRunOperatorTest {
     @Test
     void listsTheReadableRunsOfAReadOnlyLocationAndChangesNothing(TestCluster cluster) throws IOException {
         try (Repository repository = open(cluster, "archive")) {
-            RunFixtures.verified(repository, "west", "shop/nightly", "corrupt");
+            RunFixtures.verify(repository, "west", "shop/nightly", "corrupt");
             Files.write(files(directory(cluster, "archive").resolve("runs")).getFirst(), new byte[100]);
-            RunFixtures.verified(repository, "west", "shop/nightly", "monday");
-            repository.deleteVerification(RunFixtures.verified(repository, "east", "shop/nightly", "monday")
+            RunFixtures.verify(repository, "west", "shop/nightly", "monday");
+            repository.deleteVerification(RunFixtures.verify(repository, "east", "shop/nightly", "monday")
                     .id());
         }
         List<Path> before = files(directory(cluster, "archive"));
@@ -144,7 +144,7 @@ class StoredRunOperatorTest {
         BackupLocation disk = cluster.awaitReady(location(cluster, "disk", false));
         String series = cluster.namespace() + "/manual";
         try (Repository repository = open(cluster, "disk")) {
-            RunFixtures.verified(repository, "west", series, "foreign");
+            RunFixtures.verify(repository, "west", series, "foreign");
         }
         String spec = "backup: manual, locationRef: {name: disk}, ";
         assertThat(cluster.awaitReason(deletion(cluster, "foreign", spec + "run: foreign"), "ForeignRun")

@@ -157,9 +157,9 @@ class VolumeBackupTest {
 
         String snapshot = driver.awaitSnapshot();
         assertThat(shop.run("files", "cat /data/state")).isEqualTo("frozen");
-        driver.take(snapshot);
+        driver.markTaken(snapshot);
         Await.atMost(TIMEOUT).until(() -> shop.run("files", "cat /data/state").equals("thawed"));
-        driver.makeReady(snapshot);
+        driver.markReady(snapshot);
         PersistentVolumeClaim clone = driver.awaitConsumer(snapshot);
         assertThat(clone.getSpec().getDataSource().getName()).isEqualTo(snapshot);
         assertThat(clone.getSpec().getResources().getRequests()).containsEntry("storage", new Quantity("2Mi"));
@@ -199,8 +199,8 @@ class VolumeBackupTest {
         BackupRun run = backUp("block", "sources: [{namespaces: [SHOP], volumes: {}}]");
 
         String snapshot = driver.awaitSnapshot();
-        driver.take(snapshot);
-        driver.makeReady(snapshot);
+        driver.markTaken(snapshot);
+        driver.markReady(snapshot);
 
         assertThat(shop.awaitEnd(run).warnings()).singleElement(STRING).contains(claim("raw"), "only in a snapshot");
         assertThat(driver.list("VolumeSnapshotContent"))
@@ -216,8 +216,8 @@ class VolumeBackupTest {
         BackupRun run =
                 backUp("killed", "sources: [{volume: {namespace: SHOP, claimName: files, method: SnapshotCopy}}]");
         String snapshot = driver.awaitSnapshot();
-        driver.take(snapshot);
-        driver.makeReady(snapshot);
+        driver.markTaken(snapshot);
+        driver.markReady(snapshot);
         PersistentVolumeClaim clone = driver.awaitConsumer(snapshot);
         ClusterClient api = ClusterClient.of(client);
 
@@ -285,7 +285,7 @@ class VolumeBackupTest {
         String snapshot = driver.awaitSnapshot();
         assertThat(driver.list("VolumeSnapshot").getFirst().<String>get("spec", "volumeSnapshotClassName"))
                 .isEqualTo("regional");
-        driver.take(snapshot);
+        driver.markTaken(snapshot);
 
         assertThat(shop.awaitEnd(run).missing()).singleElement().asString().contains("is not ready after 1 seconds");
         awaitNoLeftovers("files");
@@ -297,8 +297,8 @@ class VolumeBackupTest {
         addBound("files", ON_DISKS);
         BackupRun run = backUp("lost", "sources: [{namespaces: [SHOP], volumes: {method: Snapshot}}]");
         String snapshot = driver.awaitSnapshot();
-        driver.take(snapshot);
-        driver.makeReady(snapshot);
+        driver.markTaken(snapshot);
+        driver.markReady(snapshot);
         shop.awaitEnd(run);
         PersistentVolumeClaim claim = cluster.get(PersistentVolumeClaim.class, "files");
         cluster.delete(claim);

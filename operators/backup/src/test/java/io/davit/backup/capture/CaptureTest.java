@@ -89,7 +89,7 @@ class CaptureTest {
                 JsonNode.class);
     }
 
-    private static void makeNamespace(String name) {
+    private static void createNamespace(String name) {
         api.send(
                 "POST",
                 "/api/v1/namespaces",
@@ -121,8 +121,8 @@ class CaptureTest {
     }
 
     @Test
-    void everythingIsFromOneRevisionWhileItChanges() {
-        makeNamespace("fleet");
+    void capturesOneRevisionDuringConcurrentWrites() {
+        createNamespace("fleet");
         IntStream.range(0, KINDS).forEach(CaptureTest::define);
         assertThat(IntStream.range(0, KINDS * EACH).boxed().gather(Gatherers.mapConcurrent(16, i -> {
                     write(i % KINDS, i / KINDS, 0);
@@ -181,8 +181,8 @@ class CaptureTest {
     }
 
     @Test
-    void aNamespaceBringsTheDefinitionsThatItUses() {
-        makeNamespace("pond");
+    void includesTheCrdsThatANamespaceUses() {
+        createNamespace("pond");
         define(100);
         define(101);
         api.send(
@@ -207,7 +207,7 @@ class CaptureTest {
                         "objects/example.com/v1/boats100/pond/a");
         assertThat(captureResult.objects()).isEqualTo(3);
         assertThat(captureResult
-                        .facts()
+                        .metadata()
                         .path("resources")
                         .path("boats100.example.com")
                         .asInt())
@@ -215,21 +215,21 @@ class CaptureTest {
     }
 
     @Test
-    void whatIsGoneAtTheRevisionHasEverythingReadAgain() {
+    void relistsEverythingWhenTheRevisionExpires() {
         ApiResource gone = new ApiResource("example.com", "v1", "wrecks", "Wreck", true, Set.of("list"));
         List<ListRequest> parts = List.of(new ListRequest(gone, null, "", null, false));
         ConsistentLister consistentLister = new ConsistentLister(api, new Spool());
-        String present = consistentLister.present();
+        String existing = consistentLister.currentRevision();
 
-        assertThatThrownBy(() -> consistentLister.read(parts, present, true))
+        assertThatThrownBy(() -> consistentLister.read(parts, existing, true))
                 .isInstanceOf(ConsistentLister.Outdated.class);
-        assertThatThrownBy(() -> consistentLister.read(parts, present, false))
+        assertThatThrownBy(() -> consistentLister.read(parts, existing, false))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("add wrecks.example.com to excludedResources");
     }
 
     @Test
-    void aNamespaceThatIsGoneIsNoEmptyCopy() {
+    void failsForAMissingNamespace() {
         assertThatThrownBy(() -> new Capture(client, api)
                         .copy(BackupFixtures.of(BackupFixtures.namespace("atlantis")), new InMemoryRun(), any -> {}))
                 .isInstanceOf(BackupException.class)
@@ -237,7 +237,7 @@ class CaptureTest {
     }
 
     @Test
-    void norIsOneThatIsBeingDeleted() {
+    void failsForATerminatingNamespace() {
         api.send(
                 "POST",
                 "/api/v1/namespaces",
@@ -253,7 +253,7 @@ class CaptureTest {
     }
 
     @Test
-    void twoCommandsOfOneNameWouldBeOne() {
+    void rejectsDuplicateCommandNames() {
         Backup.Command dump =
                 new Backup.Command("orders", null, null, null, "postgres", null, List.of("pg_dump"), null);
 

@@ -52,7 +52,7 @@ class NamespaceScopeTest {
                 .toArray(Source[]::new);
         run.commit(new Capture(server.admin(), ClusterClient.of(server.admin()))
                 .copy(BackupFixtures.of(parsed), run, _ -> {})
-                .facts());
+                .metadata());
         return run;
     }
 

@@ -46,7 +46,7 @@ class SourceSelectorTest {
     }
 
     @Test
-    void aNamespaceIsItselfAndWhatIsInIt() {
+    void selectsANamespaceAndItsContents() {
         assertThat(urls(source(List.of("shop"), false, null, null)))
                 .containsExactly(
                         "/api/v1/namespaces?fieldSelector=metadata.name%3Dshop&limit=1",
@@ -58,7 +58,7 @@ class SourceSelectorTest {
     }
 
     @Test
-    void withoutNamespacesItIsTheBackupsOwn() {
+    void defaultsToTheBackupsNamespace() {
         assertThat(urls(source(null, false, List.of("secrets"), null)))
                 .containsExactly(
                         "/api/v1/namespaces?fieldSelector=metadata.name%3Dhome&limit=1",
@@ -66,7 +66,7 @@ class SourceSelectorTest {
     }
 
     @Test
-    void theClusterIsEverythingButWhatItMakesAnew() {
+    void aClusterBackupExcludesRegeneratedResources() {
         assertThat(urls(source(null, true, null, List.of("*.discovery.k8s.io"))))
                 .containsExactly(
                         "/api/v1/namespaces?limit=1",
@@ -82,7 +82,7 @@ class SourceSelectorTest {
     }
 
     @Test
-    void labelsAreAskedOfTheServer() {
+    void passesLabelSelectorsToTheServer() {
         Source source = new Source(
                 List.of("shop"),
                 false,
@@ -96,18 +96,18 @@ class SourceSelectorTest {
     }
 
     @Test
-    void selectorsThatMatchNothingAreNoEmptyBackup() {
+    void failsIfSelectorsMatchNothing() {
         Source selecting = new Source(
                 List.of("shop"), false, new LabelSelector(List.of(), Map.of("app", "web")), null, null, null, null);
         Set<String> onlyItself = Set.of("namespaces");
 
-        assertThatThrownBy(() -> ObjectCapture.refuseEmpty(List.of(selecting), onlyItself))
+        assertThatThrownBy(() -> ObjectCapture.rejectEmpty(List.of(selecting), onlyItself))
                 .hasMessageContaining("sources match no object");
         assertThatThrownBy(
-                        () -> ObjectCapture.refuseEmpty(List.of(source(null, false, null, onlyNamespaces())), Set.of()))
+                        () -> ObjectCapture.rejectEmpty(List.of(source(null, false, null, onlyNamespaces())), Set.of()))
                 .hasMessageContaining("sources match no object");
-        ObjectCapture.refuseEmpty(List.of(selecting), Set.of("namespaces", "secrets"));
-        ObjectCapture.refuseEmpty(List.of(source(List.of("shop"), false, null, null)), onlyItself);
+        ObjectCapture.rejectEmpty(List.of(selecting), Set.of("namespaces", "secrets"));
+        ObjectCapture.rejectEmpty(List.of(source(List.of("shop"), false, null, null)), onlyItself);
     }
 
     private static List<String> onlyNamespaces() {
@@ -115,13 +115,13 @@ class SourceSelectorTest {
     }
 
     @Test
-    void anExtensionServerThatIsDownIsNamed() {
+    void anExtensionServerThatIsDownIsReported() {
         ApiResources discovery = new ApiResources(
                 SERVED,
                 Map.of("boats.example.com/v1", "stale", "apps/v1beta1", "stale", "custom.metrics.k8s.io/v1", "stale"));
 
         Source named = source(null, true, List.of("sails.boats.example.com"), null);
-        SourceSelector.refuseUnknown(named, discovery);
+        SourceSelector.rejectUnknown(named, discovery);
         for (Source source : List.of(named, source(null, true, null, null))) {
             assertThat(SourceSelector.undiscovered(source, discovery))
                     .containsExactly(new MissingResource(
@@ -134,8 +134,8 @@ class SourceSelectorTest {
     }
 
     @Test
-    void aMisspeltResourceIsNoEmptyBackup() {
-        assertThatThrownBy(() -> SourceSelector.refuseUnknown(
+    void failsForAMisspelledResource() {
+        assertThatThrownBy(() -> SourceSelector.rejectUnknown(
                         source(null, true, List.of("deployments"), null), new ApiResources(SERVED, Map.of())))
                 .hasMessageContaining("the cluster has no resource deployments")
                 .hasMessageContaining("deployments.apps");

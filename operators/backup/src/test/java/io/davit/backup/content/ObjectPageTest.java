@@ -29,7 +29,7 @@ class ObjectPageTest {
     }
 
     @Test
-    void cutsAListIntoItsObjectsAndSaysTheirKind() throws IOException {
+    void splitsAListAndSetsEachItemsKind() throws IOException {
         String page = """
                 {"kind":"ConfigMapList","metadata":{"resourceVersion":"7"},"items":[\
                 {"metadata":{"name":"a","namespace":"shop","labels":{"name":"x"}},"data":{"price":"5 €"}},\
@@ -45,7 +45,7 @@ class ObjectPageTest {
     }
 
     @Test
-    void readsTheHeadWhereverItStands() throws IOException {
+    void readsListMetadataAtAnyPosition() throws IOException {
         String page = """
                 {"items":[{"metadata":{"name":"a"}}],"metadata":{"continue":"next","resourceVersion":"9"}}""";
 
@@ -79,14 +79,14 @@ class ObjectPageTest {
     }
 
     @Test
-    void refusesWhatIsNoList() {
+    void rejectsNonListInput() {
         assertThatThrownBy(() -> cut("[]"))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("expected a list of objects");
     }
 
     @Test
-    void pathsAreReadAsTheyAreWritten() {
+    void pathsRoundTrip() {
         ObjectPath inNamespace = new ObjectPath("apps", "v1", "deployments", "shop", "web");
         ObjectPath inNone = new ObjectPath("", "v1", "namespaces", null, "shop");
 
@@ -107,12 +107,12 @@ class ObjectPageTest {
                 "objects/core/v1/configmaps/mine/..",
                 "objects/core/v1/configmaps/mine/"
             })
-    void refusesPathsThatLeadElsewhere(String path) {
+    void rejectsPathTraversal(String path) {
         assertThat(ObjectPath.parse(path)).isEmpty();
     }
 
     @Test
-    void namesStayNamesInUrls() {
+    void escapesNamesInUrls() {
         assertThat(ObjectPath.parse("objects/core/v1/nodes/system:node")
                         .orElseThrow()
                         .url())

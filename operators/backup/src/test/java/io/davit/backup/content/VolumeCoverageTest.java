@@ -27,11 +27,11 @@ class VolumeCoverageTest {
     void keepsTheLastCopyOfASkippedVolumeButNotOfADeletedOne(boolean recorded, @TempDir Path folder) {
         Repository repository = Repository.open(
                 new FileBlobStore(folder), KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
-        ObjectNode copied = recorded ? facts(List.of(DATA), List.of()) : Json.object();
+        ObjectNode copied = recorded ? metadata(List.of(DATA), List.of()) : Json.object();
         Run older = write(repository, "older", DATA.description(), copied);
         Run last = write(repository, "last", DATA.description(), copied);
-        Run skipped = write(repository, "skipped", "other", facts(List.of(), List.of(DATA)));
-        Run deleted = write(repository, "deleted", "other", facts(List.of(), List.of()));
+        Run skipped = write(repository, "skipped", "other", metadata(List.of(), List.of(DATA)));
+        Run deleted = write(repository, "deleted", "other", metadata(List.of(), List.of()));
 
         assertThat(VolumeCoverage.withoutLastCopies(List.of(last, older), List.of(skipped, last, older), repository))
                 .containsExactly(older);
@@ -40,16 +40,16 @@ class VolumeCoverageTest {
                 .containsExactly(skipped, last);
     }
 
-    private static ObjectNode facts(List<DataPath> copied, List<DataPath> skipped) {
-        ObjectNode facts = Json.object();
-        VolumeCoverage.record(facts, copied, skipped);
-        return facts;
+    private static ObjectNode metadata(List<DataPath> copied, List<DataPath> skipped) {
+        ObjectNode metadata = Json.object();
+        VolumeCoverage.record(metadata, copied, skipped);
+        return metadata;
     }
 
-    private static Run write(Repository repository, String name, String entry, ObjectNode facts) {
+    private static Run write(Repository repository, String name, String entry, ObjectNode metadata) {
         try (RunWriter writer = repository.begin(new RunId("shop/nightly", name))) {
             writer.add(entry, new byte[1]);
-            repository.add(writer.id(), new Verification(writer.commit(facts).completed(), true, 1, "intact"));
+            repository.add(writer.id(), new Verification(writer.commit(metadata).completed(), true, 1, "intact"));
             return repository.run(writer.id()).orElseThrow();
         }
     }

@@ -97,11 +97,11 @@ class GitExporterTest {
                 Map.of(
                         "objects/apps/v1/deployments/shop/web", WEB.formatted(7, 1),
                         "objects/example.com/v1/boats/shop/vasa", WEB.formatted(7, 1)));
-        var facts = JsonNodeFactory.instance.objectNode();
-        MissingResources.record(facts, new MissingResource("*.example.com", "unavailable"));
+        var metadata = JsonNodeFactory.instance.objectNode();
+        MissingResources.record(metadata, new MissingResource("*.example.com", "unavailable"));
 
         try (RunWriter run = GitExporter.begin(remote, null, RUN, InstantSource.fixed(Instant.EPOCH))) {
-            run.commit(facts);
+            run.commit(metadata);
         }
 
         assertThat(files(new ArrayList<>()))
@@ -151,7 +151,7 @@ class GitExporterTest {
     @ValueSource(
             strings = {"file:///etc", "/etc", "http://git.example.com/a", "https://me:word@git.example.com/a", "ext::sh"
             })
-    void refusesWhatIsNoServer(String url) {
+    void rejectsNonRemoteUrls(String url) {
         BackupLocation.Git git = new BackupLocation.Git(url, "main", null, null);
         assertThatThrownBy(() -> GitExporter.check(git, null))
                 .isInstanceOf(BackupException.class)
@@ -160,7 +160,7 @@ class GitExporterTest {
     }
 
     @Test
-    void refusesPathsThatLeadOutAndStreams() throws Exception {
+    void rejectsPathTraversalAndStreams() throws Exception {
         assertThatThrownBy(() -> GitExporter.begin(remote, "a/../..", RUN, InstantSource.system()))
                 .hasMessageContaining("spec.git.path");
         try (RunWriter run = GitExporter.begin(remote, null, RUN, InstantSource.system())) {
@@ -170,7 +170,7 @@ class GitExporterTest {
     }
 
     @Test
-    void saysWhenTheRepositoryIsNotThere() {
+    void reportsAMissingRepository() {
         GitRemote gone = new GitRemote(folder.resolve("gone").toUri().toString(), "main", null);
         assertThatThrownBy(gone::exists)
                 .isInstanceOf(RepositoryException.class)

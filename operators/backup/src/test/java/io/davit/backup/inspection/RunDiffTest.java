@@ -19,7 +19,7 @@ class RunDiffTest {
     }
 
     @Test
-    void tellsWhatUsersHaveChangedAlone() {
+    void reportsOnlyUserChanges() {
         List<String> lines = new ArrayList<>();
 
         RunDiff.between(run(1, 2), run(2, 2), lines::add);

@@ -64,7 +64,7 @@ class MigrationTest {
         Migration migration = migration("imageRegistryMapping: {'%s': new.io/mirror}".formatted(prefix));
 
         assertThat(migration.image(image)).isEqualTo(mapped.replace("new.io", "new.io/mirror"));
-        assertThat(migration.unmatched().isEmpty()).isEqualTo(!mapped.equals(image));
+        assertThat(migration.unmatchedWarnings().isEmpty()).isEqualTo(!mapped.equals(image));
     }
 
     @Test
@@ -73,7 +73,7 @@ class MigrationTest {
 
         assertThat(migration.image("a.io/team/app")).isEqualTo("c.io/app");
         assertThat(migration.image("a.io/app")).isEqualTo("b.io/app");
-        assertThat(migration.unmatched()).containsExactly("imageRegistryMapping: b.io matches nothing");
+        assertThat(migration.unmatchedWarnings()).containsExactly("imageRegistryMapping: b.io matches nothing");
     }
 
     @Test
@@ -105,7 +105,7 @@ class MigrationTest {
                         .apply(CUSTOM, object(site.formatted("old.io", "slow")))
                         .object())
                 .isEqualTo(object(site.formatted("new.io", "fast")));
-        assertThat(migration.unmatched()).containsExactly("storageClassMapping: fast matches nothing");
+        assertThat(migration.unmatchedWarnings()).containsExactly("storageClassMapping: fast matches nothing");
     }
 
     @ParameterizedTest
@@ -162,7 +162,8 @@ class MigrationTest {
         Migration migration = migration("patches: [{target: %s, patch: 'spec: {replicas: 0}'}]".formatted(target));
 
         assertThat(migration.apply(WEB, object(DEPLOYMENT)).patched()).isEqualTo(selected);
-        assertThat(migration.unmatched().contains("patches[0] matches nothing")).isEqualTo(!selected);
+        assertThat(migration.unmatchedWarnings().contains("patches[0] matches nothing"))
+                .isEqualTo(!selected);
     }
 
     @ParameterizedTest
@@ -184,7 +185,7 @@ class MigrationTest {
                 .isInstanceOf(BackupException.class)
                 .hasMessageStartingWith("patches[0] does not apply")
                 .hasMessageContaining(cause);
-        assertThat(migration.unmatched()).isEmpty();
+        assertThat(migration.unmatchedWarnings()).isEmpty();
     }
 
     @Test

@@ -100,7 +100,7 @@ class ClusterRestorerTest {
         InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
                 .copy(BackupFixtures.of(sources), run, any -> {})
-                .facts());
+                .metadata());
         return run;
     }
 
@@ -180,7 +180,7 @@ class ClusterRestorerTest {
     }
 
     @Test
-    void aDeletedNamespaceComesBackAsItWas(TestCluster cluster, KubernetesClient client) {
+    void restoresADeletedNamespace(TestCluster cluster, KubernetesClient client) {
         shop(cluster, "lost");
         InMemoryRun run = capture(client, BackupFixtures.namespace("lost"));
         leave(cluster, client, "lost");
@@ -221,7 +221,7 @@ class ClusterRestorerTest {
     }
 
     @Test
-    void goesOnWhereItWasCutOff(TestCluster cluster, KubernetesClient client) {
+    void resumesAfterAnInterruption(TestCluster cluster, KubernetesClient client) {
         shop(cluster, "cut");
         InMemoryRun run = capture(client, BackupFixtures.namespace("cut"));
         leave(cluster, client, "cut");
@@ -245,7 +245,7 @@ class ClusterRestorerTest {
     }
 
     @Test
-    void conflictsAreSettledAsThePolicySays(TestCluster cluster, KubernetesClient client) {
+    void resolvesConflictsByPolicy(TestCluster cluster, KubernetesClient client) {
         shop(cluster, "open");
         InMemoryRun run = capture(client, BackupFixtures.namespace("open"));
         TestCluster open = cluster.in("open");
@@ -277,7 +277,7 @@ class ClusterRestorerTest {
     }
 
     @Test
-    void nothingIsDeletedThatCannotComeBack(TestCluster cluster, KubernetesClient client) {
+    void deletesNothingThatCannotBeRecreated(TestCluster cluster, KubernetesClient client) {
         shop(cluster, "risky");
         InMemoryRun run = capture(client, BackupFixtures.namespace("risky"));
         TestCluster risky = cluster.in("risky");
@@ -298,7 +298,7 @@ class ClusterRestorerTest {
     }
 
     @Test
-    void whatIsBeingDeletedComesBackWhenItIsGone(TestCluster cluster, KubernetesClient client) {
+    void recreatesATerminatingObjectOnceItIsDeleted(TestCluster cluster, KubernetesClient client) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Namespace
@@ -322,13 +322,13 @@ class ClusterRestorerTest {
 
         assertThat(status.created()).as(status.toString()).isEqualTo(1);
         assertThat(slow.get().getMetadata())
-                .satisfies(made -> assertThat(made.getUid()).isNotEqualTo(before))
-                .satisfies(made -> assertThat(made.getDeletionTimestamp()).isNull());
+                .satisfies(created -> assertThat(created.getUid()).isNotEqualTo(before))
+                .satisfies(created -> assertThat(created.getDeletionTimestamp()).isNull());
         slow.patch("{\"metadata\":{\"finalizers\":null}}");
     }
 
     @Test
-    void labelsLeaveTheNamespaceAsItIs(TestCluster cluster, KubernetesClient client) {
+    void aLabelSelectorLeavesTheNamespaceUnchanged(TestCluster cluster, KubernetesClient client) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Namespace
@@ -352,7 +352,7 @@ class ClusterRestorerTest {
     }
 
     @Test
-    void anotherNamespaceGetsACopy(TestCluster cluster, KubernetesClient client) {
+    void restoresIntoAnotherNamespace(TestCluster cluster, KubernetesClient client) {
         shop(cluster, "first");
         InMemoryRun run = capture(client, BackupFixtures.namespace("first"));
 
@@ -370,7 +370,7 @@ class ClusterRestorerTest {
     }
 
     @Test
-    void whatCannotBeRestoredIsNamedAndStopsNothing(TestCluster cluster, KubernetesClient client) {
+    void reportsUnrestorableObjectsAndContinues(TestCluster cluster, KubernetesClient client) {
         shop(cluster, "partly");
         InMemoryRun run = capture(client, BackupFixtures.namespace("partly"));
         leave(cluster, client, "partly");
@@ -392,7 +392,7 @@ class ClusterRestorerTest {
     }
 
     @Test
-    void dataOfVolumesAndCommandsComeBackWithTheirPods(TestCluster cluster, KubernetesClient client) {
+    void restoresVolumeAndCommandDataWithTheirPods(TestCluster cluster, KubernetesClient client) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Namespace

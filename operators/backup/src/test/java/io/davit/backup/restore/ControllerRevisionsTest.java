@@ -13,7 +13,7 @@ class ControllerRevisionsTest {
         ObjectNode revision = (ObjectNode) ObjectJson.readAny("""
                 {"apiVersion": "apps/v1", "kind": "ControllerRevision", "data": {"command": "a <b && c >d"}}""");
 
-        assertThat(ControllerRevisions.encoded(revision).toString())
+        assertThat(ControllerRevisions.encode(revision).toString())
                 .endsWith("\"data\":{\"command\":\"a \\u003cb \\u0026\\u0026 c \\u003ed\"}}");
         assertThat(revision.at("/data/command").asText()).isEqualTo("a <b && c >d");
     }

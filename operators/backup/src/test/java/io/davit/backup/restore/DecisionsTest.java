@@ -37,18 +37,18 @@ class DecisionsTest {
         "true, false, Recreate, RECREATE",
         "true, false, Fail, REFUSE"
     })
-    void thePolicyDecidesOnlyWhereSomethingDiffers(
+    void theConflictPolicyAppliesOnlyToDifferences(
             boolean present, boolean equal, ConflictPolicy policy, Action action) {
         assertThat(RestorePlan.action(present, equal, policy)).isEqualTo(action);
     }
 
     @Test
-    void backupsComeBackOnlyWithEverything() {
+    void restoresBackupResourcesOnlyInAFullRestore() {
         ObjectPath backup = new ObjectPath("davit.io", "v1", "backups", "shop", "nightly");
 
-        assertThat(choice(null).wants(backup)).isTrue();
-        assertThat(choice(List.of("shop")).wants(backup)).isFalse();
-        assertThat(choice(List.of("shop")).wants(new ObjectPath("", "v1", "secrets", "shop", "login")))
+        assertThat(choice(null).includes(backup)).isTrue();
+        assertThat(choice(List.of("shop")).includes(backup)).isFalse();
+        assertThat(choice(List.of("shop")).includes(new ObjectPath("", "v1", "secrets", "shop", "login")))
                 .isTrue();
     }
 
@@ -58,7 +58,7 @@ class DecisionsTest {
     }
 
     @Test
-    void whatHoldsOtherThingsIsNeverDeleted() {
+    void neverRecreatesObjectsThatContainOthers() {
         RestoreFilter restoreFilter = RestoreFilter.of(new Restore.Spec(
                 "nightly",
                 null,
@@ -86,7 +86,7 @@ class DecisionsTest {
     }
 
     @Test
-    void onlyAPolicyOfTheirOwnOverwritesData() {
+    void onlyAnExplicitPolicyOverwritesData() {
         RestoreFilter restoreFilter = RestoreFilter.of(new Restore.Spec(
                 "nightly",
                 null,
@@ -112,46 +112,47 @@ class DecisionsTest {
                 "nightly", null, null, null, null, web, null, null, ConflictPolicy.Skip, null, null, false));
         Set<String> restored = Set.of("persistentvolumeclaims/shop/files");
 
-        assertThat(restoreFilter.wants(new DataPath(DataPath.VOLUMES, "shop", "files"), restored))
+        assertThat(restoreFilter.includes(new DataPath(DataPath.VOLUMES, "shop", "files"), restored))
                 .isTrue();
-        assertThat(restoreFilter.wants(new DataPath(DataPath.VOLUMES, "shop", "others"), restored))
+        assertThat(restoreFilter.includes(new DataPath(DataPath.VOLUMES, "shop", "others"), restored))
                 .isFalse();
-        assertThat(restoreFilter.wants(new DataPath(DataPath.COMMANDS, "shop", "files"), restored))
+        assertThat(restoreFilter.includes(new DataPath(DataPath.COMMANDS, "shop", "files"), restored))
                 .isFalse();
     }
 
     @Test
     void differencesNameTheirFieldsAndValuesButNoSecrets() {
         JsonNode backup = json("{\"spec\":{\"replicas\":3,\"names\":[\"a\",\"b\"]},\"same\":1.0}");
-        JsonNode present = json("{\"spec\":{\"replicas\":2,\"names\":[\"a\",\"c\"],\"more\":{}},\"same\":1}");
+        JsonNode existing = json("{\"spec\":{\"replicas\":2,\"names\":[\"a\",\"c\"],\"more\":{}},\"same\":1}");
 
-        assertThat(FieldDiff.between(backup, present, false))
+        assertThat(FieldDiff.between(backup, existing, false))
                 .containsExactly(
                         "spec.more (0 fields, was nothing)", "spec.names[1] (c, was b)", "spec.replicas (2, was 3)");
-        assertThat(FieldDiff.between(backup, present, true))
+        assertThat(FieldDiff.between(backup, existing, true))
                 .containsExactly("spec.more", "spec.names[1]", "spec.replicas");
     }
 
     @Test
-    void whatWasOverDoesNotBeginAgain() {
-        assertThat(FinishedObjects.why("pods", json("{\"status\":{\"phase\":\"Succeeded\"}}")))
+    void skipsFinishedWorkloads() {
+        assertThat(FinishedObjects.skipReason("pods", json("{\"status\":{\"phase\":\"Succeeded\"}}")))
                 .contains("finished");
-        assertThat(FinishedObjects.why("pods", json("{\"status\":{\"phase\":\"Running\"}}")))
+        assertThat(FinishedObjects.skipReason("pods", json("{\"status\":{\"phase\":\"Running\"}}")))
                 .isEmpty();
-        assertThat(FinishedObjects.why("pods", json("{\"metadata\":{\"ownerReferences\":[{\"kind\":\"Job\"}]}}")))
+        assertThat(FinishedObjects.skipReason(
+                        "pods", json("{\"metadata\":{\"ownerReferences\":[{\"kind\":\"Job\"}]}}")))
                 .contains("Job");
-        assertThat(FinishedObjects.why(
+        assertThat(FinishedObjects.skipReason(
                         "jobs.batch",
                         json("{\"status\":{\"conditions\":[{\"type\":\"Complete\",\"status\":\"True\"}]}}")))
                 .contains("finished");
-        assertThat(FinishedObjects.why(
+        assertThat(FinishedObjects.skipReason(
                         "secrets", json("{\"metadata\":{\"deletionTimestamp\":\"2026-01-01T00:00:00Z\"}}")))
                 .contains("deleted");
     }
 
     /** Whatever a cluster sets in an object, it never counts as a difference. */
     @Test
-    void fieldsOfTheClusterAreNoConflict() {
+    void serverPopulatedFieldsDoNotConflict() {
         Random random = new Random(42);
         for (int i = 0; i < 100; i++) {
             ObjectNode service = service(random);
@@ -189,10 +190,10 @@ class DecisionsTest {
     void aSnapshotIsRestoredOnlyIfItRefersToExistingData() {
         String snapshots = "volumesnapshots.snapshot.storage.k8s.io";
 
-        assertThat(FinishedObjects.why(
+        assertThat(FinishedObjects.skipReason(
                         snapshots, json("{\"spec\":{\"source\":{\"persistentVolumeClaimName\":\"a\"}}}")))
                 .contains("new snapshot");
-        assertThat(FinishedObjects.why(
+        assertThat(FinishedObjects.skipReason(
                         snapshots, json("{\"spec\":{\"source\":{\"volumeSnapshotContentName\":\"a\"}}}")))
                 .isEmpty();
     }

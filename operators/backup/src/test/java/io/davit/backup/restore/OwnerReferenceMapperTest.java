@@ -38,7 +38,7 @@ class OwnerReferenceMapperTest {
     /** Objects are restored in any order, so that owners may come after those that they own, in circles as well. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void everyRestoredOwnerIsFoundAgainAndNoOther(long seed) {
+    void remapsExactlyTheRestoredOwners(long seed) {
         Random random = new Random(seed);
         int objects = 1 + random.nextInt(60);
         Set<String> inRun = new HashSet<>();
@@ -68,13 +68,13 @@ class OwnerReferenceMapperTest {
         });
 
         graph.forEach((uid, of) -> {
-            ArrayNode all = OwnerReferenceMapper.together(
+            ArrayNode all = OwnerReferenceMapper.merge(
                     Objects.requireNonNull(created.get(uid)), owners.references(references(of), DEPENDENT));
-            List<String> wanted = of.stream()
+            List<String> desired = of.stream()
                     .filter(owner -> inRun.contains(owner) || alive.contains(owner))
                     .map(owner -> owner.replace("old", "new"))
                     .toList();
-            assertThat(uids(all)).containsExactlyInAnyOrderElementsOf(wanted);
+            assertThat(uids(all)).containsExactlyInAnyOrderElementsOf(desired);
         });
     }
 
@@ -89,6 +89,6 @@ class OwnerReferenceMapperTest {
 
         assertThat(mapped.path("controller").asBoolean()).isTrue();
         assertThat(mapped.path("name").asText()).isEqualTo("na");
-        assertThat(owners.mapped("k:{\"uid\":\"a\"}", reference)).isEqualTo("k:{\"uid\":\"b\"}");
+        assertThat(owners.replaceUids("k:{\"uid\":\"a\"}", reference)).isEqualTo("k:{\"uid\":\"b\"}");
     }
 }

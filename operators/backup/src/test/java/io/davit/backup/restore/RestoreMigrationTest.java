@@ -90,7 +90,7 @@ class RestoreMigrationTest {
                 .orElseThrow();
     }
 
-    private ConfigMap copied(String name) {
+    private ConfigMap copy(String name) {
         return client.configMaps().inNamespace(scenario.copy).withName(name).get();
     }
 
@@ -153,8 +153,8 @@ class RestoreMigrationTest {
         assertThat(status.failed()).isEqualTo(2);
         assertThat(change(status, "configmaps", "b").detail()).contains("patches[0] does not apply", "debug");
         assertThat(change(status, "secrets", "login").detail()).contains("must not change metadata.namespace");
-        assertThat(copied("a").getData()).containsOnlyKeys("url");
-        assertThat(copied("b")).isNull();
+        assertThat(copy("a").getData()).containsOnlyKeys("url");
+        assertThat(copy("b")).isNull();
         assertThat(client.secrets().inNamespace("default").withName("login").get())
                 .isNull();
     }
@@ -166,7 +166,7 @@ class RestoreMigrationTest {
 
         assertThatThrownBy(() -> scenario.restore(spec.formatted("configmaps/SOURCE/a, configmaps/SOURCE/c")))
                 .hasMessageContaining("objects: configmaps/%s/c is not in the backup", scenario.source);
-        assertThat(copied("a")).isNull();
+        assertThat(copy("a")).isNull();
 
         assertThat(scenario.restore(spec.formatted("configmaps/SOURCE/a")).changes())
                 .extracting(Change::object, Change::action)

@@ -74,7 +74,7 @@ class RestoreSafetyTest {
         InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
                 .copy(BackupFixtures.of(BackupFixtures.namespace(namespace)), run, any -> {})
-                .facts());
+                .metadata());
         return run;
     }
 
@@ -204,7 +204,7 @@ class RestoreSafetyTest {
     }
 
     @Test
-    void aMappedCopyDoesNotLeadBackToTheOriginal() throws IOException {
+    void aMappedCopyDoesNotReferenceTheOriginal() throws IOException {
         String manifest = """
                 ---
                 # Source: shop/templates/settings.yaml 🛒

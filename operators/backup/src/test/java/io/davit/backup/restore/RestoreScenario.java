@@ -49,7 +49,7 @@ final class RestoreScenario {
         Backup.Source objects = new Backup.Source(List.of(source), false, null, resources, null, null, null);
         Backup backup = BackupFixtures.of(
                 Stream.concat(Stream.of(objects), Stream.of(data)).toArray(Backup.Source[]::new));
-        run.commit(new Capture(client, api).copy(backup, run, _ -> {}).facts());
+        run.commit(new Capture(client, api).copy(backup, run, _ -> {}).metadata());
     }
 
     Restore of(String spec) {

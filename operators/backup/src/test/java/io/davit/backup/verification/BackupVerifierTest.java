@@ -85,7 +85,7 @@ class BackupVerifierTest {
             }
             run.commit(new Capture(client, api)
                     .copy(BackupFixtures.of(BackupFixtures.cluster()), run, any -> {})
-                    .facts());
+                    .metadata());
         }
     }
 
@@ -112,7 +112,7 @@ class BackupVerifierTest {
     }
 
     @Test
-    void aWholeClusterIsProven() {
+    void verifiesAFullClusterBackup() {
         Verification verification = new BackupVerifier().verify(run);
 
         assertThat(verification.message()).endsWith("objects were restored unchanged");
@@ -121,9 +121,9 @@ class BackupVerifierTest {
     }
 
     @Test
-    void invalidJsonFailsTheRunAndAnInvalidObjectIsNamed() {
+    void invalidJsonFailsTheRunAndAnInvalidObjectIsReported() {
         InMemoryRun damaged = new InMemoryRun();
-        damaged.commit(run.run().facts());
+        damaged.commit(run.run().metadata());
         run.paths().filter(path -> path.contains("/shop")).forEach(path -> damaged.add(path, run.get(path)));
         String deployment = "objects/apps/v1/deployments/shop/web";
         damaged.put(
@@ -143,7 +143,7 @@ class BackupVerifierTest {
     }
 
     /** As Kubernetes stores them, in a dual-stack cluster with other ranges than the verifier's. */
-    private static final String OF_ANOTHER_CLUSTER = """
+    private static final String FOREIGN_OBJECTS = """
             networking.k8s.io/v1/servicecidrs/kubernetes {"kind":"ServiceCIDR","spec":{"cidrs":["10.96.0.0/12","fd00:10:96::/112"]}}
             core/v1/services/default/kubernetes {"kind":"Service","spec":{"clusterIP":"10.96.0.1","clusterIPs":["10.96.0.1"],
              "ipFamilies":["IPv4"],"ipFamilyPolicy":"SingleStack","ports":[{"name":"https","port":443,"targetPort":6443}]}}
@@ -179,20 +179,20 @@ class BackupVerifierTest {
 
     /** @param objects for each its path and its JSON, without what the path says */
     private static InMemoryRun runOf(String objects) {
-        InMemoryRun made = new InMemoryRun();
+        InMemoryRun created = new InMemoryRun();
         for (String object : objects.split("\n(?=[a-z])", -1)) {
             String[] parts = object.split(" ", 2);
             ObjectPath path = ObjectPath.parse(ObjectPath.ROOT + parts[0]).orElseThrow();
             ObjectNode json = (ObjectNode) ObjectJson.readAny(parts[1]);
             json.put("apiVersion", path.apiVersion()).withObject("/metadata").put("name", path.name());
-            made.add(path.path(), ObjectJson.write(json));
+            created.add(path.path(), ObjectJson.write(json));
         }
-        return made;
+        return created;
     }
 
     @Test
     void ignoresWhatTheSourceClusterAddedAndItsNetwork() {
-        Verification verification = new BackupVerifier().verify(runOf(OF_ANOTHER_CLUSTER));
+        Verification verification = new BackupVerifier().verify(runOf(FOREIGN_OBJECTS));
 
         assertThat(verification.unrestorableObjects()).isEmpty();
         assertThat(verification.message()).isEqualTo("7 objects were restored unchanged");
@@ -219,7 +219,7 @@ class BackupVerifierTest {
         try (Repository repository = Repository.open(
                 new FileBlobStore(directory), KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system())) {
             try (RunWriter writer = repository.begin(objects.id())) {
-                writer.commit(objects.run().facts());
+                writer.commit(objects.run().metadata());
             }
             repository.add(objects.id(), verification);
             assertThat(repository.run(objects.id()).orElseThrow().verification())
@@ -234,13 +234,13 @@ class BackupVerifierTest {
         try (Repository repository = Repository.open(new FileBlobStore(directory), key, InstantSource.system())) {
             try (RunWriter writer = repository.begin(id)) {
                 run.paths().forEach(path -> writer.add(path, run.get(path)));
-                writer.commit(run.run().facts());
+                writer.commit(run.run().metadata());
             }
             try (RunReader reader = repository.read(id)) {
                 assertThat(new BackupVerifier().verify(reader).message()).endsWith("objects were restored unchanged");
             }
         }
-        Path largest = largest(directory);
+        Path largest = largestFile(directory);
         byte[] bytes = Files.readAllBytes(largest);
         bytes[bytes.length / 2] ^= 1;
         Files.write(largest, bytes);
@@ -254,7 +254,7 @@ class BackupVerifierTest {
         }
     }
 
-    private static Path largest(Path directory) throws IOException {
+    private static Path largestFile(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile)
                     .max(Comparator.comparing(file -> file.toFile().length()))

@@ -15,7 +15,7 @@ import java.util.zip.GZIPOutputStream;
 /** The static files of the console and its libraries. Each is read and compressed on its first request. */
 final class Assets {
 
-    private static final String HERE = "io/davit/console/";
+    private static final String RESOURCE_ROOT = "io/davit/console/";
     private static final String LIBRARIES = "lib/";
     private static final Pattern NAME = Pattern.compile("([a-z]+/)?[a-z-]+\\.(html|js|css|svg)");
 
@@ -25,19 +25,19 @@ final class Assets {
             "css", "text/css; charset=utf-8",
             "svg", "image/svg+xml");
 
-    private final Map<String, Asset> loaded = new ConcurrentHashMap<>();
+    private final Map<String, Asset> cache = new ConcurrentHashMap<>();
 
     /** A static file, ready to be served. */
     static final class Asset {
         final String type;
         final String tag;
-        final byte[] plain;
+        final byte[] uncompressed;
         final byte[] gzipped;
 
         private Asset(String name, byte[] content) {
             this.type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "");
             this.tag = "W/\"" + RandomSecrets.digest(content).substring(0, 20) + "\"";
-            this.plain = content;
+            this.uncompressed = content;
             this.gzipped = gzip(content);
         }
     }
@@ -47,25 +47,27 @@ final class Assets {
         if (!NAME.matcher(name).matches()) {
             return Optional.empty();
         }
-        return Optional.ofNullable(loaded.computeIfAbsent(
+        return Optional.ofNullable(cache.computeIfAbsent(
                 name,
                 unused -> content(name).map(bytes -> new Asset(name, bytes)).orElse(null)));
     }
 
     private static Optional<byte[]> content(String name) {
-        return name.startsWith(LIBRARIES) ? library(name.substring(LIBRARIES.length())) : read(HERE + "page/" + name);
+        return name.startsWith(LIBRARIES)
+                ? library(name.substring(LIBRARIES.length()))
+                : read(RESOURCE_ROOT + "page/" + name);
     }
 
     private static Optional<byte[]> library(String name) {
-        return new String(read(HERE + "libraries.lock").orElseThrow(), UTF_8)
+        return new String(read(RESOURCE_ROOT + "libraries.lock").orElseThrow(), UTF_8)
                 .lines()
                 .map(line -> line.split(" "))
                 .filter(words -> words[0].equals(name))
                 .findFirst()
-                .map(words -> withinPolicy(verified(words[2], words[1])));
+                .map(words -> rewriteForCsp(verify(words[2], words[1])));
     }
 
-    private static byte[] verified(String resource, String checksum) {
+    private static byte[] verify(String resource, String checksum) {
         return read(resource)
                 .filter(content -> RandomSecrets.digest(content).equals(checksum))
                 .orElseThrow(() ->
@@ -76,7 +78,7 @@ final class Assets {
      * Rewrites what the Content Security Policy forbids: the bare {@code preact} import of Preact's hooks, whose import
      * map would be an inline script, and the markup with which xterm.js fills an empty row for screen readers.
      */
-    private static byte[] withinPolicy(byte[] module) {
+    private static byte[] rewriteForCsp(byte[] module) {
         return new String(module, UTF_8)
                 .replace("from\"preact\"", "from\"./preact.js\"")
                 .replace(".innerHTML=\"&nbsp;\"", ".textContent=\"\\xa0\"")

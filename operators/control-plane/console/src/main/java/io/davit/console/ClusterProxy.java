@@ -37,12 +37,12 @@ import reactor.netty.transport.ProxyProvider;
  */
 final class ClusterProxy implements AutoCloseable {
 
-    private static final List<String> THERE = List.of("Accept", "Content-Type", "Content-Length");
-    private static final List<String> BACK = List.of("Content-Type", "Warning", "Retry-After");
-    private static final int LARGEST_FRAME = 1 << 20;
+    private static final List<String> REQUEST_HEADERS = List.of("Accept", "Content-Type", "Content-Length");
+    private static final List<String> RESPONSE_HEADERS = List.of("Content-Type", "Warning", "Retry-After");
+    private static final int MAX_FRAME_BYTES = 1 << 20;
 
     private final Upstream cluster;
-    private final HttpClient plain;
+    private final HttpClient baseClient;
     private final ConnectionProvider connections = ConnectionProvider.builder("davit-console")
             .maxConnections(200)
             .maxIdleTime(Duration.ofSeconds(30))
@@ -55,11 +55,11 @@ final class ClusterProxy implements AutoCloseable {
         this.cluster = cluster;
         URI proxy = cluster.proxy();
         HttpClient direct = HttpClient.create(connections);
-        this.plain = proxy == null ? direct : direct.proxy(spec -> through(proxy, spec));
-        this.client = plain;
+        this.baseClient = proxy == null ? direct : direct.proxy(spec -> configureProxy(proxy, spec));
+        this.client = baseClient;
     }
 
-    private static void through(URI proxy, ProxyProvider.TypeSpec spec) {
+    private static void configureProxy(URI proxy, ProxyProvider.TypeSpec spec) {
         ProxyProvider.Builder builder = spec.type(
                         proxy.getScheme().equals("socks5") ? ProxyProvider.Proxy.SOCKS5 : ProxyProvider.Proxy.HTTP)
                 .host(proxy.getHost())
@@ -70,10 +70,10 @@ final class ClusterProxy implements AutoCloseable {
         }
     }
 
-    private static HttpClient secured(HttpClient plain, SSLContext tls) {
+    private static HttpClient withTls(HttpClient baseClient, SSLContext tls) {
         JdkSslContext context = new JdkSslContext(
                 tls, true, null, IdentityCipherSuiteFilter.INSTANCE, null, ClientAuth.NONE, null, false);
-        return plain.secure(spec -> spec.sslContext(context).handlerConfigurator(handler -> {
+        return baseClient.secure(spec -> spec.sslContext(context).handlerConfigurator(handler -> {
             SSLParameters parameters = handler.engine().getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             handler.engine().setSSLParameters(parameters);
@@ -84,7 +84,7 @@ final class ClusterProxy implements AutoCloseable {
     Mono<Void> forward(Visit visit, String token) {
         // any other target could extend the cluster's host name
         if (!visit.target().startsWith("/")) {
-            return Responses.refuse(visit, Statuses.noSuchPath());
+            return Responses.reject(visit, Statuses.noSuchPath());
         }
         String url = cluster.server() + visit.target();
         return attempt(visit, url, token, visit.request().method().equals(HttpMethod.GET))
@@ -93,25 +93,25 @@ final class ClusterProxy implements AutoCloseable {
 
     private Mono<Void> attempt(Visit visit, String url, String token, boolean repeatable) {
         boolean isSocket = visit.request().requestHeaders().contains(HttpHeaderNames.UPGRADE, "websocket", true);
-        return ConsoleRoutes.blocking(() ->
+        return ConsoleRoutes.runBlocking(() ->
                         token.isEmpty() ? cluster.access() : cluster.access().withToken(token))
                 .flatMap(access -> isSocket
-                        ? socket(authorized(access), visit, url)
+                        ? socket(authorizedClient(access), visit, url)
                         : request(access, visit, url, token, repeatable));
     }
 
-    private HttpClient authorized(Access access) {
-        return connected(access.tls()).headers(headers -> {
+    private HttpClient authorizedClient(Access access) {
+        return clientFor(access.tls()).headers(headers -> {
             headers.set(HttpHeaderNames.USER_AGENT, "davit-console");
             access.headers().forEach(headers::set);
         });
     }
 
     /** Reuses the client, and so its connections, until the client certificate changes. */
-    private synchronized HttpClient connected(@Nullable SSLContext now) {
+    private synchronized HttpClient clientFor(@Nullable SSLContext now) {
         if (!Objects.equals(now, tls)) {
             tls = now;
-            client = now == null ? plain : secured(plain, now);
+            client = now == null ? baseClient : withTls(baseClient, now);
         }
         return client;
     }
@@ -119,23 +119,26 @@ final class ClusterProxy implements AutoCloseable {
     /** @param repeatable whether to send the request again with refreshed credentials after a 401 response */
     private Mono<Void> request(Access access, Visit visit, String url, String token, boolean repeatable) {
         HttpServerRequest request = visit.request();
-        HttpClient.RequestSender sender = authorized(access)
-                .headers(headers -> copy(THERE, request.requestHeaders(), headers))
+        HttpClient.RequestSender sender = authorizedClient(access)
+                .headers(headers -> copy(REQUEST_HEADERS, request.requestHeaders(), headers))
                 .request(request.method())
                 .uri(url);
         return (request.method().equals(HttpMethod.GET)
                         ? sender
                         : sender.send(request.receive().retain()))
-                .response((answer, body) -> {
-                    if (answer.status().equals(HttpResponseStatus.UNAUTHORIZED)) {
+                .response((response, body) -> {
+                    if (response.status().equals(HttpResponseStatus.UNAUTHORIZED)) {
                         access.rejected().run();
                         if (repeatable) {
                             return body.then().then(attempt(visit, url, token, false));
                         }
                     }
-                    copy(BACK, answer.responseHeaders(), visit.response().responseHeaders());
+                    copy(
+                            RESPONSE_HEADERS,
+                            response.responseHeaders(),
+                            visit.response().responseHeaders());
                     return visit.response()
-                            .status(answer.status())
+                            .status(response.status())
                             .header(HttpHeaderNames.CACHE_CONTROL, "no-store")
                             .sendHeaders()
                             .send(body.retain(), unused -> true)
@@ -148,7 +151,7 @@ final class ClusterProxy implements AutoCloseable {
         String protocol = visit.request().requestHeaders().get(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL, "");
         return client.websocket(WebsocketClientSpec.builder()
                         .protocols(protocol)
-                        .maxFramePayloadLength(LARGEST_FRAME)
+                        .maxFramePayloadLength(MAX_FRAME_BYTES)
                         .build())
                 .uri("ws" + url.substring("http".length()))
                 .handle((fromCluster, toCluster) -> bridge(visit, protocol, fromCluster, toCluster))
@@ -171,7 +174,7 @@ final class ClusterProxy implements AutoCloseable {
 
     private static Mono<Void> pipe(WebsocketInbound from, WebsocketOutbound to) {
         return to.sendObject(
-                        from.aggregateFrames(LARGEST_FRAME).receive().retain().map(BinaryWebSocketFrame::new))
+                        from.aggregateFrames(MAX_FRAME_BYTES).receive().retain().map(BinaryWebSocketFrame::new))
                 .then();
     }
 
@@ -179,7 +182,7 @@ final class ClusterProxy implements AutoCloseable {
         if (visit.response().hasSentHeaders()) {
             return Mono.empty();
         }
-        return Responses.refuse(
+        return Responses.reject(
                 visit,
                 new ApiException(
                         Reason.SERVICE_UNAVAILABLE, "cannot reach " + cluster.server() + ": " + failure.getMessage()));

@@ -60,7 +60,7 @@ public final class Console implements Frontend, Authenticator {
 
     @Override
     public @Nullable Mono<Void> answer(Visit visit) {
-        return routes.answer(visit);
+        return routes.handle(visit);
     }
 
     @Override
@@ -77,24 +77,24 @@ public final class Console implements Frontend, Authenticator {
     }
 
     @Override
-    public boolean waits(Credentials shown) {
-        return Sessions.isSecret(shown.token());
+    public boolean waits(Credentials credentials) {
+        return Sessions.isSecret(credentials.token());
     }
 
     /** Authenticates sessions that have no token, such as those of a client certificate. */
     @Override
-    public @Nullable Identity identify(Credentials shown) {
-        if (!Sessions.isSecret(shown.token())) {
+    public @Nullable Identity identify(Credentials credentials) {
+        if (!Sessions.isSecret(credentials.token())) {
             return null;
         }
         return routes.sessions()
-                .user(shown.token())
+                .user(credentials.token())
                 .filter(visitor -> visitor.token().isEmpty())
                 .map(visitor -> Identity.of(visitor.caller()))
                 .orElse(null);
     }
 
-    private record OnServer(QueryHandler answers) implements ConsoleRoutes.Host {
+    private record OnServer(QueryHandler responses) implements ConsoleRoutes.Host {
 
         @Override
         public ObjectNode describe() {
@@ -107,8 +107,8 @@ public final class Console implements Frontend, Authenticator {
         }
 
         @Override
-        public JsonNode answer(String topic, Query query, Visitor visitor) {
-            return answers.answer(topic, query, visitor);
+        public JsonNode handle(String topic, Query query, Visitor visitor) {
+            return responses.handle(topic, query, visitor);
         }
     }
 }

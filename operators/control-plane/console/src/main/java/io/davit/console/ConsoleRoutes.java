@@ -26,13 +26,13 @@ final class ConsoleRoutes {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleRoutes.class);
     private static final String CODE_HEADER = "Davit-Console-Code";
-    private static final String ASK = "ask/";
+    private static final String QUERY_PATH = "ask/";
 
     /** Console queries bypass API Priority and Fairness, so they have their own concurrency limit. */
-    private static final int ANSWERS_AT_ONCE = 8;
+    private static final int MAX_CONCURRENT_QUERIES = 8;
 
     private final Assets assets = new Assets();
-    private final Semaphore answering = new Semaphore(ANSWERS_AT_ONCE);
+    private final Semaphore queryPermits = new Semaphore(MAX_CONCURRENT_QUERIES);
     private final Sessions sessions;
     private final ExpiringSecretStore codes;
     private final Host host;
@@ -75,15 +75,15 @@ final class ConsoleRoutes {
 
     /** Handles console requests and rejects cross-site requests. Returns null for a request to the Kubernetes API. */
     @Nullable
-    Mono<Void> answer(Visit visit) {
+    Mono<Void> handle(Visit visit) {
         String target = visit.target();
         if (CsrfCheck.isForbidden(visit.request())) {
-            return Responses.refuse(visit, new ApiException(Reason.FORBIDDEN, "cross-site requests are forbidden"));
+            return Responses.reject(visit, new ApiException(Reason.FORBIDDEN, "cross-site requests are forbidden"));
         }
         if (!target.startsWith(ROOT)) {
             return target.equals("/console") ? Responses.redirect(visit, ROOT) : null;
         }
-        return Mono.defer(() -> route(visit)).onErrorResume(failure -> refuse(visit, failure));
+        return Mono.defer(() -> route(visit)).onErrorResume(failure -> reject(visit, failure));
     }
 
     /**
@@ -93,7 +93,7 @@ final class ConsoleRoutes {
      * @return the session's user; empty if the session does not exist
      */
     Mono<Visitor> authorize(Visit visit, String secret) {
-        return blocking(() -> sessions.user(secret))
+        return runBlocking(() -> sessions.user(secret))
                 .flatMap(Mono::justOrEmpty)
                 .doOnNext(user -> visit.request()
                         .requestHeaders()
@@ -107,8 +107,8 @@ final class ConsoleRoutes {
         String name = parts[0];
         Query query = Query.parse(parts.length > 1 ? parts[1] : "");
         String method = visit.request().method().name();
-        if (method.equals("GET") && name.startsWith(ASK)) {
-            return ask(visit, name.substring(ASK.length()), query);
+        if (method.equals("GET") && name.startsWith(QUERY_PATH)) {
+            return handleQuery(visit, name.substring(QUERY_PATH.length()), query);
         }
         return switch (method + " " + name) {
             case "GET session" ->
@@ -134,7 +134,8 @@ final class ConsoleRoutes {
                     throw Statuses.noSuchMethod();
                 }
                 boolean isPage = name.isEmpty() || name.equals(LoginRoutes.CALLBACK);
-                yield blocking(() -> assets.find(isPage ? "index.html" : name).orElseThrow(Statuses::noSuchPath))
+                yield runBlocking(
+                                () -> assets.find(isPage ? "index.html" : name).orElseThrow(Statuses::noSuchPath))
                         .flatMap(asset -> Responses.asset(visit, asset));
             }
         };
@@ -148,13 +149,13 @@ final class ConsoleRoutes {
 
     private Mono<Void> signIn(Visit visit) {
         String code = visit.request().requestHeaders().get(CODE_HEADER);
-        return (code == null ? authenticated(visit).map(Session::of) : blocking(() -> redeem(code)))
-                .flatMap(session -> blocking(() -> sessions.begin(visit, session)))
-                .flatMap(begun -> Responses.json(visit, begun));
+        return (code == null ? authenticate(visit).map(Session::of) : runBlocking(() -> redeem(code)))
+                .flatMap(session -> runBlocking(() -> sessions.create(visit, session)))
+                .flatMap(session -> Responses.json(visit, session));
     }
 
     private Session redeem(String code) {
-        Session session = codes.take(RandomSecrets.normalize(code))
+        Session session = codes.consume(RandomSecrets.normalize(code))
                 .orElseThrow(
                         () -> new ApiException(Reason.UNAUTHORIZED, "the code is invalid, already used or expired"));
         host.codeUsed();
@@ -162,18 +163,18 @@ final class ConsoleRoutes {
     }
 
     private Mono<Void> signOut(Visit visit) {
-        Mono<Optional<String>> next = blocking(() -> sessions.extract(visit)
-                .flatMap(secret -> sessions.end(visit, secret))
+        Mono<Optional<String>> next = runBlocking(() -> sessions.extract(visit)
+                .flatMap(secret -> sessions.invalidate(visit, secret))
                 .map(Session::tokens)
-                .flatMap(tokens -> logins.flatMap(each -> each.end(visit, tokens))));
+                .flatMap(tokens -> logins.flatMap(each -> each.endSession(visit, tokens))));
         return next.flatMap(location -> Responses.json(
                 visit,
                 location.isEmpty() ? Statuses.success(null) : Json.object().put("location", location.get())));
     }
 
     private Mono<Void> issueCode(Visit visit) {
-        return authenticated(visit)
-                .flatMap(visitor -> blocking(() -> newCode(visitor)))
+        return authenticate(visit)
+                .flatMap(visitor -> runBlocking(() -> newCode(visitor)))
                 .flatMap(code -> Responses.json(visit, Json.object().put("code", code)));
     }
 
@@ -181,7 +182,7 @@ final class ConsoleRoutes {
      * Authenticates the request by its own credentials, not by a session: a session that could create another would
      * never expire.
      */
-    private Mono<Visitor> authenticated(Visit visit) {
+    private Mono<Visitor> authenticate(Visit visit) {
         return visit.visitor()
                 .filter(visitor -> !Sessions.isSecret(visitor.token()))
                 .switchIfEmpty(Mono.error(Statuses::unauthorized));
@@ -194,16 +195,16 @@ final class ConsoleRoutes {
                 .orElseGet(Mono::empty);
     }
 
-    private Mono<Void> ask(Visit visit, String topic, Query query) {
+    private Mono<Void> handleQuery(Visit visit, String topic, Query query) {
         return visitor(visit)
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
-                .flatMap(visitor -> limited(answering, () -> host.answer(topic, query, visitor)))
-                .flatMap(answer -> Responses.json(visit, answer));
+                .flatMap(visitor -> runLimited(queryPermits, () -> host.handle(topic, query, visitor)))
+                .flatMap(response -> Responses.json(visit, response));
     }
 
     /** Runs blocking work if a permit is available, and otherwise rejects the request. */
-    static <T> Mono<T> limited(Semaphore permits, Callable<T> work) {
-        return blocking(() -> {
+    static <T> Mono<T> runLimited(Semaphore permits, Callable<T> work) {
+        return runBlocking(() -> {
             if (!permits.tryAcquire()) {
                 throw new ApiException(Reason.TOO_MANY_REQUESTS, "Too many requests, please try again later.");
             }
@@ -215,19 +216,19 @@ final class ConsoleRoutes {
         });
     }
 
-    static <T> Mono<T> blocking(Callable<T> work) {
+    static <T> Mono<T> runBlocking(Callable<T> work) {
         return Mono.fromCallable(work)
                 .subscribeOn(Schedulers.fromExecutor(
                         task -> Thread.ofVirtual().name("console").start(task)));
     }
 
-    private static Mono<Void> refuse(Visit visit, Throwable failure) {
+    private static Mono<Void> reject(Visit visit, Throwable failure) {
         if (visit.response().hasSentHeaders()) {
             return Mono.empty();
         }
         if (!(failure instanceof ApiException)) {
             LOG.error("console request failed", failure);
         }
-        return Responses.refuse(visit, Statuses.refusal(failure));
+        return Responses.reject(visit, Statuses.rejection(failure));
     }
 }

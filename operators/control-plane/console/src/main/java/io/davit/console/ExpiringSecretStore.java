@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class ExpiringSecretStore {
 
-    static final int MOST_OF_A_USER = 32;
+    static final int MAX_OF_A_USER = 32;
 
     private final Store store;
     private final String clusterId;
@@ -66,12 +66,12 @@ final class ExpiringSecretStore {
     }
 
     /** Looks up a secret and invalidates it. Only one of several concurrent callers gets the session. */
-    Optional<Session> take(String secret) {
+    Optional<Session> consume(String secret) {
         while (true) {
-            Optional<Stored> found = find(secret);
-            if (found.isEmpty()
-                    || store.compareAndSet(key(secret), found.get().revision(), null) instanceof Outcome.Committed) {
-                return found.map(Stored::session);
+            Optional<Stored> stored = find(secret);
+            if (stored.isEmpty()
+                    || store.compareAndSet(key(secret), stored.get().revision(), null) instanceof Outcome.Committed) {
+                return stored.map(Stored::session);
             }
         }
     }
@@ -88,11 +88,11 @@ final class ExpiringSecretStore {
     private void evict(String user) {
         List<Entry> newestFirst = new ArrayList<>(store.list(prefix, null, 0, 0).entries());
         newestFirst.sort(Comparator.comparingLong(Entry::createRevision).reversed());
-        int own = 0;
+        int count = 0;
         for (Entry entry : newestFirst) {
             JsonNode value = Json.parse(entry.value());
             if (expiry(value).isBefore(clock.instant())
-                    || (value.path("user").asString("").equals(user) && ++own >= MOST_OF_A_USER)) {
+                    || (value.path("user").asString("").equals(user) && ++count >= MAX_OF_A_USER)) {
                 store.compareAndSet(entry.key(), entry.modRevision(), null);
             }
         }

@@ -119,15 +119,15 @@ public final class LocalConsole implements AutoCloseable {
         if (visit.target().equals("/")) {
             return Responses.redirect(visit, ConsoleRoutes.ROOT);
         }
-        Mono<Void> own = routes.answer(visit);
-        if (own != null) {
-            return own;
+        Mono<Void> handled = routes.handle(visit);
+        if (handled != null) {
+            return handled;
         }
         return routes.visitor(visit)
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
                 .onErrorResume(
                         ApiException.class,
-                        failure -> Responses.refuse(visit, failure).then(Mono.empty()))
+                        failure -> Responses.reject(visit, failure).then(Mono.empty()))
                 .flatMap(user -> clusterProxy.forward(visit, user.token()));
     }
 
@@ -162,8 +162,8 @@ public final class LocalConsole implements AutoCloseable {
         }
 
         @Override
-        public JsonNode answer(String topic, Query query, Visitor visitor) {
-            return queryHandler.answer(topic, query, visitor);
+        public JsonNode handle(String topic, Query query, Visitor visitor) {
+            return queryHandler.handle(topic, query, visitor);
         }
     }
 }

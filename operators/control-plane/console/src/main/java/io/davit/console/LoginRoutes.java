@@ -35,9 +35,9 @@ final class LoginRoutes {
     private static final String RESPONSE_HEADER = "Davit-Console-Callback";
 
     /** Unauthenticated clients can start logins, and each calls the provider. */
-    private static final int CALLS_AT_ONCE = 32;
+    private static final int MAX_CONCURRENT_CALLS = 32;
 
-    private final Semaphore calls = new Semaphore(CALLS_AT_ONCE);
+    private final Semaphore calls = new Semaphore(MAX_CONCURRENT_CALLS);
     private final IdentityProvider provider;
     private final Sessions sessions;
     private final PendingLogins pendingLogins;
@@ -74,7 +74,7 @@ final class LoginRoutes {
             String pending = pendingLogins.decrypt(headers.get(PENDING_HEADER, ""));
             return switch (provider.complete(pending, Query.parse(headers.get(RESPONSE_HEADER)))) {
                 case Redirect retry -> describe(retry);
-                case Tokens tokens -> begin(visit, tokens);
+                case Tokens tokens -> startSession(visit, tokens);
             };
         });
     }
@@ -86,19 +86,19 @@ final class LoginRoutes {
     }
 
     /** Without a refresh token, the page has to renew the login after {@code expiresIn} seconds. */
-    private JsonNode begin(Visit visit, Tokens tokens) {
-        ObjectNode begun = sessions.begin(
+    private JsonNode startSession(Visit visit, Tokens tokens) {
+        ObjectNode response = sessions.create(
                 visit,
                 Session.of(new Visitor(provider.user(tokens), "", Instant.MAX)).with(tokens));
         return tokens.refreshToken().isEmpty()
-                ? begun.put(
+                ? response.put(
                         "expiresIn",
                         Duration.between(clock.instant(), tokens.expiry()).toSeconds())
-                : begun;
+                : response;
     }
 
     /** Returns where to send the browser, if it has to visit the provider to sign out there, too. Blocks. */
-    Optional<String> end(Visit visit, Tokens tokens) {
+    Optional<String> endSession(Visit visit, Tokens tokens) {
         provider.revoke(tokens);
         return provider.logoutUrl(tokens, consoleUrl(visit));
     }
@@ -106,10 +106,10 @@ final class LoginRoutes {
     /** Rejects a browser that is authenticated without a session: it would act as another user than it signs in as. */
     private <T> Mono<T> callProvider(Visit visit, Callable<T> call) {
         return visit.visitor()
-                .flatMap(known -> Mono.<T>error(new ApiException(
+                .flatMap(visitor -> Mono.<T>error(new ApiException(
                         Reason.CONFLICT,
                         "a client certificate or proxy already authenticates this browser as "
-                                + Json.quote(known.caller().name()) + ", which takes precedence")))
-                .switchIfEmpty(ConsoleRoutes.limited(calls, call));
+                                + Json.quote(visitor.caller().name()) + ", which takes precedence")))
+                .switchIfEmpty(ConsoleRoutes.runLimited(calls, call));
     }
 }

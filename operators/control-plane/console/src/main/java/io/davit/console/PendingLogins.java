@@ -32,15 +32,15 @@ final class PendingLogins {
     }
 
     String decrypt(String encrypted) {
-        Expiring found = encryptor()
+        Expiring expiring = encryptor()
                 .decrypt(encrypted, Expiring.class)
                 .orElseThrow(
                         () -> new ApiException(Reason.UNAUTHORIZED, "this console did not start the login; try again"));
-        if (clock.millis() > found.notAfter()) {
+        if (clock.millis() > expiring.notAfter()) {
             throw new ApiException(
                     Reason.UNAUTHORIZED, "the login took more than " + LIFETIME.toMinutes() + " minutes; try again");
         }
-        return found.login();
+        return expiring.login();
     }
 
     private JsonEncryptor encryptor() {

@@ -16,5 +16,5 @@ public interface QueryHandler {
      *
      * @throws io.davit.model.error.ApiException if the query is invalid or has no result
      */
-    JsonNode answer(String topic, Query query, Visitor visitor);
+    JsonNode handle(String topic, Query query, Visitor visitor);
 }

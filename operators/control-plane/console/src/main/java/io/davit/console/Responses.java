@@ -26,33 +26,34 @@ final class Responses {
         return json(visit, HttpResponseStatus.OK.code(), body);
     }
 
-    static Mono<Void> refuse(Visit visit, ApiException refusal) {
-        return json(visit, refusal.code(), Statuses.of(refusal));
+    static Mono<Void> reject(Visit visit, ApiException rejection) {
+        return json(visit, rejection.code(), Statuses.of(rejection));
     }
 
     static Mono<Void> redirect(Visit visit, String location) {
-        return confined(visit)
+        return withSecurityHeaders(visit)
                 .status(HttpResponseStatus.FOUND)
                 .header(HttpHeaderNames.LOCATION, location)
                 .send();
     }
 
     static Mono<Void> asset(Visit visit, Asset asset) {
-        HttpHeaders asked = visit.request().requestHeaders();
-        HttpServerResponse response = confined(visit)
+        HttpHeaders headers = visit.request().requestHeaders();
+        HttpServerResponse response = withSecurityHeaders(visit)
                 .header(HttpHeaderNames.CACHE_CONTROL, "no-cache")
                 .header(HttpHeaderNames.ETAG, asset.tag)
                 .header(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT_ENCODING);
-        if (asset.tag.equals(asked.get(HttpHeaderNames.IF_NONE_MATCH))) {
+        if (asset.tag.equals(headers.get(HttpHeaderNames.IF_NONE_MATCH))) {
             return response.status(HttpResponseStatus.NOT_MODIFIED).send();
         }
-        return asked.get(HttpHeaderNames.ACCEPT_ENCODING, "").contains("gzip")
+        return headers.get(HttpHeaderNames.ACCEPT_ENCODING, "").contains("gzip")
                 ? send(response.header(HttpHeaderNames.CONTENT_ENCODING, "gzip"), asset.type, asset.gzipped)
-                : send(response, asset.type, asset.plain);
+                : send(response, asset.type, asset.uncompressed);
     }
 
     private static Mono<Void> json(Visit visit, int code, JsonNode body) {
-        HttpServerResponse response = confined(visit).status(code).header(HttpHeaderNames.CACHE_CONTROL, "no-store");
+        HttpServerResponse response =
+                withSecurityHeaders(visit).status(code).header(HttpHeaderNames.CACHE_CONTROL, "no-store");
         return send(response, "application/json", Json.bytes(body));
     }
 
@@ -63,7 +64,7 @@ final class Responses {
                 .then();
     }
 
-    private static HttpServerResponse confined(Visit visit) {
+    private static HttpServerResponse withSecurityHeaders(Visit visit) {
         return visit.response()
                 .header(HttpHeaderNames.CONTENT_SECURITY_POLICY, POLICY)
                 .header(HttpHeaderNames.X_FRAME_OPTIONS, "DENY")

@@ -50,7 +50,7 @@ final class Sessions {
     }
 
     /** Creates a session, sets its cookie and returns the response with its key. Blocks. */
-    ObjectNode begin(Visit visit, Session session) {
+    ObjectNode create(Visit visit, Session session) {
         String cookie = RandomSecrets.token();
         String key = RandomSecrets.token();
         store.add(TOKEN + cookie + "." + key, session);
@@ -60,10 +60,10 @@ final class Sessions {
     }
 
     /** Ends a session and deletes its cookie. Returns empty if there is no such session. Blocks. */
-    Optional<Session> end(Visit visit, String secret) {
-        Optional<Session> ended = store.take(secret);
-        ended.ifPresent(unused -> setCookie(visit, "", "; Max-Age=0"));
-        return ended;
+    Optional<Session> invalidate(Visit visit, String secret) {
+        Optional<Session> removed = store.consume(secret);
+        removed.ifPresent(unused -> setCookie(visit, "", "; Max-Age=0"));
+        return removed;
     }
 
     /**

@@ -60,7 +60,7 @@ final class TokenRefresher {
                     "ended a console session user={} reason={}",
                     Json.quote(stored.session().visitor().caller().name()),
                     e.message());
-            store.take(secret).map(Session::tokens).ifPresent(provider::revoke);
+            store.consume(secret).map(Session::tokens).ifPresent(provider::revoke);
             return Optional.empty();
         }
     }

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConsoleTest {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
-    private static final String ASK = "/console/ask/who";
+    private static final String QUERY_PATH = "/console/ask/who";
     private static final String SESSION = "/console/session";
     private static final Set<String> TOKENS = ConcurrentHashMap.newKeySet();
 
@@ -49,8 +49,8 @@ class ConsoleTest {
         keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         store = MemoryStore.create();
         DavitServerOptions options = DavitServerOptions.of(store, keyring)
-                .withAuthenticators(
-                        List.of(shown -> TOKENS.contains(shown.token()) ? Identity.of(Caller.of("jane")) : null));
+                .withAuthenticators(List.of(
+                        credentials -> TOKENS.contains(credentials.token()) ? Identity.of(Caller.of("jane")) : null));
         server = DavitServer.start(Console.addTo(
                 options,
                 (topic, query, visitor) ->
@@ -103,22 +103,22 @@ class ConsoleTest {
                 .startsWith("__Host-")
                 .contains("HttpOnly", "SameSite=Strict", "Secure");
         assertThat(send(browser, "GET", MAPS, session(signedIn)).statusCode()).isEqualTo(200);
-        assertThat(send(browser, "GET", ASK, session(signedIn)).body()).contains("kubernetes-admin");
+        assertThat(send(browser, "GET", QUERY_PATH, session(signedIn)).body()).contains("kubernetes-admin");
         assertThat(withCode(code).statusCode()).isEqualTo(401);
     }
 
     @Test
-    void nobodyUnknownGetsACodeASessionOrAnAnswer() {
+    void rejectsUnauthenticatedRequests() {
         assertThat(send(browser, "POST", Console.CODE_PATH).statusCode()).isEqualTo(401);
         assertThat(send(browser, "POST", SESSION).statusCode()).isEqualTo(401);
         assertThat(send(browser, "POST", SESSION, "Authorization", "Bearer wrong")
                         .statusCode())
                 .isEqualTo(401);
-        assertThat(send(browser, "GET", ASK).statusCode()).isEqualTo(401);
+        assertThat(send(browser, "GET", QUERY_PATH).statusCode()).isEqualTo(401);
     }
 
     @Test
-    void neitherHalfOfASessionIsEnough() {
+    void requiresBothSessionCredentials() {
         String[] session = session(withCode(code()));
 
         assertThat(send(browser, "GET", MAPS, session[0], session[1]).body()).contains("system:anonymous");
@@ -127,7 +127,7 @@ class ConsoleTest {
     }
 
     @Test
-    void aSessionCannotBeginAnother() {
+    void aSessionCannotCreateAnother() {
         String[] session = session(withCode(code()));
         String secret = "davit-console." + session[1].split("=")[1] + "." + session[3];
 
@@ -139,7 +139,7 @@ class ConsoleTest {
     }
 
     @Test
-    void aSessionHasTheRightsOfItsTokenAndEndsWithIt() {
+    void aSessionHasThePermissionsOfItsTokenAndEndsWithIt() {
         TOKENS.add("janes");
         String[] session = session(send(browser, "POST", SESSION, "Authorization", "Bearer janes"));
         assertThat(send(browser, "GET", MAPS, session).body()).contains("User \\\"jane\\\" cannot list");
@@ -147,7 +147,7 @@ class ConsoleTest {
         TOKENS.remove("janes");
 
         assertThat(send(browser, "GET", MAPS, session).statusCode()).isEqualTo(401);
-        assertThat(send(browser, "GET", ASK, session).statusCode()).isEqualTo(401);
+        assertThat(send(browser, "GET", QUERY_PATH, session).statusCode()).isEqualTo(401);
         assertThat(send(browser, "GET", SESSION, session).body()).contains("\"signedIn\":false");
     }
 
@@ -170,7 +170,7 @@ class ConsoleTest {
                         send(administrator, "POST", MAPS, "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"),
                         send(administrator, "POST", Console.CODE_PATH, "Sec-Fetch-Site", "same-site"),
                         send(administrator, "GET", MAPS, "Origin", "https://other.example", "User-Agent", mozilla)))
-                .allSatisfy(refused -> assertThat(refused.body()).contains("cross-site requests are forbidden"));
+                .allSatisfy(rejected -> assertThat(rejected.body()).contains("cross-site requests are forbidden"));
         assertThat(List.of(
                         send(administrator, "GET", MAPS, "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"),
                         send(administrator, "GET", MAPS, "Origin", own, "User-Agent", mozilla),
@@ -189,7 +189,7 @@ class ConsoleTest {
     }
 
     @Test
-    void aLocalConsoleForwardsOnlyForWhoeverHasItsCode() {
+    void aLocalConsoleRequiresItsLoginCode() {
         List<String> next = new CopyOnWriteArrayList<>();
         try (LocalConsole local = local(server.url(), next)) {
             String root = local.url().resolve("/").toString().replaceAll("/$", "");
@@ -223,11 +223,11 @@ class ConsoleTest {
             String[] session =
                     session(send(browser, "POST", local.url() + "session", "Davit-Console-Code", local.newCode()));
 
-            HttpResponse<String> refused =
+            HttpResponse<String> rejected =
                     send(browser, "GET", local.url().resolve(MAPS).toString(), session);
 
-            assertThat(refused.statusCode()).isEqualTo(503);
-            assertThat(refused.body()).contains("cannot reach " + misnamed.url(), "127.0.0.1 found");
+            assertThat(rejected.statusCode()).isEqualTo(503);
+            assertThat(rejected.body()).contains("cannot reach " + misnamed.url(), "127.0.0.1 found");
         }
     }
 

@@ -35,12 +35,12 @@ class ExpiringSecretStoreTest {
                 .satisfies(entry ->
                         assertThat(entry.key() + Json.parse(entry.value())).doesNotContain("her token", "her secret"));
         assertThat(open("another CA").find("her secret")).isEmpty();
-        assertThat(open("cluster").take("her secret")).hasValue(session);
-        assertThat(store.take("her secret")).isEmpty();
+        assertThat(open("cluster").consume("her secret")).hasValue(session);
+        assertThat(store.consume("her secret")).isEmpty();
     }
 
     @Test
-    void endWithTheirLifetimeOrWithTheCertificate() {
+    void sessionsExpireWithTheirTtlOrCertificate() {
         store.add("long", session("jane", Instant.MAX));
         store.add("short", session("jane", now.plusSeconds(60)));
 
@@ -56,10 +56,10 @@ class ExpiringSecretStoreTest {
     }
 
     @Test
-    void aUserDisplacesOnlyHerOwn() {
+    void aUserEvictsOnlyTheirOwnSessions() {
         store.add("joes", session("joe", Instant.MAX));
 
-        for (int each = 0; each <= ExpiringSecretStore.MOST_OF_A_USER; each++) {
+        for (int each = 0; each <= ExpiringSecretStore.MAX_OF_A_USER; each++) {
             store.add("janes-" + each, session("jane", Instant.MAX));
         }
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 /** Rules for the files of the page, which no compiler checks. */
 class PageTest {
 
-    private static final Path HERE = Path.of("src/main/resources/io/davit/console");
-    private static final Path PAGE = HERE.resolve("page");
+    private static final Path RESOURCE_ROOT = Path.of("src/main/resources/io/davit/console");
+    private static final Path PAGE = RESOURCE_ROOT.resolve("page");
     private static final Pattern IMPORT = Pattern.compile("(?:from |import\\()'([^']+)'");
     private static final Pattern MARKUP_SINK = Pattern.compile("(?i)innerHTML|outerHTML|insertAdjacentHTML|https?://");
     private static final Pattern WORDS_IN_MARKUP =
@@ -24,9 +24,9 @@ class PageTest {
     private final Assets assets = new Assets();
 
     @Test
-    void allOfItWeighsLessThan500KilobytesCompressed() throws IOException {
-        List<String> names = new ArrayList<>(own());
-        Files.readAllLines(HERE.resolve("libraries.lock")).stream()
+    void assetsAreUnder500KilobytesCompressed() throws IOException {
+        List<String> names = new ArrayList<>(firstPartyFiles());
+        Files.readAllLines(RESOURCE_ROOT.resolve("libraries.lock")).stream()
                 .filter(line -> !line.startsWith("#"))
                 .forEach(line -> names.add("lib/" + line.split(" ")[0]));
 
@@ -41,7 +41,7 @@ class PageTest {
     @Test
     void everyImportIsServed() throws IOException {
         for (String name : scripts()) {
-            assertThat(IMPORT.matcher(text(name)).results().map(found -> found.group(1)))
+            assertThat(IMPORT.matcher(text(name)).results().map(match -> match.group(1)))
                     .as(name)
                     .allMatch(target -> assets.find(
                                     slashed(Path.of(name).resolveSibling(target).normalize()))
@@ -57,7 +57,7 @@ class PageTest {
     }
 
     @Test
-    void textsAreInOneFile() throws IOException {
+    void uiStringsAreInOneFile() throws IOException {
         for (String name : scripts()) {
             assertThat(text(name)).as(name).doesNotContainPattern(WORDS_IN_MARKUP);
         }
@@ -68,10 +68,10 @@ class PageTest {
     }
 
     private static List<String> scripts() throws IOException {
-        return own().stream().filter(name -> name.endsWith(".js")).toList();
+        return firstPartyFiles().stream().filter(name -> name.endsWith(".js")).toList();
     }
 
-    private static List<String> own() throws IOException {
+    private static List<String> firstPartyFiles() throws IOException {
         try (Stream<Path> files = Files.walk(PAGE)) {
             return files.filter(Files::isRegularFile)
                     .map(file -> slashed(PAGE.relativize(file)))

@@ -92,7 +92,7 @@ public final class ControlPlane implements AutoCloseable {
 
     /**
      * Returns the controllers that every cluster needs, such as the garbage collector. Certificates are signed only if
-     * {@link CsrSigningController#by} provides a CA.
+     * {@link CsrSigningController#withSigner} provides a CA.
      */
     public static List<Controller> controllers() {
         MetadataInformers objects = new MetadataInformers();
@@ -134,10 +134,10 @@ public final class ControlPlane implements AutoCloseable {
                 new ExpandController(),
                 new BootstrapSigner(),
                 new TokenCleaner(),
-                new NodeLifecycleController(EvictionRates.USUAL),
+                new NodeLifecycleController(EvictionRates.DEFAULT),
                 new TtlController(),
                 new PersistentVolumeController(),
-                new PodGcController(PodGcController.USUAL_THRESHOLD),
+                new PodGcController(PodGcController.DEFAULT_THRESHOLD),
                 ReplicaSetController.ofReplicaSets(),
                 ReplicaSetController.ofReplicationControllers(),
                 new StatefulSetController(),
@@ -147,7 +147,7 @@ public final class ControlPlane implements AutoCloseable {
     /**
      * Starts controllers against the API server at a URL.
      *
-     * @param authority the PEM-encoded CA certificates that verify the server
+     * @param caData the PEM-encoded CA certificates that verify the server
      * @param token the bearer token for the requests that controllers share
      * @param http creates the HTTP client for that URL, such as {@link Connections#http}
      * @param accounts the service account of each controller
@@ -156,7 +156,7 @@ public final class ControlPlane implements AutoCloseable {
      */
     public static ControlPlane start(
             URI server,
-            String authority,
+            String caData,
             String token,
             Function<Config, HttpClient.Factory> http,
             ControllerAccounts accounts,
@@ -165,13 +165,13 @@ public final class ControlPlane implements AutoCloseable {
             MeterRegistry meters) {
         Config config = new ConfigBuilder(Config.empty())
                 .withMasterUrl(server.toString())
-                .withCaCertData(Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)))
+                .withCaCertData(Base64.getEncoder().encodeToString(caData.getBytes(StandardCharsets.US_ASCII)))
                 .withOauthToken(token)
                 .build();
         return start(
                 config,
                 http.apply(config),
-                accounts::createIn,
+                accounts::createMissing,
                 settings(new ControllerTokens(accounts.tokens()), lease),
                 controllers,
                 new OperatorClock(Clock.systemUTC()),
@@ -288,7 +288,7 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Returns whether all controllers are idle until the next external change. */
     public boolean isQuiet() {
-        return cluster.isQuiet();
+        return cluster.isIdle();
     }
 
     @Override

@@ -95,7 +95,7 @@ public final class ControllerAccounts {
     }
 
     /** Creates the missing service accounts. The tokens work without them, so a rejection does not stop the controllers. */
-    void createIn(KubernetesClient client) {
+    void createMissing(KubernetesClient client) {
         List<String> names = accounts.values().stream()
                 .filter(Account::isServiceAccount)
                 .map(Account::name)
@@ -105,10 +105,10 @@ public final class ControllerAccounts {
             return;
         }
         try {
-            Set<String> present = client.serviceAccounts().inNamespace(NAMESPACE).list().getItems().stream()
+            Set<String> existing = client.serviceAccounts().inNamespace(NAMESPACE).list().getItems().stream()
                     .map(account -> account.getMetadata().getName())
                     .collect(Collectors.toSet());
-            names.stream().filter(name -> !present.contains(name)).forEach(name -> create(client, name));
+            names.stream().filter(name -> !existing.contains(name)).forEach(name -> create(client, name));
         } catch (KubernetesClientException e) {
             LoggerFactory.getLogger(ControllerAccounts.class)
                     .warn("Cannot create the controllers' ServiceAccounts: {}", e.getMessage());

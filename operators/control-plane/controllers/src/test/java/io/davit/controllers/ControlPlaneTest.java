@@ -37,11 +37,11 @@ class ControlPlaneTest {
         controllers.close();
     }
 
-    private static void await(String what, BooleanSupplier condition) {
-        Await.atMost(Duration.ofSeconds(30)).alias(what).until(condition::getAsBoolean);
+    private static void await(String description, BooleanSupplier condition) {
+        Await.atMost(Duration.ofSeconds(30)).alias(description).until(condition::getAsBoolean);
     }
 
-    private static boolean isGone(HasMetadata object) {
+    private static boolean isDeleted(HasMetadata object) {
         return client.resource(object).get() == null;
     }
 
@@ -76,7 +76,7 @@ class ControlPlaneTest {
     }
 
     @Test
-    void aNamespaceGetsAnAccountAndCertificatesAndGoesWithItsContent() throws Exception {
+    void populatesANewNamespaceAndDeletesItsContent() throws Exception {
         Namespace life = namespace("life");
         await(
                 "service account",
@@ -96,12 +96,12 @@ class ControlPlaneTest {
 
         client.resource(life).delete();
 
-        await("namespace is gone", () -> isGone(life));
+        await("namespace is gone", () -> isDeleted(life));
         assertThat(client.configMaps().inNamespace("life").list().getItems()).isEmpty();
     }
 
     @Test
-    void dependentsGoWithTheLastOfTheirOwners() throws Exception {
+    void deletesDependentsWithTheirLastOwner() throws Exception {
         ConfigMap one = map("default", "one");
         ConfigMap other = map("default", "other");
         ConfigMap both = map("default", "both", one, other);
@@ -118,11 +118,11 @@ class ControlPlaneTest {
                         == 1);
 
         client.resource(other).delete();
-        await("dependents are gone", () -> isGone(both) && isGone(child));
+        await("dependents are gone", () -> isDeleted(both) && isDeleted(child));
     }
 
     @Test
-    void anOwnerThatIsDeletedInTheForegroundGoesLast() throws Exception {
+    void foregroundDeletionRemovesTheOwnerLast() throws Exception {
         ConfigMap owner = map("default", "owner");
         ConfigMap dependent = map("default", "dependent", owner);
         dependent.getMetadata().getFinalizers().add("example.com/wait");
@@ -134,16 +134,16 @@ class ControlPlaneTest {
         await(
                 "the dependent is being deleted",
                 () -> client.resource(dependent).get().getMetadata().getDeletionTimestamp() != null);
-        assertThat(isGone(owner)).isFalse();
+        assertThat(isDeleted(owner)).isFalse();
 
         ConfigMap free = client.resource(dependent).get();
         free.getMetadata().getFinalizers().clear();
         client.resource(free).update();
-        await("both are gone", () -> isGone(dependent) && isGone(owner));
+        await("both are gone", () -> isDeleted(dependent) && isDeleted(owner));
     }
 
     @Test
-    void orphansStay() throws Exception {
+    void keepsOrphanedDependents() throws Exception {
         ConfigMap parent = map("default", "parent");
         ConfigMap orphan = map("default", "orphan", parent);
 
@@ -151,7 +151,7 @@ class ControlPlaneTest {
                 .withPropagationPolicy(DeletionPropagation.ORPHAN)
                 .delete();
 
-        await("the owner is gone", () -> isGone(parent));
+        await("the owner is gone", () -> isDeleted(parent));
         assertThat(client.resource(orphan).get().getMetadata().getOwnerReferences())
                 .isEmpty();
     }

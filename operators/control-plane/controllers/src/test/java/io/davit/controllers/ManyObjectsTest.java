@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("e2e")
 class ManyObjectsTest {
 
-    private static final int MANY = 300;
+    private static final int OBJECT_COUNT = 300;
     private static final String FINALIZER = "example.com/hold";
 
     /** Of each kind one object, given its metadata. */
@@ -79,7 +79,7 @@ class ManyObjectsTest {
                 .forEach(created -> assertThat(created).isNotNull());
     }
 
-    private static void awaitGone(HasMetadata object) {
+    private static void awaitDeleted(HasMetadata object) {
         client.resource(object).waitUntilCondition(Objects::isNull, 30, TimeUnit.SECONDS);
     }
 
@@ -91,7 +91,7 @@ class ManyObjectsTest {
 
     @ParameterizedTest
     @EnumSource
-    void manyDependentsFollowTheirOwner(DeletionPropagation policy) {
+    void deletesManyDependentsWithTheirOwner(DeletionPropagation policy) {
         String name = "many-" + policy.toString().toLowerCase(Locale.ROOT);
         namespace(name);
         ConfigMap owner = client.resource(new ConfigMapBuilder()
@@ -101,7 +101,7 @@ class ManyObjectsTest {
                         .endMetadata()
                         .build())
                 .create();
-        create(MANY, number -> {
+        create(OBJECT_COUNT, number -> {
             HasMetadata dependent = new SecretBuilder()
                     .withNewMetadata()
                     .withNamespace(name)
@@ -115,7 +115,7 @@ class ManyObjectsTest {
 
         client.resource(owner).withPropagationPolicy(policy).delete();
 
-        awaitGone(owner);
+        awaitDeleted(owner);
         if (policy == DeletionPropagation.ORPHAN) {
             client.secrets()
                     .inNamespace(name)
@@ -124,7 +124,7 @@ class ManyObjectsTest {
                                     secret.getMetadata().getOwnerReferences().isEmpty()))
                     .orTimeout(30, TimeUnit.SECONDS)
                     .join();
-            assertThat(client.secrets().inNamespace(name).list().getItems()).hasSize(MANY);
+            assertThat(client.secrets().inNamespace(name).list().getItems()).hasSize(OBJECT_COUNT);
         } else {
             client.secrets()
                     .inNamespace(name)
@@ -135,10 +135,10 @@ class ManyObjectsTest {
     }
 
     @Test
-    void aNamespaceTellsWhatIsLeftAndGoesWithIt() {
+    void aNamespaceReportsRemainingContentUntilDeleted() {
         Namespace crowd = namespace("crowd");
         create(
-                MANY,
+                OBJECT_COUNT,
                 number -> KINDS.get(number % KINDS.size())
                         .apply(new ObjectMetaBuilder()
                                 .withNamespace("crowd")
@@ -160,7 +160,7 @@ class ManyObjectsTest {
         awaitMessage(
                 crowd, "NamespaceContentRemaining", "Some resources are remaining: secrets. has 1 resource instances");
         release(client.secrets().inNamespace("crowd").withName("object-1").get());
-        awaitGone(crowd);
+        awaitDeleted(crowd);
     }
 
     private static void awaitMessage(Namespace namespace, String condition, String message) {
@@ -175,7 +175,7 @@ class ManyObjectsTest {
     }
 
     @Test
-    void whatNoWatchTellsOfIsNotForgotten() {
+    void deletesObjectsThatNoWatchReports() {
         Namespace quiet = namespace("quiet");
         Event event = client.resource(new EventBuilder()
                         .withNewMetadata()
@@ -197,6 +197,6 @@ class ManyObjectsTest {
                 "Some resources are remaining: events. has 1 resource instances,"
                         + " events.events.k8s.io has 1 resource instances"); // the same, served by two groups
         release(event);
-        awaitGone(quiet);
+        awaitDeleted(quiet);
     }
 }

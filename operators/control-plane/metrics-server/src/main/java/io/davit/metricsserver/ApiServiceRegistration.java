@@ -28,14 +28,14 @@ final class ApiServiceRegistration {
 
     /** Returns whether no other metrics server is registered. One that a user installs takes precedence. */
     boolean isFree() {
-        APIService present =
+        APIService existing =
                 client.resources(APIService.class).withName(API_SERVICE).get();
-        return present == null
-                || (present.getSpec().getService() != null
-                        && SERVICE.equals(present.getSpec().getService().getName()));
+        return existing == null
+                || (existing.getSpec().getService() != null
+                        && SERVICE.equals(existing.getSpec().getService().getName()));
     }
 
-    void write(int port, X509Certificate authority) {
+    void write(int port, X509Certificate ca) {
         client.resource(new ServiceBuilder()
                         .withNewMetadata()
                         .withNamespace(NAMESPACE)
@@ -58,8 +58,7 @@ final class ApiServiceRegistration {
                         .withGroupPriorityMinimum(100)
                         .withVersionPriority(100)
                         .withCaBundle(Base64.getEncoder()
-                                .encodeToString(
-                                        Pem.certificates(List.of(authority)).getBytes(StandardCharsets.US_ASCII)))
+                                .encodeToString(Pem.certificates(List.of(ca)).getBytes(StandardCharsets.US_ASCII)))
                         .withNewService()
                         .withNamespace(NAMESPACE)
                         .withName(SERVICE)

@@ -20,40 +20,41 @@ import org.slf4j.LoggerFactory;
 final class KubeletScraper {
 
     private static final Logger LOG = LoggerFactory.getLogger(KubeletScraper.class);
-    private static final Duration FRESH = Duration.ofSeconds(10);
-    private static final int AT_ONCE = 16;
+    private static final Duration CACHE_TTL = Duration.ofSeconds(10);
+    private static final int CONCURRENCY = 16;
 
     private final ClusterClient api;
     private final Supplier<Instant> clock;
-    private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<String, ScrapeResult> responses = new ConcurrentHashMap<>();
 
     KubeletScraper(ClusterClient api, Supplier<Instant> clock) {
         this.api = api;
         this.clock = clock;
     }
 
-    private record Answer(Instant at, JsonNode summary) {}
+    private record ScrapeResult(Instant at, JsonNode summary) {}
 
     /** Returns the stats summary of each node that responds. */
     Map<String, JsonNode> of(Collection<String> nodes) {
-        answers.values().removeIf(answer -> isOld(answer));
+        responses.values().removeIf(response -> isOld(response));
         Map<String, JsonNode> summaries = new HashMap<>();
         Concurrently.map(
                         Set.copyOf(nodes),
-                        AT_ONCE,
+                        CONCURRENCY,
                         node -> Map.entry(
-                                node, answers.computeIfAbsent(node, this::ask).summary()))
+                                node,
+                                responses.computeIfAbsent(node, this::scrape).summary()))
                 .stream()
                 .filter(each -> !each.getValue().isMissingNode())
                 .forEach(each -> summaries.put(each.getKey(), each.getValue()));
         return summaries;
     }
 
-    private boolean isOld(Answer answer) {
-        return answer.at().plus(FRESH).isBefore(clock.get());
+    private boolean isOld(ScrapeResult response) {
+        return response.at().plus(CACHE_TTL).isBefore(clock.get());
     }
 
-    private Answer ask(String node) {
+    private ScrapeResult scrape(String node) {
         JsonNode summary;
         try {
             summary = api.read("/api/v1/nodes/" + node + "/proxy/stats/summary", JsonNode.class);
@@ -61,6 +62,6 @@ final class KubeletScraper {
             LOG.warn("cannot scrape node {}: {}", node, e.getMessage());
             summary = MissingNode.getInstance();
         }
-        return new Answer(clock.get(), summary);
+        return new ScrapeResult(clock.get(), summary);
     }
 }

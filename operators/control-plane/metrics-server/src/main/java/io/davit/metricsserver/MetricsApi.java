@@ -49,29 +49,29 @@ final class MetricsApi implements HttpHandler {
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            ObjectNode answer;
+            ObjectNode response;
             try {
-                answer = answer(exchange);
+                response = responseFor(exchange);
             } catch (KubernetesClientException e) {
-                answer = status(e.getCode() == 0 ? 500 : e.getCode(), "", String.valueOf(e.getMessage()));
+                response = status(e.getCode() == 0 ? 500 : e.getCode(), "", String.valueOf(e.getMessage()));
             } catch (RuntimeException e) {
                 LOG.warn(
                         "metrics request failed path={}",
                         exchange.getRequestURI().getPath(),
                         e);
-                answer = status(500, "InternalError", "Internal error occurred: " + e.getMessage());
+                response = status(500, "InternalError", "Internal error occurred: " + e.getMessage());
             }
-            byte[] body = JSON.writeValueAsBytes(answer);
+            byte[] body = JSON.writeValueAsBytes(response);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.sendResponseHeaders(answer.path("code").asInt(200), body.length);
+            exchange.sendResponseHeaders(response.path("code").asInt(200), body.length);
             exchange.getResponseBody().write(body);
         }
     }
 
-    private ObjectNode answer(HttpExchange exchange) throws IOException {
-        X509Certificate shown =
+    private ObjectNode responseFor(HttpExchange exchange) throws IOException {
+        X509Certificate certificate =
                 (X509Certificate) ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0];
-        if (!proxies.allow(shown)) {
+        if (!proxies.allow(certificate)) {
             return status(401, "Unauthorized", "Unauthorized");
         }
         String path = exchange.getRequestURI().getPath();
@@ -86,12 +86,12 @@ final class MetricsApi implements HttpHandler {
                 path.startsWith(BASE + "/") ? path.substring(BASE.length() + 1).split("/") : new String[0];
         return switch (parts.length == 0 ? "" : parts[0] + parts.length) {
             case "nodes1" -> nodes(options);
-            case "nodes2" -> one(nodes(named(parts[1])), "nodes", parts[1]);
+            case "nodes2" -> one(nodes(byName(parts[1])), "nodes", parts[1]);
             case "pods1" -> pods("", options);
             case "namespaces3" -> parts[2].equals("pods") ? pods(parts[1], options) : missing();
             case "namespaces4" ->
                 parts[2].equals("pods")
-                        ? one(pods(parts[1], named(parts[3])), "pods", parts[1] + "/" + parts[3])
+                        ? one(pods(parts[1], byName(parts[3])), "pods", parts[1] + "/" + parts[3])
                         : missing();
             default -> missing();
         };
@@ -122,7 +122,7 @@ final class MetricsApi implements HttpHandler {
                 .add("list");
     }
 
-    private static ListOptions named(String name) {
+    private static ListOptions byName(String name) {
         return new ListOptionsBuilder()
                 .withFieldSelector("metadata.name=" + name)
                 .build();
@@ -130,14 +130,14 @@ final class MetricsApi implements HttpHandler {
 
     /** Extracts the selectors from a query, to pass them to the API server when listing nodes and pods. */
     private static ListOptions options(String query) {
-        Map<String, String> given = new HashMap<>();
+        Map<String, String> parameters = new HashMap<>();
         Stream.of(Objects.requireNonNullElse(query, "").split("&")).forEach(each -> {
             String[] pair = each.split("=", 2);
-            given.put(pair[0], pair.length < 2 ? "" : URLDecoder.decode(pair[1], StandardCharsets.UTF_8));
+            parameters.put(pair[0], pair.length < 2 ? "" : URLDecoder.decode(pair[1], StandardCharsets.UTF_8));
         });
         return new ListOptionsBuilder()
-                .withLabelSelector(given.get("labelSelector"))
-                .withFieldSelector(given.get("fieldSelector"))
+                .withLabelSelector(parameters.get("labelSelector"))
+                .withFieldSelector(parameters.get("fieldSelector"))
                 .build();
     }
 

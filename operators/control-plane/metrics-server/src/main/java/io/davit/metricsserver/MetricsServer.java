@@ -72,7 +72,7 @@ public final class MetricsServer implements Controller {
         RequestHeaderAuthentication proxies = RequestHeaderAuthentication.of(cluster.client());
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(
-                new HttpsConfigurator(ClientTls.trusting(proxies.authorities(), keyring.serving())) {
+                new HttpsConfigurator(ClientTls.trusting(proxies.caCertificates(), keyring.serving())) {
                     @Override
                     public void configure(HttpsParameters parameters) {
                         SSLParameters ours = getSSLContext().getDefaultSSLParameters();

@@ -17,7 +17,7 @@ import java.util.Map;
  *
  * @param names the allowed client certificate names; empty allows any
  */
-record RequestHeaderAuthentication(List<X509Certificate> authorities, List<String> names) {
+record RequestHeaderAuthentication(List<X509Certificate> caCertificates, List<String> names) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -25,38 +25,40 @@ record DecisionExecutor(
         VictimEvictor victims,
         PodStatusPatch status) {
 
-    private static final Duration SOON = Duration.ofMillis(50);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
     Result of(Pod pod, Profile profile, Decision decision) {
         return switch (decision) {
-            case Decision.Chosen(String node) -> chosen(pod, profile, node);
+            case Decision.Chosen(String node) -> onNodeSelected(pod, profile, node);
             case Decision.Unschedulable(String message) -> {
                 placement.idleClaim(pod).ifPresent(devices::release);
-                yield later(pod, "Unschedulable", message, "");
+                yield requeue(pod, "Unschedulable", message, "");
             }
-            case Decision.Failed(String message) -> later(pod, "SchedulerError", message, PodInfo.nominatedNode(pod));
-            case Decision.Waiting(String message) -> later(pod, "Unschedulable", message, PodInfo.nominatedNode(pod));
+            case Decision.Failed(String message) -> requeue(pod, "SchedulerError", message, PodInfo.nominatedNode(pod));
+            case Decision.Waiting(String message) -> requeue(pod, "Unschedulable", message, PodInfo.nominatedNode(pod));
             case Decision.Preempting preempting -> {
                 victims.remove(preempting.victims(), pod, preempting.node());
-                placement.displaced(pod, preempting.node()).forEach(other -> status.nominate(other.pod(), ""));
-                yield later(pod, "Unschedulable", preempting.message(), preempting.node());
+                placement
+                        .displacedNominations(pod, preempting.node())
+                        .forEach(other -> status.nominate(other.pod(), ""));
+                yield requeue(pod, "Unschedulable", preempting.message(), preempting.node());
             }
         };
     }
 
-    private Result chosen(Pod pod, Profile profile, String node) {
+    private Result onNodeSelected(Pod pod, Profile profile, String node) {
         VolumePlan plan = placement.volumes(pod, node);
         if (!plan.isDone()) {
             queue.waitsForClaims(pod);
-            volumes.ask(plan, node);
+            volumes.requestBinding(plan, node);
             nominate(pod, node);
             return Result.done(); // the message is about a claim
         }
-        if (!devices.write(placement.promised(pod))) {
+        if (!devices.write(placement.assumedClaimsOf(pod))) {
             placement.undo(pod);
-            return Result.requeueAfter(SOON);
+            return Result.requeueAfter(RETRY_DELAY);
         }
-        placement.kept(pod);
+        placement.confirmClaims(pod);
         try {
             Optional<Duration> preparation = devices.preparation(placement.claims(pod));
             if (preparation.isPresent()) {
@@ -66,12 +68,12 @@ record DecisionExecutor(
             }
             if (!binder.bind(pod, profile, node)) {
                 placement.undo(pod);
-                return Result.requeueAfter(SOON); // retried unless it is deleted or bound by then
+                return Result.requeueAfter(RETRY_DELAY); // retried unless it is deleted or bound by then
             }
             return Result.done();
         } catch (SchedulingException e) {
             placement.undo(pod);
-            return later(pod, "SchedulerError", String.valueOf(e.getMessage()), "");
+            return requeue(pod, "SchedulerError", String.valueOf(e.getMessage()), "");
         }
     }
 
@@ -82,9 +84,9 @@ record DecisionExecutor(
         }
     }
 
-    private Result later(Pod pod, String reason, String message, String nominated) {
-        queue.failed(pod, reason.equals("SchedulerError"));
+    private Result requeue(Pod pod, String reason, String message, String nominated) {
+        queue.recordFailure(pod, reason.equals("SchedulerError"));
         binder.report(pod, reason, message, nominated);
-        return Result.requeueAfter(queue.pause(pod));
+        return Result.requeueAfter(queue.backoff(pod));
     }
 }

@@ -36,7 +36,7 @@ public final class Scheduler implements Controller {
      * @param schedulerName the {@code schedulerName} of the pods to schedule
      */
     public Scheduler(String schedulerName) {
-        this(SchedulerConfiguration.usual(schedulerName));
+        this(SchedulerConfiguration.defaults(schedulerName));
     }
 
     /**
@@ -55,7 +55,8 @@ public final class Scheduler implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<Pod> pods = cluster.watch(Pod.class, pod -> waits(pod) ? Key.of(pod) : null);
-        SchedulingQueue queue = new SchedulingQueue(cluster, configuration.firstPause(), configuration.longestPause());
+        SchedulingQueue queue =
+                new SchedulingQueue(cluster, configuration.initialBackoff(), configuration.maxBackoff());
         Cache<ResourceClaim> claims = cluster.cache(ResourceClaim.class);
         SchedulingLoop schedulingLoop =
                 new SchedulingLoop(cluster, pods, claims, queue, new SchedulerRandom(new Random().nextLong()));
@@ -75,9 +76,9 @@ public final class Scheduler implements Controller {
                 return Result.done();
             }
             if (!queue.isDue(pod)) {
-                return Result.requeueAfter(queue.pause(pod));
+                return Result.requeueAfter(queue.backoff(pod));
             }
-            queue.begin(pod);
+            queue.markInFlight(pod);
             try {
                 if (!schedulingLoop.waitsForClaims(pod).isEmpty()) {
                     queue.waitsForClaims(pod);
@@ -88,7 +89,7 @@ public final class Scheduler implements Controller {
                         ? Result.done()
                         : decisionExecutor.of(pod, profile, schedulingLoop.decide(pod, profile));
             } finally {
-                queue.end(pod);
+                queue.done(pod);
             }
         };
     }

@@ -37,17 +37,17 @@ final class SchedulingLoop {
 
     private final Cache<Pod> pods;
     private final Cache<Node> nodes;
-    private final ClaimAssumeCache promised;
-    private final Listers known;
+    private final ClaimAssumeCache assumedClaims;
+    private final Listers listers;
     private final SchedulingQueue queue;
     private final SchedulerRandom schedulerRandom;
     private final SchedulerCache schedulerCache = new SchedulerCache();
     private boolean complete;
 
     /** Held during a scheduling decision. Watch events that arrive meanwhile are queued. */
-    private final ReentrantLock deciding = new ReentrantLock();
+    private final ReentrantLock cycleLock = new ReentrantLock();
 
-    private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> pendingChanges = new ConcurrentLinkedQueue<>();
 
     /**
      * @param deviceClaims the ResourceClaim cache, which may lag behind scheduling decisions
@@ -59,14 +59,14 @@ final class SchedulingLoop {
             SchedulingQueue queue,
             SchedulerRandom schedulerRandom) {
         this.pods = pods;
-        this.promised = new ClaimAssumeCache(ObjectLister.of(deviceClaims));
+        this.assumedClaims = new ClaimAssumeCache(ObjectLister.of(deviceClaims));
         this.nodes = cluster.cache(Node.class);
-        this.known = Listers.of(cluster).withResourceClaims(promised);
+        this.listers = Listers.of(cluster).withResourceClaims(assumedClaims);
         this.queue = queue;
         this.schedulerRandom = schedulerRandom;
         pods.onChange(this::podChanged);
         nodes.onChange(this::nodeChanged);
-        cluster.cache(PersistentVolume.class).onChange(change -> queue.roomChanged());
+        cluster.cache(PersistentVolume.class).onChange(change -> queue.onCapacityChange());
         cluster.cache(PersistentVolumeClaim.class).onChange(change -> queue.claimChanged(change.object()));
         cluster.cache(ResourceSlice.class).onChange(change -> queue.devicesChanged());
         cluster.cache(DeviceClass.class).onChange(change -> queue.devicesChanged());
@@ -75,22 +75,22 @@ final class SchedulingLoop {
 
     /** Selects a node for the pod and assumes the pod on it, which reserves its resources. */
     Decision decide(Pod pod, Profile profile) {
-        deciding.lock();
+        cycleLock.lock();
         try {
-            readNews();
+            applyPendingChanges();
             PodInfo demand = PodInfo.of(pod);
-            schedulerCache.take(demand.uid()); // its resources stay reserved while its volumes are provisioned
-            promised.forget(demand.uid());
-            ClusterSnapshot cluster = schedulerCache.state(known);
+            schedulerCache.unassign(demand.uid()); // its resources stay reserved while its volumes are provisioned
+            assumedClaims.forget(demand.uid());
+            ClusterSnapshot cluster = schedulerCache.state(listers);
             Decision decision = Decision.of(demand, cluster, profile, schedulerRandom);
             switch (decision) {
                 case Decision.Chosen(String node) -> {
                     if (PodResourceClaims.areUsed(pod)) {
                         node(node)
-                                .ifPresent(chosen ->
-                                        promised.promise(demand.uid(), DevicePlan.of(demand, chosen, cluster)));
+                                .ifPresent(selected ->
+                                        assumedClaims.assume(demand.uid(), DevicePlan.of(demand, selected, cluster)));
                     }
-                    schedulerCache.place(demand, node);
+                    schedulerCache.assign(demand, node);
                 }
                 case Decision.Preempting preempting -> schedulerCache.nominate(demand, preempting.node());
                 case Decision.Unschedulable ignored -> schedulerCache.remove(demand.uid());
@@ -101,23 +101,24 @@ final class SchedulingLoop {
             }
             return decision;
         } finally {
-            deciding.unlock();
+            cycleLock.unlock();
         }
     }
 
     /** Returns the volume bindings and provisioning that the pod needs on the node. */
     VolumePlan volumes(Pod pod, String node) {
-        deciding.lock();
+        cycleLock.lock();
         try {
-            ClusterSnapshot cluster = schedulerCache.state(known);
-            List<PersistentVolumeClaim> claims = VolumeBindingFilter.delayed(PodInfo.of(pod), cluster);
+            ClusterSnapshot cluster = schedulerCache.state(listers);
+            List<PersistentVolumeClaim> claims = VolumeBindingFilter.delayedBindingClaims(PodInfo.of(pod), cluster);
             return claims.isEmpty()
-                    ? VolumePlan.NOTHING
+                    ? VolumePlan.EMPTY
                     : node(node)
-                            .map(each -> VolumePlan.on(each, claims, VolumePlan.candidates(claims, cluster), cluster))
-                            .orElse(VolumePlan.NOTHING);
+                            .map(each ->
+                                    VolumePlan.forNode(each, claims, VolumePlan.candidates(claims, cluster), cluster))
+                            .orElse(VolumePlan.EMPTY);
         } finally {
-            deciding.unlock();
+            cycleLock.unlock();
         }
     }
 
@@ -129,22 +130,22 @@ final class SchedulingLoop {
 
     /** Returns why the pod is waiting for its claims, or an empty string if it can be scheduled. */
     String waitsForClaims(Pod pod) {
-        return PodResourceClaims.of(pod, promised).problem();
+        return PodResourceClaims.of(pod, assumedClaims).problem();
     }
 
     /** Returns the pod's ResourceClaims as stored in the API server. */
     List<ResourceClaim> claims(Pod pod) {
-        return PodResourceClaims.of(pod, promised).all();
+        return PodResourceClaims.of(pod, assumedClaims).all();
     }
 
     /** Returns the ResourceClaims that must be updated before the pod is bound to its selected node. */
-    List<ResourceClaim> promised(Pod pod) {
-        return promised.of(pod.getMetadata().getUid());
+    List<ResourceClaim> assumedClaimsOf(Pod pod) {
+        return assumedClaims.of(pod.getMetadata().getUid());
     }
 
     /** Records that the pod's assumed ResourceClaims have been written. */
-    void kept(Pod pod) {
-        promised.forget(pod.getMetadata().getUid());
+    void confirmClaims(Pod pod) {
+        assumedClaims.forget(pod.getMetadata().getUid());
     }
 
     /** Returns an allocated but unused ResourceClaim that keeps the pod off nodes where it would fit. */
@@ -152,56 +153,56 @@ final class SchedulingLoop {
         if (!PodResourceClaims.areUsed(pod)) {
             return Optional.empty();
         }
-        deciding.lock();
+        cycleLock.lock();
         try {
-            return DynamicResourcesFilter.idle(PodInfo.of(pod), schedulerCache.state(known));
+            return DynamicResourcesFilter.idle(PodInfo.of(pod), schedulerCache.state(listers));
         } finally {
-            deciding.unlock();
+            cycleLock.unlock();
         }
     }
 
     /** Returns the lower-priority pods that are nominated to the node and lose their nomination to this pod. */
-    List<PodInfo> displaced(Pod by, String node) {
+    List<PodInfo> displacedNominations(Pod by, String node) {
         int priority = PodInfo.of(by).priority();
-        deciding.lock();
+        cycleLock.lock();
         try {
             return node(node).stream()
                     .flatMap(each -> each.nominated().stream())
                     .filter(other -> other.priority() < priority)
                     .toList();
         } finally {
-            deciding.unlock();
+            cycleLock.unlock();
         }
     }
 
     /** Forgets an assumed pod that was not bound. */
     void undo(Pod pod) {
-        promised.forget(pod.getMetadata().getUid());
-        tell(() -> schedulerCache.remove(pod.getMetadata().getUid()));
+        assumedClaims.forget(pod.getMetadata().getUid());
+        enqueueChange(() -> schedulerCache.remove(pod.getMetadata().getUid()));
     }
 
-    private void tell(Runnable change) {
-        news.add(change);
-        if (deciding.tryLock()) {
+    private void enqueueChange(Runnable change) {
+        pendingChanges.add(change);
+        if (cycleLock.tryLock()) {
             try {
                 if (complete) {
-                    readNews();
+                    applyPendingChanges();
                 } else {
-                    news.clear(); // the first decision reads everything
+                    pendingChanges.clear(); // the first decision reads everything
                 }
             } finally {
-                deciding.unlock();
+                cycleLock.unlock();
             }
         }
     }
 
-    private void readNews() {
+    private void applyPendingChanges() {
         if (!complete) {
             nodes.all().forEach(schedulerCache::put);
             pods.all().forEach(schedulerCache::put);
             complete = true;
         }
-        for (Runnable change = news.poll(); change != null; change = news.poll()) {
+        for (Runnable change = pendingChanges.poll(); change != null; change = pendingChanges.poll()) {
             change.run();
         }
     }
@@ -210,11 +211,11 @@ final class SchedulingLoop {
         Pod after = change.after();
         Pod before = change.before();
         if (after == null) {
-            promised.forget(change.object().getMetadata().getUid());
+            assumedClaims.forget(change.object().getMetadata().getUid());
         }
-        boolean isOn = after != null && SchedulerCache.takesRoom(after);
-        boolean wasOn = before != null && SchedulerCache.takesRoom(before);
-        tell(() -> {
+        boolean isOn = after != null && SchedulerCache.consumesResources(after);
+        boolean wasOn = before != null && SchedulerCache.consumesResources(before);
+        enqueueChange(() -> {
             if (after == null) {
                 schedulerCache.remove(change.object().getMetadata().getUid());
             } else {
@@ -222,7 +223,7 @@ final class SchedulingLoop {
             }
         });
         if (wasOn && !isOn) {
-            queue.roomChanged();
+            queue.onCapacityChange();
         } else if (isOn && !wasOn) {
             queue.podPlaced();
         }
@@ -230,7 +231,7 @@ final class SchedulingLoop {
 
     private void nodeChanged(ObjectChange<Node> change) {
         Node after = change.after();
-        tell(() -> {
+        enqueueChange(() -> {
             if (after == null) {
                 schedulerCache.removeNode(change.object().getMetadata().getName());
             } else {
@@ -238,7 +239,7 @@ final class SchedulingLoop {
             }
         });
         if (after != null && (change.before() == null || differ(change.before(), after))) {
-            queue.roomChanged();
+            queue.onCapacityChange();
         }
     }
 

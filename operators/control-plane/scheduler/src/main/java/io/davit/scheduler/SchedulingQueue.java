@@ -23,103 +23,105 @@ import java.util.function.Predicate;
  */
 final class SchedulingQueue {
 
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+    private static final Duration MAX_UNSCHEDULABLE_DURATION = Duration.ofMinutes(5);
 
     private final Cluster cluster;
-    private final Duration firstPause;
-    private final Duration longestPause;
-    private final Map<Key, Try> tries = new HashMap<>();
+    private final Duration initialBackoff;
+    private final Duration maxBackoff;
+    private final Map<Key, Attempt> attempts = new HashMap<>();
 
     /** Pods in a scheduling cycle. */
-    private final Map<Key, Pod> deciding = new HashMap<>();
+    private final Map<Key, Pod> inFlight = new HashMap<>();
 
     /** In-flight pods for which the cluster changed during the cycle, so that the decision may be stale. */
-    private final Set<Key> helped = new HashSet<>();
+    private final Set<Key> changedInFlight = new HashSet<>();
 
     /**
      * @param count the number of attempts
-     * @param again the time of the next attempt, unless a cluster change triggers it earlier
+     * @param nextAttempt the time of the next attempt, unless a cluster change triggers it earlier
      */
-    private record Try(Pod pod, int count, Instant at, Instant again) {
+    private record Attempt(Pod pod, int count, Instant at, Instant nextAttempt) {
 
         String uid() {
             return pod.getMetadata().getUid();
         }
 
-        Try sooner(Instant time) {
-            return new Try(pod, count, at, time);
+        Attempt withNextAttempt(Instant time) {
+            return new Attempt(pod, count, at, time);
         }
     }
 
-    SchedulingQueue(Cluster cluster, Duration firstPause, Duration longestPause) {
+    SchedulingQueue(Cluster cluster, Duration initialBackoff, Duration maxBackoff) {
         this.cluster = cluster;
-        this.firstPause = firstPause;
-        this.longestPause = longestPause;
+        this.initialBackoff = initialBackoff;
+        this.maxBackoff = maxBackoff;
     }
 
     synchronized boolean isDue(Pod pod) {
-        Try last = tries.get(Key.of(pod));
+        Attempt last = attempts.get(Key.of(pod));
         return last == null
                 || !last.uid().equals(pod.getMetadata().getUid())
                 || generation(last.pod()) != generation(pod)
-                || !last.again().isAfter(cluster.now());
+                || !last.nextAttempt().isAfter(cluster.now());
     }
 
-    synchronized Duration pause(Pod pod) {
-        Try last = tries.get(Key.of(pod));
-        Duration left = last == null ? Duration.ZERO : Duration.between(cluster.now(), last.again());
+    synchronized Duration backoff(Pod pod) {
+        Attempt last = attempts.get(Key.of(pod));
+        Duration left = last == null ? Duration.ZERO : Duration.between(cluster.now(), last.nextAttempt());
         return left.isNegative() ? Duration.ZERO : left;
     }
 
     /** Marks the pod as in flight. Any later cluster change is either seen by the decision or triggers a retry. */
-    synchronized void begin(Pod pod) {
-        deciding.put(Key.of(pod), pod);
+    synchronized void markInFlight(Pod pod) {
+        inFlight.put(Key.of(pod), pod);
     }
 
-    synchronized void end(Pod pod) {
-        deciding.remove(Key.of(pod));
-        helped.remove(Key.of(pod));
+    synchronized void done(Pod pod) {
+        inFlight.remove(Key.of(pod));
+        changedInFlight.remove(Key.of(pod));
     }
 
     /**
      * Records a failed attempt.
      *
-     * @param hopeful whether a retry may succeed without a cluster change
+     * @param retriable whether a retry may succeed without a cluster change
      */
-    synchronized void failed(Pod pod, boolean hopeful) {
+    synchronized void recordFailure(Pod pod, boolean retriable) {
         Key key = Key.of(pod);
-        Try last = tries.get(key);
+        Attempt last = attempts.get(key);
         int count = last != null && last.uid().equals(pod.getMetadata().getUid()) ? last.count() + 1 : 1;
-        Try failed = new Try(pod, count, cluster.now(), cluster.now().plus(LONGEST_WAIT));
-        tries.put(key, hopeful || helped.contains(key) ? failed.sooner(afterPause(failed)) : failed);
+        Attempt failed = new Attempt(pod, count, cluster.now(), cluster.now().plus(MAX_UNSCHEDULABLE_DURATION));
+        attempts.put(
+                key,
+                retriable || changedInFlight.contains(key) ? failed.withNextAttempt(backoffExpiry(failed)) : failed);
     }
 
     /** Records that the pod only waits for its PVCs or ResourceClaims. */
     synchronized void waitsForClaims(Pod pod) {
         Key key = Key.of(pod);
-        tries.put(key, new Try(pod, 0, cluster.now(), cluster.now()));
-        if (helped.contains(key)) {
+        attempts.put(key, new Attempt(pod, 0, cluster.now(), cluster.now()));
+        if (changedInFlight.contains(key)) {
             cluster.enqueue(key);
         }
     }
 
     synchronized void forget(Key key) {
-        tries.remove(key);
+        attempts.remove(key);
     }
 
     /** Requeues pods because capacity may have become available. */
-    void roomChanged() {
-        wake(pod -> true);
+    void onCapacityChange() {
+        requeueMatching(pod -> true);
     }
 
     /** Requeues pods with pod affinity, because another pod was scheduled. */
     void podPlaced() {
-        wake(pod -> !AffinityTerms.of(pod.getSpec()).near().isEmpty());
+        requeueMatching(pod -> !AffinityTerms.of(pod.getSpec()).affinity().isEmpty());
     }
 
     /** Requeues the pods of a PVC that may now be bound. Only they wait for it, so no backoff applies. */
     void claimChanged(PersistentVolumeClaim claim) {
-        wakeAtOnce(
+        activateNow(
                 claim,
                 pod -> PvcReference.of(pod).stream()
                         .anyMatch(use -> use.name().equals(claim.getMetadata().getName())));
@@ -127,51 +129,51 @@ final class SchedulingQueue {
 
     /** Requeues pods because devices may have become available. */
     void devicesChanged() {
-        wake(PodResourceClaims::areUsed);
+        requeueMatching(PodResourceClaims::areUsed);
     }
 
     /** Requeues pods that wait for devices or for this ResourceClaim to be created. */
     void deviceClaimChanged(ResourceClaim claim) {
-        wakeAtOnce(claim, pod -> PodResourceClaims.mayUse(pod, claim));
+        activateNow(claim, pod -> PodResourceClaims.mayUse(pod, claim));
         devicesChanged();
     }
 
-    private synchronized void wakeAtOnce(HasMetadata claim, Predicate<Pod> uses) {
+    private synchronized void activateNow(HasMetadata claim, Predicate<Pod> uses) {
         String namespace = claim.getMetadata().getNamespace();
-        Predicate<Pod> concerned = pod -> namespace.equals(pod.getMetadata().getNamespace()) && uses.test(pod);
-        help(concerned);
-        tries.replaceAll((key, last) -> {
-            if (!concerned.test(last.pod())) {
+        Predicate<Pod> affected = pod -> namespace.equals(pod.getMetadata().getNamespace()) && uses.test(pod);
+        markChanged(affected);
+        attempts.replaceAll((key, last) -> {
+            if (!affected.test(last.pod())) {
                 return last;
             }
             cluster.enqueue(key);
-            return last.sooner(cluster.now());
+            return last.withNextAttempt(cluster.now());
         });
     }
 
-    private synchronized void wake(Predicate<Pod> helps) {
-        help(helps);
-        tries.replaceAll((key, last) -> {
-            Instant soon = afterPause(last);
-            if (!soon.isBefore(last.again()) || !helps.test(last.pod())) {
+    private synchronized void requeueMatching(Predicate<Pod> filter) {
+        markChanged(filter);
+        attempts.replaceAll((key, last) -> {
+            Instant earliest = backoffExpiry(last);
+            if (!earliest.isBefore(last.nextAttempt()) || !filter.test(last.pod())) {
                 return last;
             }
             cluster.enqueue(key);
-            return last.sooner(soon);
+            return last.withNextAttempt(earliest);
         });
     }
 
-    private void help(Predicate<Pod> helps) {
-        deciding.forEach((key, pod) -> {
-            if (helps.test(pod)) {
-                helped.add(key);
+    private void markChanged(Predicate<Pod> filter) {
+        inFlight.forEach((key, pod) -> {
+            if (filter.test(pod)) {
+                changedInFlight.add(key);
             }
         });
     }
 
-    private Instant afterPause(Try last) {
-        Duration pause = firstPause.multipliedBy(1L << Math.clamp(last.count() - 1, 0, 10));
-        return last.at().plus(pause.compareTo(longestPause) < 0 ? pause : longestPause);
+    private Instant backoffExpiry(Attempt last) {
+        Duration delay = initialBackoff.multipliedBy(1L << Math.clamp(last.count() - 1, 0, 10));
+        return last.at().plus(delay.compareTo(maxBackoff) < 0 ? delay : maxBackoff);
     }
 
     private static long generation(Pod pod) {

@@ -17,58 +17,58 @@ import org.junit.jupiter.api.Test;
 
 class SchedulingQueueTest {
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration BACKOFF = Duration.ofSeconds(1);
     private static final Pod WEB = pod("web", "data");
 
-    private final List<Object> woken = new ArrayList<>();
-    private final SchedulingQueue queue = new SchedulingQueue(cluster(), PAUSE, PAUSE.multipliedBy(10));
+    private final List<Object> requeued = new ArrayList<>();
+    private final SchedulingQueue queue = new SchedulingQueue(cluster(), BACKOFF, BACKOFF.multipliedBy(10));
 
     @Test
-    void aPodThatFitsNowhereWaitsForAChange() {
-        queue.begin(WEB);
-        queue.failed(WEB, false);
-        queue.end(WEB);
-        assertThat(queue.pause(WEB)).isEqualTo(Duration.ofMinutes(5));
+    void anUnschedulablePodWaitsForAClusterChange() {
+        queue.markInFlight(WEB);
+        queue.recordFailure(WEB, false);
+        queue.done(WEB);
+        assertThat(queue.backoff(WEB)).isEqualTo(Duration.ofMinutes(5));
 
-        queue.roomChanged();
+        queue.onCapacityChange();
 
-        assertThat(queue.pause(WEB)).isEqualTo(PAUSE);
-        assertThat(woken).containsExactly(Key.of(WEB));
+        assertThat(queue.backoff(WEB)).isEqualTo(BACKOFF);
+        assertThat(requeued).containsExactly(Key.of(WEB));
     }
 
     @Test
-    void aChangeDuringADecisionCounts() {
-        queue.begin(WEB);
-        queue.roomChanged();
-        queue.failed(WEB, false);
-        queue.end(WEB);
+    void aChangeDuringASchedulingCycleRequeuesThePod() {
+        queue.markInFlight(WEB);
+        queue.onCapacityChange();
+        queue.recordFailure(WEB, false);
+        queue.done(WEB);
 
-        assertThat(queue.pause(WEB)).isEqualTo(PAUSE);
+        assertThat(queue.backoff(WEB)).isEqualTo(BACKOFF);
     }
 
     @Test
-    void aClaimThatArrivesDuringADecisionWakesItsPods() {
+    void aClaimCreatedDuringACycleRequeuesItsPods() {
         Pod other = pod("other", "logs");
-        queue.begin(WEB);
-        queue.begin(other);
+        queue.markInFlight(WEB);
+        queue.markInFlight(other);
         queue.claimChanged(claim("data"));
         queue.waitsForClaims(WEB);
         queue.waitsForClaims(other);
 
-        assertThat(woken).containsExactly(Key.of(WEB));
+        assertThat(requeued).containsExactly(Key.of(WEB));
     }
 
     @Test
-    void whatChangedBeforeADecisionIsKnownToIt() {
-        queue.begin(WEB);
-        queue.roomChanged();
-        queue.end(WEB);
+    void aChangeBeforeTheCycleDoesNotRequeue() {
+        queue.markInFlight(WEB);
+        queue.onCapacityChange();
+        queue.done(WEB);
 
-        queue.begin(WEB);
-        queue.failed(WEB, false);
-        queue.end(WEB);
+        queue.markInFlight(WEB);
+        queue.recordFailure(WEB, false);
+        queue.done(WEB);
 
-        assertThat(queue.pause(WEB)).isEqualTo(Duration.ofMinutes(5));
+        assertThat(queue.backoff(WEB)).isEqualTo(Duration.ofMinutes(5));
     }
 
     private static Pod pod(String name, String claim) {
@@ -104,7 +104,7 @@ class SchedulingQueueTest {
                         return Instant.EPOCH;
                     }
                     assertThat(method.getName()).isEqualTo("enqueue");
-                    woken.add(arguments[0]);
+                    requeued.add(arguments[0]);
                     return null;
                 });
     }

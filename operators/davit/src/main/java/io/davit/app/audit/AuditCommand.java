@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         exitCodeOnExecutionException = ExitCode.USAGE)
 public final class AuditCommand implements Callable<Integer> {
 
-    private static final int SHOWN = 5;
+    private static final int MAX_FINDINGS = 5;
 
     @Mixin
     private KubeconfigOption kubeconfig = new KubeconfigOption();
@@ -55,7 +55,9 @@ public final class AuditCommand implements Callable<Integer> {
                     "Namespaces to exclude from workload checks, in addition to kube-system, kube-public and kube-node-lease.")
     private Set<String> excluded = new HashSet<>();
 
-    @Option(names = "--all", description = "Shows all findings in the text report (default: " + SHOWN + " per check).")
+    @Option(
+            names = "--all",
+            description = "Shows all findings in the text report (default: " + MAX_FINDINGS + " per check).")
     private boolean all;
 
     @Spec
@@ -85,7 +87,7 @@ public final class AuditCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.print(
                 switch (output) {
-                    case TEXT -> PolicyCommand.printable(audit.lines(all ? Integer.MAX_VALUE : SHOWN));
+                    case TEXT -> PolicyCommand.printable(audit.lines(all ? Integer.MAX_VALUE : MAX_FINDINGS));
                     case JSON -> audit.json().toPrettyString() + "\n";
                     case SARIF -> audit.sarif().toPrettyString() + "\n";
                 });

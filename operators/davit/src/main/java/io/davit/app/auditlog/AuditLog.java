@@ -33,11 +33,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class AuditLog {
 
-    private static final int BUFFER = 1 << 16;
-    private static final int GZIP = 0x1f8b;
+    private static final int BUFFER_SIZE = 1 << 16;
+    private static final int GZIP_MAGIC = 0x1f8b;
 
     /** An audit log may have a few truncated lines; a file with more invalid lines than this is not an audit log. */
-    private static final int MOST_DAMAGED = 500;
+    private static final int MAX_DAMAGED = 500;
 
     /** Does not close the source, so that reading can resume after an invalid line. */
     private static final ObjectReader EVENTS = Json.mapper()
@@ -48,7 +48,7 @@ public final class AuditLog {
     private final Set<String> fields;
     private final Consumer<ObjectNode> listener;
     private long events;
-    private long damaged;
+    private long malformedLines;
 
     /**
      * @param fields the event fields to read; others are skipped
@@ -67,13 +67,13 @@ public final class AuditLog {
     /**
      * Returns the number of lines that were not valid JSON, such as the last line of a file copied while being written.
      */
-    public long damaged() {
-        return damaged;
+    public long malformedLines() {
+        return malformedLines;
     }
 
     /** @param file {@code -} for standard input */
     public void read(Path file) {
-        try (InputStream in = uncompressed(file.toString().equals("-") ? System.in : Files.newInputStream(file))) {
+        try (InputStream in = decompress(file.toString().equals("-") ? System.in : Files.newInputStream(file))) {
             read(in);
         } catch (NoSuchFileException e) {
             throw new ClientException(file + " does not exist", e);
@@ -82,24 +82,24 @@ public final class AuditLog {
         }
     }
 
-    private static InputStream uncompressed(InputStream file) throws IOException {
-        BufferedInputStream in = new BufferedInputStream(file, BUFFER);
+    private static InputStream decompress(InputStream file) throws IOException {
+        BufferedInputStream in = new BufferedInputStream(file, BUFFER_SIZE);
         in.mark(2);
         int first = in.read() << 8 | in.read();
         in.reset();
-        return first == GZIP ? new GZIPInputStream(in, BUFFER) : in;
+        return first == GZIP_MAGIC ? new GZIPInputStream(in, BUFFER_SIZE) : in;
     }
 
     private void read(InputStream in) throws IOException {
         try {
             readEvents(in);
         } catch (EOFException e) {
-            damaged++; // a compressed file that was copied while being written
+            malformedLines++; // a compressed file that was copied while being written
         } catch (JacksonIOException e) {
             if (!(e.getCause() instanceof EOFException)) {
                 throw new IOException(e.getMessage(), e);
             }
-            damaged++;
+            malformedLines++;
         }
     }
 
@@ -113,10 +113,10 @@ public final class AuditLog {
                 }
                 return;
             } catch (StreamReadException e) {
-                damaged++;
-                if (damaged > MOST_DAMAGED) {
+                malformedLines++;
+                if (malformedLines > MAX_DAMAGED) {
                     throw new ClientException(
-                            "more than %,d lines are not valid JSON: is this an audit log?".formatted(MOST_DAMAGED), e);
+                            "more than %,d lines are not valid JSON: is this an audit log?".formatted(MAX_DAMAGED), e);
                 }
                 rest = afterLine(parser, rest);
             }
@@ -148,7 +148,7 @@ public final class AuditLog {
         } else if (parser.currentToken() == JsonToken.START_OBJECT) {
             event(parser);
         } else {
-            damaged++;
+            malformedLines++;
         }
     }
 

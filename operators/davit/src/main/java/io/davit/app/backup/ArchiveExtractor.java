@@ -48,14 +48,14 @@ final class ArchiveExtractor {
     ArchiveExtractor(Path directory, List<String> paths, Consumer<String> onSkipped) {
         this.target = new TargetDirectory(directory);
         this.selected =
-                paths.stream().map(ArchiveExtractor::normalized).collect(Collectors.toCollection(LinkedHashSet::new));
+                paths.stream().map(ArchiveExtractor::normalize).collect(Collectors.toCollection(LinkedHashSet::new));
         this.missing = new LinkedHashSet<>(selected);
         this.missing.remove("");
         this.onSkipped = onSkipped;
     }
 
     /** Removes empty and {@code .} components, and keeps {@code ..} for the target directory to reject. */
-    static String normalized(String path) {
+    static String normalize(String path) {
         return Stream.of(path.split("/"))
                 .filter(part -> !part.isEmpty() && !part.equals("."))
                 .collect(Collectors.joining("/"));
@@ -67,7 +67,7 @@ final class ArchiveExtractor {
             Set<String> open = new LinkedHashSet<>(selected.isEmpty() ? Set.of("") : selected);
             TarArchiveEntry entry;
             while (!open.isEmpty() && (entry = next(tar)) != null) {
-                String name = normalized(entry.getName());
+                String name = normalize(entry.getName());
                 if (isSelected(name)) {
                     missing.removeIf(path -> VolumeReader.contains(path, name));
                     extract(entry, name, tar);
@@ -107,17 +107,17 @@ final class ArchiveExtractor {
     }
 
     private void extract(TarArchiveEntry entry, String name, InputStream content) throws IOException {
-        String linked = normalized(entry.getLinkName());
+        String linked = normalize(entry.getLinkName());
         if (entry.isLink() && !isSelected(linked)) {
             detachedLinks.computeIfAbsent(linked, _ -> new ArrayList<>()).add(name);
         } else if (entry.isLink()) {
-            write(name, () -> target.hardLink(name, linked));
+            write(name, () -> target.createHardLink(name, linked));
         } else if (entry.isSymbolicLink()) {
-            write(name, () -> target.symbolicLink(name, entry.getLinkName()));
+            write(name, () -> target.createSymbolicLink(name, entry.getLinkName()));
         } else if (entry.isDirectory()) {
-            attempt(name, () -> target.directory(name, entry.getMode()));
+            attempt(name, () -> target.createDirectory(name, entry.getMode()));
         } else if (isRegularFile(entry)) {
-            write(name, () -> target.file(name, content, entry.getMode(), entry.getLastModifiedTime()));
+            write(name, () -> target.createFile(name, content, entry.getMode(), entry.getLastModifiedTime()));
         } else {
             skip(name, "it is a device or a FIFO");
         }
@@ -136,11 +136,11 @@ final class ArchiveExtractor {
         try (TarArchiveInputStream tar = open(archive)) {
             TarArchiveEntry entry;
             while (!detachedLinks.isEmpty() && (entry = next(tar)) != null) {
-                List<String> names = isRegularFile(entry) ? detachedLinks.remove(normalized(entry.getName())) : null;
+                List<String> names = isRegularFile(entry) ? detachedLinks.remove(normalize(entry.getName())) : null;
                 if (names != null) {
                     extract(entry, names.getFirst(), tar);
                     for (String name : names.subList(1, names.size())) {
-                        write(name, () -> target.hardLink(name, names.getFirst()));
+                        write(name, () -> target.createHardLink(name, names.getFirst()));
                     }
                 }
             }

@@ -62,15 +62,15 @@ final class BackedUpVolume implements AutoCloseable {
                                         : volumes.stream()
                                                 .map(DataPath::qualifiedName)
                                                 .collect(Collectors.joining(", ")))));
-        Entry how = entries.get(volume.description());
+        Entry descriptor = entries.get(volume.description());
         Entry data = entries.getOrDefault(volume.data(), entries.get(volume.tree()));
-        if (how == null || data == null) {
+        if (descriptor == null || data == null) {
             throw new CommandException(
                     "volume %s was backed up as a VolumeSnapshot, so the location does not have its files: restore it into a cluster"
                             .formatted(name));
         }
         this.run = run;
-        this.description = how;
+        this.description = descriptor;
         this.archive = data;
         this.snapshot = volume.storedIn(run.run()).map(run::open).orElse(null);
     }
@@ -123,7 +123,7 @@ final class BackedUpVolume implements AutoCloseable {
         try (TarArchiveInputStream tar = ArchiveExtractor.open(() -> open(paths))) {
             for (TarArchiveEntry file; (file = ArchiveExtractor.next(tar)) != null; ) {
                 files.accept(new ListedFile(
-                        ArchiveExtractor.normalized(file.getName()),
+                        ArchiveExtractor.normalize(file.getName()),
                         file.isDirectory(),
                         file.getMode() & 07777,
                         file.getLongUserId(),

@@ -131,7 +131,7 @@ final class BackupDeleteCommand implements Runnable {
         Run run = candidate
                 .run()
                 .orElseThrow(() -> new CommandException("run " + candidate.id() + " cannot be read" + remedy));
-        if (candidate.others().stream().anyMatch(other -> !other.cluster().equals(run.cluster()))) {
+        if (candidate.otherRuns().stream().anyMatch(other -> !other.cluster().equals(run.cluster()))) {
             throw new CommandException("run " + candidate.id() + " is of one of several clusters" + remedy);
         }
     }
@@ -142,9 +142,9 @@ final class BackupDeleteCommand implements Runnable {
             throw new CommandException("cannot ask for confirmation without a terminal: add --yes");
         }
         candidate.run().ifPresent(run -> console.printf("%s", RunTable.of(List.of(run))));
-        String answer =
+        String response =
                 console.readLine("Permanently delete %s of cluster %s? [y/N] ", candidate.id(), candidate.cluster());
-        if (answer == null || !List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
+        if (response == null || !List.of("y", "yes").contains(response.strip().toLowerCase(Locale.ROOT))) {
             throw new CommandException("nothing was deleted");
         }
     }

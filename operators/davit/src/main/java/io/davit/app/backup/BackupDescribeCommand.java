@@ -60,7 +60,7 @@ final class BackupDescribeCommand implements Runnable {
             }
             out.println("Contents:");
             try (RunReader reader = repository.read(found.id())) {
-                RunSummary.of(reader).forEach((what, count) -> out.printf("  %-50s %,9d%n", what, count));
+                RunSummary.of(reader).forEach((description, count) -> out.printf("  %-50s %,9d%n", description, count));
             }
             out.flush();
         }

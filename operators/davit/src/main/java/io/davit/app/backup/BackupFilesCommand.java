@@ -50,7 +50,7 @@ final class BackupFilesCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Logging.verbosity(0);
         PrintWriter out = spec.commandLine().getOut();
-        List<String> selected = paths.stream().map(ArchiveExtractor::normalized).toList();
+        List<String> selected = paths.stream().map(ArchiveExtractor::normalize).toList();
         Set<String> missing = new LinkedHashSet<>(selected);
         List<String> failures = new ArrayList<>();
         try (Repository repository = location.open();

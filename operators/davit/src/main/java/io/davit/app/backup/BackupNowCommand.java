@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class BackupNowCommand implements Callable<Integer> {
 
     private static final String GROUP = "/apis/davit.io/v1/namespaces/";
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     @Parameters(paramLabel = "BACKUP", description = "The name of the Backup.")
     private String name = "";
@@ -52,26 +52,26 @@ final class BackupNowCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Logging.verbosity(0);
         ClientConfig clientConfig = kubeconfig.accessToWrite(spec.commandLine().getErr());
-        String where = namespace.or(clientConfig);
+        String location = namespace.or(clientConfig);
         try (RawApiClient api = new RawApiClient(clientConfig)) {
-            if (!api.get(GROUP + where + "/backups/" + name).ok()) {
-                throw new CommandException(missing(api, where));
+            if (!api.get(GROUP + location + "/backups/" + name).ok()) {
+                throw new CommandException(missing(api, location));
             }
             String run = name + "-" + TimeSuffix.of(Instant.now());
-            String path = GROUP + where + "/backupruns/" + run;
-            RawApiClient.Answer made = api.apply(path, run(run));
-            if (made.code() >= 300) {
-                throw new CommandException(made.message());
+            String path = GROUP + location + "/backupruns/" + run;
+            RawApiClient.ApiResponse created = api.apply(path, run(run));
+            if (created.code() >= 300) {
+                throw new CommandException(created.message());
             }
-            say("Started " + run);
-            return ends ? ExitCode.OK : follow(api, path);
+            print("Started " + run);
+            return ends ? ExitCode.OK : awaitCompletion(api, path);
         }
     }
 
-    private String missing(RawApiClient api, String where) {
-        return api.get(GROUP + where + "/backups").ok()
+    private String missing(RawApiClient api, String location) {
+        return api.get(GROUP + location + "/backups").ok()
                 ? "Backup \"%s\" not found in namespace %s: select another namespace with -n, or see kubectl get backups -A"
-                        .formatted(name, where)
+                        .formatted(name, location)
                 : api.server() + " serves no Backups that you can read: is the backup operator installed?";
     }
 
@@ -83,24 +83,24 @@ final class BackupNowCommand implements Callable<Integer> {
     }
 
     /** Prints the run's progress until its verification result is known. */
-    private int follow(RawApiClient api, String path) throws InterruptedException {
+    private int awaitCompletion(RawApiClient api, String path) throws InterruptedException {
         try (RunReporter reporter =
                 new RunReporter(spec.commandLine().getOut(), spec.commandLine().getErr())) {
             while (true) {
-                RawApiClient.Answer answer = api.get(path);
-                if (!answer.ok()) {
-                    throw new CommandException("cannot read the BackupRun: " + answer.message());
+                RawApiClient.ApiResponse response = api.get(path);
+                if (!response.ok()) {
+                    throw new CommandException("cannot read the BackupRun: " + response.message());
                 }
-                OptionalInt exitCode = reporter.report(answer.body().path("status"));
+                OptionalInt exitCode = reporter.report(response.body().path("status"));
                 if (exitCode.isPresent()) {
                     return exitCode.getAsInt();
                 }
-                Thread.sleep(PAUSE);
+                Thread.sleep(POLL_INTERVAL);
             }
         }
     }
 
-    private void say(String line) {
+    private void print(String line) {
         PrintWriter out = spec.commandLine().getOut();
         out.println(line);
         out.flush();

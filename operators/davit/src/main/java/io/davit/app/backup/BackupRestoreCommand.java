@@ -187,12 +187,13 @@ final class BackupRestoreCommand implements Callable<Integer> {
     }
 
     private void reject(String option, String... others) {
-        List<String> given = Stream.of(others)
+        List<String> specified = Stream.of(others)
                 .filter(spec.commandLine().getParseResult()::hasMatchedOption)
                 .toList();
-        if (!given.isEmpty()) {
+        if (!specified.isEmpty()) {
             throw new ParameterException(
-                    spec.commandLine(), "%s cannot be combined with %s".formatted(option, String.join(", ", given)));
+                    spec.commandLine(),
+                    "%s cannot be combined with %s".formatted(option, String.join(", ", specified)));
         }
     }
 
@@ -210,7 +211,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
                     TransferMeter meter = new TransferMeter(InstantSource.system(), each -> show(bar, each));
                     meter.expect(source.size());
                     return meter.counting(source.open(
-                            paths.stream().map(ArchiveExtractor::normalized).toList()));
+                            paths.stream().map(ArchiveExtractor::normalize).toList()));
                 });
             } finally {
                 bar.clear();
@@ -237,14 +238,14 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 : ExitCode.SOFTWARE;
     }
 
-    private int restore(Run found, RunReader reader, List<RestorePatch> patches, PrintWriter out) {
+    private int restore(Run run, RunReader reader, List<RestorePatch> patches, PrintWriter out) {
         Restore restore = new Restore();
         restore.getMetadata()
                 .setCreationTimestamp(
                         Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
         restore.setSpec(new Restore.Spec(
-                found.id().series(),
-                found.id().name(),
+                run.id().series(),
+                run.id().name(),
                 null,
                 only,
                 namespaces,

@@ -52,9 +52,9 @@ final class BackupVerifyCommand implements Callable<Integer> {
     }
 
     /** Read-only credentials are enough to verify a run. */
-    private void save(Repository repository, Run found, Verification verification) {
+    private void save(Repository repository, Run run, Verification verification) {
         try {
-            repository.add(found.id(), verification);
+            repository.add(run.id(), verification);
         } catch (RepositoryException e) {
             if (e.reason() != RepositoryException.Reason.Denied) {
                 throw e;

@@ -46,14 +46,14 @@ public final class RepositoryOption {
 
     public Repository open() {
         KeyEncryptionKey key = key();
-        return Repository.openExisting(place(), key, InstantSource.system());
+        return Repository.openExisting(blobStore(), key, InstantSource.system());
     }
 
     KeyEncryptionKey key() {
         if (kms == null) {
             return passwordFile != null
                     ? password(passwordFile)
-                    : key(keyFile == null ? BackupFlags.USUAL_KEY : keyFile);
+                    : key(keyFile == null ? BackupFlags.DEFAULT_KEY : keyFile);
         }
         if (keyFile != null || passwordFile != null) {
             throw new CommandException("--kms-endpoint replaces the key: omit --key-file and --password-file");
@@ -61,11 +61,11 @@ public final class RepositoryOption {
         return KeyEncryptionKey.ofKms(Path.of(kms.replaceFirst("^unix://", "")));
     }
 
-    private BlobStore place() {
+    private BlobStore blobStore() {
         if (location != null && location.contains("://")) {
             return objectStore.open(location);
         }
-        Path directory = location == null ? BackupFlags.USUAL_PLACE : Path.of(location);
+        Path directory = location == null ? BackupFlags.DEFAULT_PLACE : Path.of(location);
         if (!Files.isDirectory(directory)) {
             throw new CommandException(directory + " is not a directory: specify the backup location with --location");
         }
@@ -84,13 +84,13 @@ public final class RepositoryOption {
     static KeyEncryptionKey key(Path file) {
         try {
             byte[] bytes = Files.readAllBytes(file);
-            return KeyEncryptionKey.of(bytes.length == KeyEncryptionKey.LENGTH ? bytes : decoded(file));
+            return KeyEncryptionKey.of(bytes.length == KeyEncryptionKey.LENGTH ? bytes : decode(file));
         } catch (IOException e) {
             throw new CommandException("cannot read the key in " + file + ": specify the key file with --key-file", e);
         }
     }
 
-    private static byte[] decoded(Path file) {
+    private static byte[] decode(Path file) {
         try {
             byte[] key = Base64.getMimeDecoder()
                     .decode(TextFiles.read("the key file", file).strip());

@@ -18,13 +18,13 @@ public final class RunTable {
     static String of(List<Run> runs) {
         List<List<String>> rows = new ArrayList<>(List.of(HEAD));
         runs.forEach(run -> rows.add(row(run)));
-        return aligned(rows, runs);
+        return format(rows, runs);
     }
 
     /** Formats a header and a row for each run. If several clusters wrote the runs, a last column names them. */
-    public static String aligned(List<List<String>> rows, List<Run> runs) {
+    public static String format(List<List<String>> rows, List<Run> runs) {
         if (runs.stream().map(Run::cluster).distinct().count() < 2) {
-            return TextTable.aligned(rows);
+            return TextTable.format(rows);
         }
         List<List<String>> extended = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
@@ -32,7 +32,7 @@ public final class RunTable {
             row.add(i == 0 ? "CLUSTER" : runs.get(i - 1).cluster().orElse("unknown"));
             extended.add(row);
         }
-        return TextTable.aligned(extended);
+        return TextTable.format(extended);
     }
 
     private static List<String> row(Run run) {

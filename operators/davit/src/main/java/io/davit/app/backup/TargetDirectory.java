@@ -26,10 +26,10 @@ final class TargetDirectory {
 
     static final String NOT_A_FILE = "it is a hard link to something other than a restored file";
 
-    private static final int BLOCK = 1 << 16;
-    private static final byte[] ZEROS = new byte[BLOCK];
-    private static final int PERMISSIONS = 0777;
-    private static final int OWNER = 0700;
+    private static final int BLOCK_SIZE = 1 << 16;
+    private static final byte[] ZEROS = new byte[BLOCK_SIZE];
+    private static final int PERMISSION_MASK = 0777;
+    private static final int OWNER_PERMISSIONS = 0700;
 
     /** Signals that an entry is not safe to write. */
     static final class Rejected extends IOException {
@@ -42,7 +42,7 @@ final class TargetDirectory {
     }
 
     private final Path root;
-    private final byte[] block = new byte[BLOCK];
+    private final byte[] block = new byte[BLOCK_SIZE];
     private boolean created;
 
     /** @throws CommandException if the directory exists, or its parent does not */
@@ -58,23 +58,23 @@ final class TargetDirectory {
     }
 
     /** Its owner can always write to the directory, because its files follow. */
-    void directory(String name, int mode) throws IOException {
+    void createDirectory(String name, int mode) throws IOException {
         if (name.isEmpty()) {
             createRoot();
             return;
         }
         Path directory = resolve(name);
         requireDirectory(directory);
-        setMode(directory, mode | OWNER);
+        setMode(directory, mode | OWNER_PERMISSIONS);
     }
 
     /** Writes a file with holes in place of blocks of zeros. An incomplete file is deleted. */
-    void file(String name, InputStream content, int mode, FileTime modified) throws IOException {
+    void createFile(String name, InputStream content, int mode, FileTime modified) throws IOException {
         Path file = unused(name);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         try (channel) {
             long size = 0;
-            for (int count; (count = content.readNBytes(block, 0, BLOCK)) > 0; size += count) {
+            for (int count; (count = content.readNBytes(block, 0, BLOCK_SIZE)) > 0; size += count) {
                 if (!Arrays.equals(block, 0, count, ZEROS, 0, count)) {
                     write(channel, ByteBuffer.wrap(block, 0, count), size);
                 }
@@ -101,7 +101,7 @@ final class TargetDirectory {
      * Accepts {@code ..} only at the start of the destination. There it climbs real directories, whereas after a name it
      * could climb out of another link's destination.
      */
-    void symbolicLink(String name, String destination) throws IOException {
+    void createSymbolicLink(String name, String destination) throws IOException {
         List<String> parts = Stream.of(destination.split("/"))
                 .filter(part -> !part.isEmpty() && !part.equals("."))
                 .toList();
@@ -119,7 +119,7 @@ final class TargetDirectory {
         Files.createSymbolicLink(unused(name), root.getFileSystem().getPath(destination));
     }
 
-    void hardLink(String name, String existing) throws IOException {
+    void createHardLink(String name, String existing) throws IOException {
         Path file = resolve(existing);
         if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
             throw new Rejected(NOT_A_FILE);
@@ -179,7 +179,7 @@ final class TargetDirectory {
     /** Omits the setuid, setgid and sticky bits, because the local user owns the files. */
     private static void setMode(Path path, int mode) throws IOException {
         if (PortableFiles.isPosix(path)) {
-            Files.setAttribute(path, "unix:mode", mode & PERMISSIONS);
+            Files.setAttribute(path, "unix:mode", mode & PERMISSION_MASK);
         }
     }
 }

@@ -53,25 +53,25 @@ import picocli.CommandLine.Spec;
 public final class BenchCommand implements Callable<Integer> {
 
     /** The launcher enables huge pages from this node count upwards, and so does the benchmark. */
-    private static final int MANY_NODES = 100;
+    private static final int HUGE_PAGES_THRESHOLD = 100;
 
     private static final int OBJECTS = 50_000;
     private static final int OBJECTS_SHORT = 3_000;
 
     /** Three times an object's size, to leave headroom for garbage collection. */
-    private static final long ROOM_PER_OBJECT = 5_000;
+    private static final long HEAP_PER_OBJECT = 5_000;
 
     private static final int WATCHERS = 1_000;
     private static final int WATCHERS_SHORT = 100;
 
     /** The store and the baseline logs are measured in alternating turns of this length. */
-    private static final Duration TURN = Duration.ofMillis(250);
+    private static final Duration ROUND_DURATION = Duration.ofMillis(250);
 
     /** The duration of a measurement that has a single turn. */
-    private static final Duration LONG_TURN = Duration.ofSeconds(2);
+    private static final Duration SINGLE_ROUND_DURATION = Duration.ofSeconds(2);
 
-    private static final int TURNS = 30;
-    private static final int TURNS_SHORT = 4;
+    private static final int ROUNDS = 30;
+    private static final int SHORT_ROUNDS = 4;
 
     /** The number of custom resources that operators reconcile. */
     private static final int RESOURCES = 10_000;
@@ -82,12 +82,12 @@ public final class BenchCommand implements Callable<Integer> {
     private static final int DEPENDENTS = 10_000;
 
     /** The number of objects that are deleted with their namespace. */
-    private static final int CONTENT = 5_000;
+    private static final int NAMESPACE_OBJECTS = 5_000;
 
     private static final int AUTOSCALERS = 10_000;
 
-    private static final int DEFINITIONS = 490;
-    private static final int DEFINITIONS_SHORT = 20;
+    private static final int CRDS = 490;
+    private static final int SHORT_CRDS = 20;
 
     private static final int STARTS = 9;
 
@@ -97,7 +97,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--short",
             description =
                     "Runs for a minute or two, skipping security, admission, autoscalers and controllers. Results vary more.")
-    private boolean brief;
+    private boolean shortRun;
 
     @Option(
             names = "--objects",
@@ -155,7 +155,7 @@ public final class BenchCommand implements Callable<Integer> {
         Logging.verbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         for (Part part : Part.values()) {
-            if (only == null ? !(brief && Part.LONG.contains(part)) : only.contains(part)) {
+            if (only == null ? !(shortRun && Part.LONG.contains(part)) : only.contains(part)) {
                 System.err.println(part.name().toLowerCase(Locale.ROOT));
                 out.println(measure(part, System.err));
                 out.flush();
@@ -165,17 +165,17 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private String measure(Part part, PrintStream progress) throws Exception {
-        Duration turn = brief ? TURN : LONG_TURN;
-        Scale scale = brief ? Scale.BRIEF : Scale.FULL;
+        Duration roundDuration = shortRun ? ROUND_DURATION : SINGLE_ROUND_DURATION;
+        Scale scale = shortRun ? Scale.SHORT : Scale.FULL;
         return switch (part) {
             case SERVER -> measureServer(() -> Bench.run(options(), progress));
             case COLD -> measureServer(() -> Bench.runCold(options(), progress));
             case SECURITY -> "security overhead\n" + SecurityBench.run(options(), progress);
             case ADMISSION -> AdmissionBench.run(options(), progress);
-            case STORE -> "durable creates, store only\n" + storeAlone();
+            case STORE -> "durable creates, store only\n" + benchmarkStore();
             case OPERATORS -> measureOperators(progress);
-            case WEBHOOKS -> "webhooks\n" + WebhookBench.run(turn, progress);
-            case SCHEDULER -> "scheduler\n" + SchedulingBench.run(turn, progress);
+            case WEBHOOKS -> "webhooks\n" + WebhookBench.run(roundDuration, progress);
+            case SCHEDULER -> "scheduler\n" + SchedulingBench.run(roundDuration, progress);
             case AUTOSCALERS ->
                 String.format(Locale.ROOT, "%,d autoscalers, with a stub API server%n", AUTOSCALERS)
                         + AutoscalingBench.run(AUTOSCALERS, progress);
@@ -189,7 +189,8 @@ public final class BenchCommand implements Callable<Integer> {
                 "controllers\n"
                         + againstServer(
                                 1,
-                                (kubeconfig, server) -> ControllersBench.run(kubeconfig, DEPENDENTS, CONTENT, progress),
+                                (kubeconfig, server) ->
+                                        ControllersBench.run(kubeconfig, DEPENDENTS, NAMESPACE_OBJECTS, progress),
                                 progress);
         };
     }
@@ -210,7 +211,7 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private String measureOperators(PrintStream progress) throws Exception {
-        int resources = brief ? RESOURCES_SHORT : RESOURCES;
+        int resources = shortRun ? RESOURCES_SHORT : RESOURCES;
         return String.format(
                         Locale.ROOT,
                         "API server startup in a warm JVM: %.2f s%n%noperators%n",
@@ -229,7 +230,7 @@ public final class BenchCommand implements Callable<Integer> {
         Path kubeconfig = directory.resolve("kubeconfig");
         Path errors = directory.resolve("errors");
         List<String> command = new ArrayList<>(options().server());
-        if (nodes >= MANY_NODES && hasHugePages()) {
+        if (nodes >= HUGE_PAGES_THRESHOLD && hasHugePages()) {
             command.add(1, "-XX:+UseTransparentHugePages");
         }
         command.addAll(List.of("--in-memory", "--port", "0", "--kubeconfig", kubeconfig.toString()));
@@ -249,12 +250,13 @@ public final class BenchCommand implements Callable<Integer> {
         return Files.isReadable(mode) && !Files.readString(mode).contains("[never]");
     }
 
-    private String storeAlone() {
+    private String benchmarkStore() {
         Path directory = Path.of(System.getProperty("java.io.tmpdir"));
         try {
             StringWriter table = new StringWriter();
             StoreBench.print(
-                    StoreBench.run(directory, TURN, brief ? TURNS_SHORT : TURNS, 1, 16), new PrintWriter(table));
+                    StoreBench.run(directory, ROUND_DURATION, shortRun ? SHORT_ROUNDS : ROUNDS, 1, 16),
+                    new PrintWriter(table));
             return table.toString();
         } catch (IOException e) {
             throw new CommandException("cannot benchmark the store in " + directory + ": " + e.getMessage());
@@ -262,35 +264,35 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private BenchOptions options() {
-        int filled = atLeast("--objects", objects, brief ? OBJECTS_SHORT : OBJECTS, 1000);
+        int filled = atLeast("--objects", objects, shortRun ? OBJECTS_SHORT : OBJECTS, 1000);
         List<String> server = JvmCommandLine.runningDavit();
-        server.addAll(1, roomFor(filled));
+        server.addAll(1, heapFlagsFor(filled));
         server.add("up");
         return new BenchOptions(
                 server,
                 JvmCommandLine.running(RawServer.class),
                 filled,
-                atLeast("--watchers", watchers, brief ? WATCHERS_SHORT : WATCHERS, 1),
-                brief ? DEFINITIONS_SHORT : DEFINITIONS,
-                Duration.ofSeconds(brief ? 2 : 10),
-                brief ? 1 : 5,
+                atLeast("--watchers", watchers, shortRun ? WATCHERS_SHORT : WATCHERS, 1),
+                shortRun ? SHORT_CRDS : CRDS,
+                Duration.ofSeconds(shortRun ? 2 : 10),
+                shortRun ? 1 : 5,
                 etcd == null ? List.of() : List.of("--etcd-servers", etcd, "--etcd-prefix", prefix),
                 peer.read());
     }
 
-    private int atLeast(String option, @Nullable Integer given, int normal, int least) {
-        if (given != null && given < least) {
-            throw new ParameterException(spec.commandLine(), option + " must be at least " + least);
+    private int atLeast(String option, @Nullable Integer value, int normal, int min) {
+        if (value != null && value < min) {
+            throw new ParameterException(spec.commandLine(), option + " must be at least " + min);
         }
-        return given == null ? normal : given;
+        return value == null ? normal : value;
     }
 
     /**
      * Returns the JVM flags that the server needs to hold this many objects, if its default heap on this machine is too
      * small.
      */
-    private static List<String> roomFor(int objects) {
-        long needed = objects * ROOM_PER_OBJECT;
-        return needed <= Runtime.getRuntime().maxMemory() ? List.of() : List.of("-Xmx" + (needed >> 20) + "m");
+    private static List<String> heapFlagsFor(int objects) {
+        long required = objects * HEAP_PER_OBJECT;
+        return required <= Runtime.getRuntime().maxMemory() ? List.of() : List.of("-Xmx" + (required >> 20) + "m");
     }
 }

@@ -54,13 +54,13 @@ final class PeerFlags {
         if (!peer.contains("://")) {
             ClientConfig clientConfig = ClientConfig.readAsKubectl(Path.of(peer));
             requireDirect(clientConfig);
-            String authority =
-                    clientConfig.insecure() || clientConfig.authorities().isEmpty()
+            String caData =
+                    clientConfig.insecure() || clientConfig.caCertificates().isEmpty()
                             ? null
-                            : Pem.certificates(clientConfig.authorities());
+                            : Pem.certificates(clientConfig.caCertificates());
             return new BenchOptions.Peer(
                     clientConfig.server(),
-                    new ClientCredentials(clientConfig.token(), clientConfig.credential(), authority),
+                    new ClientCredentials(clientConfig.token(), clientConfig.credential(), caData),
                     processes);
         }
         if (token.isEmpty() && certificate == null && key == null) {

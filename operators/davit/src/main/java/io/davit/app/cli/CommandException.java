@@ -39,7 +39,7 @@ public class CommandException extends RuntimeException {
     public static String describe(Throwable thrown) {
         Throwable innermost = thrown;
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (explainsItself(cause)) {
+            if (hasUserMessage(cause)) {
                 return String.valueOf(cause.getMessage());
             }
             innermost = cause;
@@ -49,7 +49,7 @@ public class CommandException extends RuntimeException {
                 + " (use -v for the stack trace)";
     }
 
-    public static boolean explainsItself(Throwable thrown) {
+    public static boolean hasUserMessage(Throwable thrown) {
         return thrown instanceof CommandException
                 || thrown instanceof StoreException
                 || thrown instanceof PkiException
@@ -70,7 +70,7 @@ public class CommandException extends RuntimeException {
     }
 
     /** Returns whether binding failed because the address does not belong to this machine. */
-    public static boolean isNoAddressOfOurs(Throwable thrown) {
+    public static boolean isAddressNotAvailable(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             String message = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
             if (message.contains("assign requested address")) {
@@ -83,8 +83,8 @@ public class CommandException extends RuntimeException {
     /** Returns whether binding failed because the port is in use. */
     public static boolean isPortInUse(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            boolean said = cause.getMessage() != null && cause.getMessage().contains("Address already in use");
-            if (cause instanceof BindException || said) {
+            boolean mentioned = cause.getMessage() != null && cause.getMessage().contains("Address already in use");
+            if (cause instanceof BindException || mentioned) {
                 return true;
             }
         }

@@ -11,7 +11,7 @@ import picocli.CommandLine.ParameterException;
 /** Parses duration flags in the format of Kubernetes components, such as {@code 90s} or {@code 1h30m}. */
 public final class DurationFlag {
 
-    private static final Duration SHORTEST = Duration.ofNanos(1);
+    private static final Duration MIN = Duration.ofNanos(1);
     private static final Pattern DAYS = Pattern.compile("([1-9][0-9]{0,4})d");
 
     private DurationFlag() {}
@@ -27,14 +27,14 @@ public final class DurationFlag {
      * @throws CommandException if the value is not a positive duration
      */
     public static Duration positive(String flag, String text) {
-        return atLeast(SHORTEST, flag, text);
+        return atLeast(MIN, flag, text);
     }
 
     /** Parses a duration in kube-apiserver's format, such as {@code 1h0m0s}, or in days. */
-    public static Duration withDays(CommandSpec spec, String option, String text, Duration least) {
+    public static Duration withDays(CommandSpec spec, String option, String text, Duration min) {
         try {
             Duration time = Durations.parse(text);
-            if (time.compareTo(least) >= 0) {
+            if (time.compareTo(min) >= 0) {
                 return time;
             }
         } catch (UnreadableException e) {
@@ -48,10 +48,10 @@ public final class DurationFlag {
         return Duration.ofDays(Long.parseLong(days.group(1)));
     }
 
-    private static Duration atLeast(Duration least, String flag, String text) {
+    private static Duration atLeast(Duration min, String flag, String text) {
         try {
             Duration time = Durations.parse(text);
-            if (time.compareTo(least) >= 0) {
+            if (time.compareTo(min) >= 0) {
                 return time;
             }
         } catch (UnreadableException e) {

@@ -30,14 +30,14 @@ public final class KubeconfigOption {
     private @Nullable String context;
 
     @Option(names = "--as", paramLabel = "USER", description = "The user to impersonate.")
-    private @Nullable String as;
+    private @Nullable String impersonatedUser;
 
     /** Returns these options, completed by those that were given before the subcommand. */
     public KubeconfigOption or(KubeconfigOption parent) {
         KubeconfigOption both = new KubeconfigOption();
         both.file = file == null ? parent.file : file;
         both.context = context == null ? parent.context : context;
-        both.as = as == null ? parent.as : as;
+        both.impersonatedUser = impersonatedUser == null ? parent.impersonatedUser : impersonatedUser;
         return both;
     }
 
@@ -47,13 +47,16 @@ public final class KubeconfigOption {
 
     public ClientConfig access(Map<String, String> environment) {
         return Kubeconfigs.forUser(
-                files(environment, DefaultPaths.DATA), context, Objects.requireNonNullElse(as, ""), Clock.systemUTC());
+                files(environment, DefaultPaths.DATA),
+                context,
+                Objects.requireNonNullElse(impersonatedUser, ""),
+                Clock.systemUTC());
     }
 
     /** For commands that obtain their own credentials. */
     public ClientConfig accessWithoutCredentials() {
         return Kubeconfigs.withoutCredentials(
-                files(System.getenv(), DefaultPaths.DATA), context, Objects.requireNonNullElse(as, ""));
+                files(System.getenv(), DefaultPaths.DATA), context, Objects.requireNonNullElse(impersonatedUser, ""));
     }
 
     /** For commands that write: also names the cluster, which the command line may not show. */
@@ -73,12 +76,12 @@ public final class KubeconfigOption {
         if (file != null) {
             return List.of(file);
         }
-        List<Path> named = Stream.of(environment.getOrDefault("KUBECONFIG", "").split(File.pathSeparator))
+        List<Path> paths = Stream.of(environment.getOrDefault("KUBECONFIG", "").split(File.pathSeparator))
                 .filter(each -> !each.isEmpty())
                 .map(Path::of)
                 .toList();
-        if (!named.isEmpty()) {
-            return named;
+        if (!paths.isEmpty()) {
+            return paths;
         }
         String home = environment.getOrDefault("HOME", environment.getOrDefault("USERPROFILE", ""));
         Path ofKubectl = Path.of(home, ".kube", "config");

@@ -10,7 +10,7 @@ import java.time.Duration;
 /** A fabric8 client like the one that operators use, for commands that run operator logic. */
 public final class OperatorClient implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final KubernetesClient client;
     private final ClusterClient api;
@@ -18,7 +18,7 @@ public final class OperatorClient implements AutoCloseable {
     public OperatorClient(ClientConfig clientConfig) {
         KubernetesJson json = new KubernetesJson();
         this.client = Connections.to(clientConfig.fabric8(), json).build();
-        this.api = ClusterClient.of(client, PATIENCE);
+        this.api = ClusterClient.of(client, TIMEOUT);
     }
 
     public KubernetesClient client() {
@@ -30,7 +30,7 @@ public final class OperatorClient implements AutoCloseable {
     }
 
     public ClusterClient clusterClient() {
-        return ClusterClient.of(client, PATIENCE);
+        return ClusterClient.of(client, TIMEOUT);
     }
 
     @Override

@@ -13,7 +13,7 @@ public final class TextTable {
     /**
      * @param rows the rows, starting with the header
      */
-    public static String aligned(List<List<String>> rows) {
+    public static String format(List<List<String>> rows) {
         int[] widths = new int[rows.getFirst().size()];
         rows.forEach(row -> {
             for (int i = 0; i < widths.length; i++) {

@@ -50,11 +50,11 @@ public final class ConsoleCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
         }
         Logging.verbosity(0);
-        if (login.areGiven()) {
+        if (login.areSet()) {
             return serveWithLogin();
         }
         ClientConfig access = kubeconfig.access();
-        requireAnswer(access);
+        requireResponse(access);
         try (LocalConsole console = bind(() -> start(access))) {
             print("The console for " + access.server() + " is at " + console.url());
             print("Sign in with the code " + console.newCode());
@@ -68,7 +68,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         ClientConfig cluster = kubeconfig.accessWithoutCredentials();
         IdentityProvider provider = login.provider(cluster);
         QueryHandler explanations = (topic, query, user) ->
-                new ConsoleExplanations(cluster.withToken(user.token()), null).answer(topic, query);
+                new ConsoleExplanations(cluster.withToken(user.token()), null).handle(topic, query);
         try (LocalConsole console =
                 bind(() -> LocalConsole.withLogin(new KubeconfigUpstream(cluster), port, explanations, provider))) {
             print("The console for " + cluster.server() + " is at " + console.url());
@@ -86,22 +86,22 @@ public final class ConsoleCommand implements Callable<Integer> {
     void code(@Mixin KubeconfigOption own) {
         Logging.verbosity(0);
         try (RawApiClient api = new RawApiClient(own.or(kubeconfig).access())) {
-            RawApiClient.Answer answer = api.post(Console.CODE_PATH);
-            if (!answer.ok()) {
+            RawApiClient.ApiResponse response = api.post(Console.CODE_PATH);
+            if (!response.ok()) {
                 throw new CommandException(
-                        answer.code() == 401
+                        response.code() == 401
                                 ? api.server() + " rejected the kubeconfig's credentials"
                                 : api.server() + " has no built-in console: run davit console to serve one locally");
             }
-            print(answer.body().path("code").asString());
+            print(response.body().path("code").asString());
         }
     }
 
-    private static void requireAnswer(ClientConfig clientConfig) {
+    private static void requireResponse(ClientConfig clientConfig) {
         try (RawApiClient api = new RawApiClient(clientConfig)) {
-            RawApiClient.Answer answer = api.get("/api");
-            if (!answer.ok()) {
-                throw new CommandException(api.server() + " rejected the kubeconfig's user: " + answer.message());
+            RawApiClient.ApiResponse response = api.get("/api");
+            if (!response.ok()) {
+                throw new CommandException(api.server() + " rejected the kubeconfig's user: " + response.message());
             }
         }
     }
@@ -110,7 +110,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         return new LocalConsole(
                 new KubeconfigUpstream(config),
                 port,
-                (topic, query, _) -> new ConsoleExplanations(config, null).answer(topic, query),
+                (topic, query, _) -> new ConsoleExplanations(config, null).handle(topic, query),
                 code -> print("A browser has signed in. The next code is " + code));
     }
 

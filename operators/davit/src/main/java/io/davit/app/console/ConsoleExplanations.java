@@ -58,7 +58,7 @@ public record ConsoleExplanations(
     private static final String POLICIES = "admissionregistration.k8s.io/v1";
     private static final ScanReports.Limits FINDINGS = new ScanReports.Limits(500, 2000);
 
-    public JsonNode answer(String topic, Query query) {
+    public JsonNode handle(String topic, Query query) {
         if (topic.equals("namespaces")) {
             // The Kubernetes API cannot list a user's namespaces, so the kubeconfig's is the only candidate.
             return Json.array().add(access.namespace());
@@ -73,10 +73,10 @@ public record ConsoleExplanations(
                                             .orElseThrow(() -> new ApiException(
                                                     Reason.NOT_FOUND, Json.quote(query.first("name")) + " not found")));
         } catch (RuntimeException e) {
-            boolean foreseen = CommandException.explainsItself(e)
+            boolean expected = CommandException.hasUserMessage(e)
                     || e instanceof KubernetesClientException
-                    || e instanceof ClusterReader.Refused;
-            throw foreseen ? ApiException.badRequest(String.valueOf(e.getMessage())) : e;
+                    || e instanceof ClusterReader.RequestFailedException;
+            throw expected ? ApiException.badRequest(String.valueOf(e.getMessage())) : e;
         }
     }
 
@@ -85,9 +85,10 @@ public record ConsoleExplanations(
         return switch (topic) {
             case "pod" ->
                 Diagnosis.ofPod(
-                        withOwnEvents(api, query), api::download, name(query, "namespace"), name(query, "name"));
+                        withNamespacedEvents(api, query), api::download, name(query, "namespace"), name(query, "name"));
             case "node" -> Diagnosis.ofNode(cluster, name(query, "name"));
-            case "claim" -> Diagnosis.ofClaim(withOwnEvents(api, query), name(query, "namespace"), name(query, "name"));
+            case "claim" ->
+                Diagnosis.ofClaim(withNamespacedEvents(api, query), name(query, "namespace"), name(query, "name"));
             case "schedule" ->
                 SchedulingExplanation.of(name(query, "namespace"), name(query, "name"), configuration(), api::download);
             case "autoscaler" -> autoscaler(name(query, "namespace"), name(query, "name"));
@@ -104,10 +105,10 @@ public record ConsoleExplanations(
      * Returns a source that only lists Events in the requested namespace, because many users cannot list them
      * cluster-wide.
      */
-    private static ObjectSource withOwnEvents(RawApiClient api, Query query) {
+    private static ObjectSource withNamespacedEvents(RawApiClient api, Query query) {
         Kind<Event> events = Kind.of(Event.class);
-        String own = events.path(name(query, "namespace"));
-        return ObjectSource.of(path -> api.download(path.equals(events.path(null)) ? own : path));
+        String eventsPath = events.path(name(query, "namespace"));
+        return ObjectSource.of(path -> api.download(path.equals(events.path(null)) ? eventsPath : path));
     }
 
     /** Returns a validated name parameter, which is safe to use in a URL path. */
@@ -120,14 +121,14 @@ public record ConsoleExplanations(
     }
 
     private SchedulerConfiguration configuration() {
-        return schedulers == null ? SchedulerConfiguration.usual(Scheduler.DEFAULT) : SchedulerFile.read(schedulers);
+        return schedulers == null ? SchedulerConfiguration.defaults(Scheduler.DEFAULT) : SchedulerFile.read(schedulers);
     }
 
     private Optional<String> autoscaler(String namespace, String name) {
         try (OperatorClient client = new OperatorClient(access)) {
             return client.api()
                     .get(HorizontalPodAutoscaler.class, namespace, name)
-                    .map(new DecisionDryRun(client.api(), HpaSettings.USUAL, Instant.now())::explain);
+                    .map(new DecisionDryRun(client.api(), HpaSettings.DEFAULT, Instant.now())::explain);
         }
     }
 
@@ -135,37 +136,37 @@ public record ConsoleExplanations(
         try (OperatorClient client = new OperatorClient(access)) {
             return client.api()
                     .get(Autoscaler.class, namespace, name)
-                    .map(new AutoscalerDryRun(client.api(), HpaSettings.USUAL, Instant.now())::explain);
+                    .map(new AutoscalerDryRun(client.api(), HpaSettings.DEFAULT, Instant.now())::explain);
         }
     }
 
-    private static JsonNode verdicts(RawApiClient api, boolean readyMade) {
+    private static JsonNode verdicts(RawApiClient api, boolean builtIn) {
         ClusterReader cluster = (path, accept) -> PolicyScanCommand.body(api.get(path, accept));
-        PolicySet policies = readyMade
-                ? new PolicySelection().compiled(BuiltInPolicies.USUAL)
-                : new PolicySet(installed(cluster), List.of(), Clock.systemUTC());
+        PolicySet policies = builtIn
+                ? new PolicySelection().compile(BuiltInPolicies.DEFAULTS)
+                : new PolicySet(installedPolicies(cluster), List.of(), Clock.systemUTC());
         ScanReports reports = new ScanReports(FINDINGS, Instant.now());
         ClusterScan.run(policies, cluster, reports);
         long found = reports.tallies().entrySet().stream()
                 .filter(each -> each.getKey().status() != ScanReports.Status.pass)
                 .mapToLong(Map.Entry::getValue)
                 .sum();
-        ObjectNode answer = Json.object()
+        ObjectNode response = Json.object()
                 .put("leftOut", found - reports.listed().size())
-                .put("policies", policies.validating().size())
+                .put("policies", policies.validatingConstraints().size())
                 .put("objects", reports.objects());
-        reports.missed().values().forEach(answer.putArray("missed")::add);
-        ArrayNode findings = answer.putArray("findings");
+        reports.recordSkipped().values().forEach(response.putArray("missed")::add);
+        ArrayNode findings = response.putArray("findings");
         reports.listed()
                 .forEach(each -> findings.addObject()
                         .put("policy", each.policy())
                         .put("status", each.status().name())
                         .put("message", each.message())
                         .set("object", each.object()));
-        return answer;
+        return response;
     }
 
-    private static List<Manifest> installed(ClusterReader cluster) {
+    private static List<Manifest> installedPolicies(ClusterReader cluster) {
         List<Manifest> all = new ArrayList<>();
         addAll(cluster, "validatingadmissionpolicies", PolicyObjects.VALIDATING, all);
         addAll(cluster, "validatingadmissionpolicybindings", PolicyObjects.VALIDATING + PolicyObjects.BINDING, all);

@@ -23,7 +23,9 @@ final class KubeconfigUpstream implements Upstream {
         if (!config.server().getScheme().equals("https")) {
             return null;
         }
-        return config.serverName().isEmpty() ? config.tls() : ServerName.expecting(config.serverName(), config.tls());
+        return config.serverName().isEmpty()
+                ? config.tls()
+                : ServerName.sslContextFor(config.serverName(), config.tls());
     }
 
     @Override
@@ -43,6 +45,6 @@ final class KubeconfigUpstream implements Upstream {
             tls = tls(now);
         }
         config = now;
-        return new Access(tls, now.headers(), now::rejected);
+        return new Access(tls, now.headers(), now::onUnauthorized);
     }
 }

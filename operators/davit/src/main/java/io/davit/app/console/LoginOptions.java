@@ -40,7 +40,7 @@ final class LoginOptions {
             names = "--oidc-ca-file",
             paramLabel = "FILE",
             description = "The CA certificate for verifying the issuer (default: the system trust store).")
-    private @Nullable Path authority;
+    private @Nullable Path caFile;
 
     @Option(
             names = "--oidc-scopes",
@@ -55,11 +55,11 @@ final class LoginOptions {
             description = "Also ends the user's session at the issuer when the user signs out of the console.")
     private boolean logout;
 
-    boolean areGiven() {
+    boolean areSet() {
         return !issuer.isEmpty()
                 || !client.isEmpty()
                 || secret != null
-                || authority != null
+                || caFile != null
                 || !scopes.isEmpty()
                 || logout;
     }
@@ -85,9 +85,9 @@ final class LoginOptions {
     }
 
     private TrustedIssuer discover() {
-        String authorities = authority == null ? "" : TextFiles.read("--oidc-ca-file", authority);
+        String caData = caFile == null ? "" : TextFiles.read("--oidc-ca-file", caFile);
         try {
-            TrustedIssuer trusted = TrustedIssuer.of(issuer, client, authorities, Clock.systemUTC());
+            TrustedIssuer trusted = TrustedIssuer.of(issuer, client, caData, Clock.systemUTC());
             trusted.discover();
             return trusted;
         } catch (ConfigurationException | IOException e) {

@@ -51,8 +51,8 @@ public final class CertsCommand implements Runnable {
                     @Nullable
                     Path data) {
         CertificateDirectory certificates = open(data);
-        say(ROW.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
-        certificates.names().forEach(name -> say(row(name, certificates.certificate(name))));
+        print(ROW.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
+        certificates.names().forEach(name -> print(row(name, certificates.certificate(name))));
     }
 
     @Command(
@@ -75,20 +75,20 @@ public final class CertsCommand implements Runnable {
             @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
                     @Nullable
                     Path data) {
-        List<String> wanted = names == null || names.isEmpty() ? List.of("apiserver", "admin") : names;
-        wanted.forEach(name -> require(name, CertificateDirectory.NAMES));
+        List<String> desired = names == null || names.isEmpty() ? List.of("apiserver", "admin") : names;
+        desired.forEach(name -> require(name, CertificateDirectory.NAMES));
         CertificateDirectory certificates = open(data);
-        wanted.forEach(name -> require(name, certificates.names()));
-        say(ROW.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
-        for (String name : wanted) {
+        desired.forEach(name -> require(name, certificates.names()));
+        print(ROW.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
+        for (String name : desired) {
             if (name.equals(ACCOUNTS)) {
                 certificates.renewAccountKey();
-                say(ROW.formatted(name, "service account tokens", "the next rotation", ""));
+                print(ROW.formatted(name, "service account tokens", "the next rotation", ""));
             } else {
-                say(row(name, certificates.renew(name)));
+                print(row(name, certificates.renew(name)));
             }
         }
-        say("A running server reloads them within a minute and rewrites the admin kubeconfig.");
+        print("A running server reloads them within a minute and rewrites the admin kubeconfig.");
     }
 
     private void require(String name, List<String> names) {
@@ -133,7 +133,7 @@ public final class CertsCommand implements Runnable {
                 Locale.ROOT, ROW, name, Credential.owner(certificate), end, days < 0 ? "ended" : days + " days");
     }
 
-    private void say(String line) {
+    private void print(String line) {
         PrintWriter to = spec.commandLine().getOut();
         to.println(line);
         to.flush();

@@ -88,16 +88,16 @@ public final class KubeconfigCommand implements Callable<Integer> {
         CertificateDirectory certificates = CertificateDirectory.open(data.resolve("pki"), Clock.systemUTC());
         ClientConfig clientConfig =
                 ClientConfig.read(administrators == null ? data.resolve("kubeconfig") : administrators);
-        X509Certificate authority = authority(clientConfig, certificates);
+        X509Certificate ca = verifiedCa(clientConfig, certificates);
         if (role == null) {
-            write(clientConfig, authority, certificates);
+            write(clientConfig, ca, certificates);
             return ExitCode.OK;
         }
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             RoleGrant grant = RoleGrant.find(api, role, namespace);
-            write(clientConfig, authority, certificates);
-            grant.giveTo(api, user);
-            say(user + " " + grant.told());
+            write(clientConfig, ca, certificates);
+            grant.grantTo(api, user);
+            print(user + " " + grant.describe());
         }
         return ExitCode.OK;
     }
@@ -117,27 +117,27 @@ public final class KubeconfigCommand implements Callable<Integer> {
     }
 
     /** Returns the server's CA, after checking that the kubeconfig belongs to this data directory. */
-    private X509Certificate authority(ClientConfig clientConfig, CertificateDirectory certificates) {
-        X509Certificate authority = certificates.certificate("ca");
-        if (clientConfig.authorities().stream()
-                .noneMatch(each -> each.getPublicKey().equals(authority.getPublicKey()))) {
+    private X509Certificate verifiedCa(ClientConfig clientConfig, CertificateDirectory certificates) {
+        X509Certificate ca = certificates.certificate("ca");
+        if (clientConfig.caCertificates().stream()
+                .noneMatch(each -> each.getPublicKey().equals(ca.getPublicKey()))) {
             throw new CommandException("the admin kubeconfig belongs to a different server than " + data
                     + ": specify a matching --kubeconfig or --data");
         }
-        return authority;
+        return ca;
     }
 
-    private void write(ClientConfig clientConfig, X509Certificate authority, CertificateDirectory certificates) {
+    private void write(ClientConfig clientConfig, X509Certificate ca, CertificateDirectory certificates) {
         Path file = out == null ? Path.of(user.replaceAll("[^A-Za-z0-9._@-]", "-") + ".kubeconfig") : out;
         Credential credential = certificates.issue(user, groups);
         URI reached = server == null ? clientConfig.server() : server;
-        new Kubeconfig(reached, authority, credential, namespace == null ? "default" : namespace).writeTo(file);
-        say("Wrote " + file + " for " + user + ", valid until "
+        new Kubeconfig(reached, ca, credential, namespace == null ? "default" : namespace).writeTo(file);
+        print("Wrote " + file + " for " + user + ", valid until "
                 + credential.certificate().getNotAfter().toInstant());
-        say(Kubeconfig.export(file.toAbsolutePath().normalize()));
+        print(Kubeconfig.export(file.toAbsolutePath().normalize()));
     }
 
-    private void say(String line) {
+    private void print(String line) {
         PrintWriter to = spec.commandLine().getOut();
         to.println(line);
         to.flush();

@@ -20,21 +20,21 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
 
     /** Looks up a ClusterRole with this name, then a Role in the namespace. */
     static RoleGrant find(RawApiClient server, String name, @Nullable String namespace) {
-        if (exists(server, PATH + "clusterroles/" + escaped(name))) {
+        if (exists(server, PATH + "clusterroles/" + escape(name))) {
             return new RoleGrant("ClusterRole", name, namespace);
         }
         if (namespace == null) {
             throw new CommandException("ClusterRole \"" + name + "\" not found on " + address(server)
                     + ": see kubectl get clusterroles; for a Role, specify --namespace");
         }
-        if (exists(server, in(namespace) + "roles/" + escaped(name))) {
+        if (exists(server, in(namespace) + "roles/" + escape(name))) {
             return new RoleGrant("Role", name, namespace);
         }
         throw new CommandException("there is neither a ClusterRole \"" + name
                 + "\" nor a Role with that name in namespace \"" + namespace + "\" on " + address(server));
     }
 
-    void giveTo(RawApiClient server, String user) {
+    void grantTo(RawApiClient server, String user) {
         String binding = namespace == null ? "ClusterRoleBinding" : "RoleBinding";
         ObjectNode object = Json.object().put("apiVersion", GROUP + "/v1").put("kind", binding);
         object.putObject("metadata").put("name", bindingName(user));
@@ -45,14 +45,14 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
                 .put("kind", "User")
                 .put("name", user);
         String path = namespace == null ? PATH + "clusterrolebindings/" : in(namespace) + "rolebindings/";
-        RawApiClient.Answer answer = server.apply(path + escaped(bindingName(user)), object);
-        if (answer.code() >= 300) {
-            throw new CommandException("cannot create the role binding: " + answer.message());
+        RawApiClient.ApiResponse response = server.apply(path + escape(bindingName(user)), object);
+        if (response.code() >= 300) {
+            throw new CommandException("cannot create the role binding: " + response.message());
         }
     }
 
     /** Describes the grant, as a sentence fragment that follows the user name. */
-    String told() {
+    String describe() {
         return "is bound to " + kind + " \"" + name + "\" "
                 + (namespace == null ? "cluster-wide" : "in namespace \"" + namespace + "\"");
     }
@@ -67,11 +67,11 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
     }
 
     private static boolean exists(RawApiClient server, String path) {
-        RawApiClient.Answer answer = server.get(path);
-        if (!answer.ok() && answer.code() != 404) {
-            throw new CommandException("cannot look up the role on " + address(server) + ": " + answer.message());
+        RawApiClient.ApiResponse response = server.get(path);
+        if (!response.ok() && response.code() != 404) {
+            throw new CommandException("cannot look up the role on " + address(server) + ": " + response.message());
         }
-        return answer.ok();
+        return response.ok();
     }
 
     private static String address(RawApiClient server) {
@@ -79,10 +79,10 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
     }
 
     private static String in(String namespace) {
-        return PATH + "namespaces/" + escaped(namespace) + "/";
+        return PATH + "namespaces/" + escape(namespace) + "/";
     }
 
-    private static String escaped(String name) {
+    private static String escape(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

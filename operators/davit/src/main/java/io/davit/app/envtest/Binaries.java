@@ -53,7 +53,7 @@ public record Binaries(
     public void writeTo(Path directory) throws IOException {
         Files.createDirectories(directory);
         for (String name : NAMES) {
-            requireOurs(directory.resolve(name));
+            requireGenerated(directory.resolve(name));
         }
         // envtest runs both with --help on every start to detect the supported flags
         write(
@@ -73,14 +73,14 @@ public record Binaries(
     }
 
     /** Returns whether the file is one of these scripts. */
-    public static boolean isOurs(Path file) throws IOException {
+    public static boolean isGenerated(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
             return new String(in.readNBytes(HEAD.length()), StandardCharsets.ISO_8859_1).equals(HEAD);
         }
     }
 
-    private static void requireOurs(Path file) throws IOException {
-        if (Files.exists(file) && !isOurs(file)) {
+    private static void requireGenerated(Path file) throws IOException {
+        if (Files.exists(file) && !isGenerated(file)) {
             throw new FileAlreadyExistsException(file.toString());
         }
     }
@@ -92,20 +92,20 @@ public record Binaries(
     }
 
     private static String help(String text) {
-        return "case \"${1:-}\" in -h | --help) echo " + quoted(text) + "; exit 0 ;; esac\n";
+        return "case \"${1:-}\" in -h | --help) echo " + quote(text) + "; exit 0 ;; esac\n";
     }
 
     private static String warm(Path directory, String name) {
-        String file = quoted(directory.resolve(WarmServer.ADDRESS_FILE).toString());
+        String file = quote(directory.resolve(WarmServer.ADDRESS_FILE).toString());
         return "[ ! -f " + file + " ] || "
                 + exec(List.of("bash", directory.resolve(".connect").toString(), name));
     }
 
     private static String exec(List<String> command) {
-        return command.stream().map(Binaries::quoted).collect(Collectors.joining(" ", "exec ", " \"$@\"\n"));
+        return command.stream().map(Binaries::quote).collect(Collectors.joining(" ", "exec ", " \"$@\"\n"));
     }
 
-    private static String quoted(String word) {
+    private static String quote(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
     }
 

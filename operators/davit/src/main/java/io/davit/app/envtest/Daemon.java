@@ -13,8 +13,8 @@ public final class Daemon {
 
     private static final String PROCESS_FILE = ".server.process";
     private static final String LOG_FILE = ".server.log";
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final Path directory;
 
@@ -29,9 +29,9 @@ public final class Daemon {
      * @return the process ID
      */
     public long start(List<String> command, String build) throws IOException, InterruptedException {
-        Optional<ProcessHandle> present = running(build);
-        if (present.isPresent()) {
-            return present.get().pid();
+        Optional<ProcessHandle> existing = running(build);
+        if (existing.isPresent()) {
+            return existing.get().pid();
         }
         dismiss();
         Path log = directory.resolve(LOG_FILE);
@@ -41,13 +41,13 @@ public final class Daemon {
                 .redirectOutput(log.toFile())
                 .start();
         process.getOutputStream().close();
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!hasAddress()) {
             if (!process.isAlive() || System.nanoTime() - end > 0) {
                 process.destroy();
                 throw new IOException("it failed to start; see " + log);
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         }
         Files.writeString(directory.resolve(PROCESS_FILE), process.pid() + "\n" + build);
         return process.pid();
@@ -65,9 +65,10 @@ public final class Daemon {
 
     private Optional<ProcessHandle> running(String build) throws IOException {
         try {
-            String[] noted = Files.readString(directory.resolve(PROCESS_FILE)).split("\n", 2);
-            return hasAddress() && noted.length == 2 && noted[1].equals(build)
-                    ? ProcessHandle.of(Long.parseLong(noted[0]))
+            String[] recorded =
+                    Files.readString(directory.resolve(PROCESS_FILE)).split("\n", 2);
+            return hasAddress() && recorded.length == 2 && recorded[1].equals(build)
+                    ? ProcessHandle.of(Long.parseLong(recorded[0]))
                     : Optional.empty();
         } catch (NoSuchFileException | NumberFormatException e) {
             return Optional.empty();

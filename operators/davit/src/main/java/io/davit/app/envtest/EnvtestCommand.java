@@ -67,16 +67,16 @@ public final class EnvtestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Path place = directory.toAbsolutePath().normalize();
-        if (!PortableFiles.isPosix(place)) {
+        Path target = directory.toAbsolutePath().normalize();
+        if (!PortableFiles.isPosix(target)) {
             throw new CommandException("the envtest binaries are shell scripts: on Windows, run this command in WSL");
         }
         if (serve) {
-            serve(place);
+            serve(target);
             return ExitCode.OK;
         }
         try {
-            new Binaries(apiServer(), etcd(), kubectl(), ServerVersion.GIT_VERSION.substring(1)).writeTo(place);
+            new Binaries(apiServer(), etcd(), kubectl(), ServerVersion.GIT_VERSION.substring(1)).writeTo(target);
         } catch (FileAlreadyExistsException e) {
             throw new CommandException(
                     e.getFile() + " already exists and was not written by Davit: choose another directory", e);
@@ -84,28 +84,28 @@ public final class EnvtestCommand implements Callable<Integer> {
             throw new CommandException("cannot write to " + directory + ": " + DataDirectory.describe(e), e);
         }
         PrintWriter out = spec.commandLine().getOut();
-        String quoted = "'" + place.toString().replace("'", "'\\''") + "'";
+        String quoted = "'" + target.toString().replace("'", "'\\''") + "'";
         out.println("export KUBEBUILDER_ASSETS=" + quoted);
         out.println("export KUBE_API_TEST_DIR=" + quoted);
         out.flush();
         if (noDaemon) {
-            new Daemon(place).dismiss();
+            new Daemon(target).dismiss();
         } else {
-            say(startDaemon(place));
+            print(startDaemon(target));
         }
         return ExitCode.OK;
     }
 
     /** Starts the background JVM and returns a status message. The scripts also work without it. */
-    private static String startDaemon(Path place) throws InterruptedException {
+    private static String startDaemon(Path target) throws InterruptedException {
         if (Executables.find("bash").isEmpty()) {
             return "bash is not on the PATH, so each test starts its own JVM";
         }
         List<String> command = JvmCommandLine.runningDavit();
         command.addAll(command.indexOf("-cp"), EAGER);
-        command.addAll(List.of("envtest", place.toString(), "--serve"));
+        command.addAll(List.of("envtest", target.toString(), "--serve"));
         try {
-            long process = new Daemon(place).start(command, command + " " + JvmCommandLine.built());
+            long process = new Daemon(target).start(command, command + " " + JvmCommandLine.built());
             return "background process %d runs the test servers and exits after %d idle minutes"
                     .formatted(process, IDLE_MINUTES);
         } catch (IOException e) {
@@ -113,24 +113,26 @@ public final class EnvtestCommand implements Callable<Integer> {
         }
     }
 
-    private void say(String line) {
+    private void print(String line) {
         PrintWriter err = spec.commandLine().getErr();
         err.println("davit envtest: " + line);
         err.flush();
     }
 
-    private static void serve(Path place) throws IOException, InterruptedException {
+    private static void serve(Path target) throws IOException, InterruptedException {
         Logging.verbosity(0);
-        WarmStart.rehearse();
-        WarmServer server = warmServer(place);
+        WarmStart.warmUp();
+        WarmServer server = warmServer(target);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "stop"));
         server.serve(Duration.ofMinutes(IDLE_MINUTES));
     }
 
-    static WarmServer warmServer(Path place) throws IOException {
+    static WarmServer warmServer(Path target) throws IOException {
         WarmServer.Program etcd = (flags, _, _) -> EtcdStandIn.start(flags.toArray(String[]::new));
         return new WarmServer(
-                place, Map.of("kube-apiserver", KubeApiServerCommand::start, "etcd", etcd), CommandException::describe);
+                target,
+                Map.of("kube-apiserver", KubeApiServerCommand::start, "etcd", etcd),
+                CommandException::describe);
     }
 
     private static void stop(WarmServer server) {
@@ -159,12 +161,12 @@ public final class EnvtestCommand implements Callable<Integer> {
             throw new CommandException("--kubectl: " + kubectl + " is not an executable file");
         }
         Path found = kubectl == null ? Executables.find("kubectl").orElse(null) : kubectl;
-        if (found != null && Binaries.isOurs(found)) {
+        if (found != null && Binaries.isGenerated(found)) {
             throw new CommandException(
                     found + " was written by davit envtest: specify the real kubectl with --kubectl");
         }
         if (found == null) {
-            say("kubectl is not on the PATH: Go's envtest starts without it, but fabric8's does not");
+            print("kubectl is not on the PATH: Go's envtest starts without it, but fabric8's does not");
         }
         return found == null ? null : found.toAbsolutePath();
     }

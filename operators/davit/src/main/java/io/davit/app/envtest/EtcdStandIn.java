@@ -19,7 +19,7 @@ public final class EtcdStandIn {
 
     private static final String FLAG = "listen-client-urls";
     private static final int DEFAULT_PORT = 2379;
-    private static final int PATIENCE_MILLIS = 1000;
+    private static final int TIMEOUT_MILLIS = 1000;
     private static final String HEALTHY =
             "HTTP/1.0 200 OK\r\nContent-Type: application/json\r\n\r\n{\"health\":\"true\"}";
     private static final String OTHER = "HTTP/1.0 501 Not Implemented\r\n\r\nDavit's etcd stub only serves /health";
@@ -41,7 +41,7 @@ public final class EtcdStandIn {
     private static void serve(ServerSocket server) {
         try (server) {
             while (true) {
-                answer(server.accept());
+                respond(server.accept());
             }
         } catch (IOException closed) {
             // the test has finished
@@ -60,9 +60,9 @@ public final class EtcdStandIn {
         return DEFAULT_PORT;
     }
 
-    private static void answer(Socket client) {
+    private static void respond(Socket client) {
         try (client) {
-            client.setSoTimeout(PATIENCE_MILLIS);
+            client.setSoTimeout(TIMEOUT_MILLIS);
             BufferedReader lines =
                     new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.ISO_8859_1));
             String request = lines.readLine();
@@ -70,9 +70,9 @@ public final class EtcdStandIn {
             while (header != null && !header.isEmpty()) {
                 header = lines.readLine();
             }
-            String answer = request != null && request.startsWith("GET /health") ? HEALTHY : OTHER;
-            client.getOutputStream().write(answer.getBytes(StandardCharsets.ISO_8859_1));
-        } catch (IOException gone) {
+            String response = request != null && request.startsWith("GET /health") ? HEALTHY : OTHER;
+            client.getOutputStream().write(response.getBytes(StandardCharsets.ISO_8859_1));
+        } catch (IOException e) {
             // the client retries
         }
     }

@@ -47,7 +47,7 @@ import picocli.CommandLine.Unmatched;
 public final class KubeApiServerCommand implements Callable<Integer> {
 
     /** Flags that envtest always passes and that are safe to ignore. */
-    private static final Set<String> NEEDLESS = Set.of(
+    private static final Set<String> IGNORED_FLAGS = Set.of(
             "--etcd-servers",
             "--allow-privileged",
             "--insecure-port",
@@ -120,7 +120,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
         DavitServerOptions options = DavitServerOptions.of(store, keyring)
                 .withAddress(access.bindAddress())
                 .withPort(port)
-                .withServing(serving())
+                .withServing(servingCertificate())
                 .withClientAuthorities(clientAuthorities())
                 .withObjectsAsOnEtcd()
                 .withServiceAccounts()
@@ -141,19 +141,21 @@ public final class KubeApiServerCommand implements Callable<Integer> {
         others.stream()
                 .filter(word -> word.startsWith("-"))
                 .map(flag -> flag.split("=", 2)[0])
-                .filter(flag -> !NEEDLESS.contains(flag))
+                .filter(flag -> !IGNORED_FLAGS.contains(flag))
                 .distinct()
                 .forEach(flag -> err.println("kube-apiserver: ignoring unsupported flag " + flag));
         err.flush();
     }
 
-    private Credential serving() {
-        Path shown = certificate == null ? certificates.resolve("apiserver.crt") : certificate;
-        Path itsKey = key == null ? certificates.resolve("apiserver.key") : key;
+    private Credential servingCertificate() {
+        Path certificateFile = certificate == null ? certificates.resolve("apiserver.crt") : certificate;
+        Path keyFile = key == null ? certificates.resolve("apiserver.key") : key;
         try {
-            return Credential.fromPem(pem("the server's certificate", shown), pem("the server's key", itsKey));
+            return Credential.fromPem(
+                    pem("the server's certificate", certificateFile), pem("the server's key", keyFile));
         } catch (GeneralSecurityException e) {
-            throw new CommandException("cannot serve with " + shown + " and " + itsKey + ": " + e.getMessage(), e);
+            throw new CommandException(
+                    "cannot serve with " + certificateFile + " and " + keyFile + ": " + e.getMessage(), e);
         }
     }
 

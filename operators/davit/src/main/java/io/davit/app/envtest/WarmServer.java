@@ -39,8 +39,8 @@ public final class WarmServer implements AutoCloseable {
 
     static final String ADDRESS_FILE = ".server";
 
-    private static final int LONGEST_WORD = 1 << 16;
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int MAX_ARGUMENT_LENGTH = 1 << 16;
+    private static final int TIMEOUT_MILLIS = 10_000;
     private static final int CHECK_MILLIS = 1_000;
 
     /** An in-process replacement for one of the binaries. */
@@ -55,7 +55,7 @@ public final class WarmServer implements AutoCloseable {
     private final String secret = UUID.randomUUID().toString();
     private final Map<String, Program> programs;
     private final Function<Throwable, String> describe;
-    private final ServerSocket listening;
+    private final ServerSocket serverSocket;
     private final Path file;
     private final String address;
     private final AtomicInteger running = new AtomicInteger();
@@ -68,10 +68,10 @@ public final class WarmServer implements AutoCloseable {
             throws IOException {
         this.programs = programs;
         this.describe = describe;
-        this.listening = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
+        this.serverSocket = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
         this.file = directory.resolve(ADDRESS_FILE);
         Path written = Files.createTempFile(directory, ADDRESS_FILE, ""); // readable by its owner only
-        this.address = listening.getLocalPort() + " " + secret + "\n";
+        this.address = serverSocket.getLocalPort() + " " + secret + "\n";
         Files.writeString(written, address);
         Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
     }
@@ -83,14 +83,14 @@ public final class WarmServer implements AutoCloseable {
      */
     public void serve(Duration idle) throws IOException {
         try {
-            listening.setSoTimeout(CHECK_MILLIS);
+            serverSocket.setSoTimeout(CHECK_MILLIS);
             while (running.get() > 0
                     || (isAddressed()
                             && Duration.ofNanos(System.nanoTime() - lastEnd).compareTo(idle) < 0)) {
                 accept();
             }
         } catch (IOException e) {
-            if (!listening.isClosed()) {
+            if (!serverSocket.isClosed()) {
                 throw e;
             }
         }
@@ -98,7 +98,7 @@ public final class WarmServer implements AutoCloseable {
 
     private void accept() throws IOException {
         try {
-            Socket script = listening.accept();
+            Socket script = serverSocket.accept();
             running.incrementAndGet();
             Thread.ofPlatform().name("envtest").daemon().start(() -> run(script));
         } catch (SocketTimeoutException e) {
@@ -116,16 +116,16 @@ public final class WarmServer implements AutoCloseable {
 
     private void run(Socket script) {
         try (script) {
-            script.setSoTimeout(PATIENCE_MILLIS);
+            script.setSoTimeout(TIMEOUT_MILLIS);
             InputStream in = new BufferedInputStream(script.getInputStream());
-            if (!MessageDigest.isEqual(word(in).getBytes(UTF_8), secret.getBytes(UTF_8))) {
+            if (!MessageDigest.isEqual(readArgument(in).getBytes(UTF_8), secret.getBytes(UTF_8))) {
                 return;
             }
-            String name = word(in);
-            Path workingDirectory = Path.of(word(in));
+            String name = readArgument(in);
+            Path workingDirectory = Path.of(readArgument(in));
             List<String> flags = new ArrayList<>();
-            for (int left = Integer.parseInt(word(in)); left > 0; left--) {
-                flags.add(word(in));
+            for (int left = Integer.parseInt(readArgument(in)); left > 0; left--) {
+                flags.add(readArgument(in));
             }
             script.setSoTimeout(0);
             PrintWriter err = new PrintWriter(script.getOutputStream(), true, UTF_8);
@@ -134,7 +134,7 @@ public final class WarmServer implements AutoCloseable {
             } catch (Exception e) {
                 err.println(name + ": " + describe.apply(e));
             }
-        } catch (IOException gone) {
+        } catch (IOException e) {
             // the script exited before sending its request
         } finally {
             lastEnd = System.nanoTime();
@@ -150,10 +150,10 @@ public final class WarmServer implements AutoCloseable {
         return program;
     }
 
-    private static String word(InputStream in) throws IOException {
+    private static String readArgument(InputStream in) throws IOException {
         ByteArrayOutputStream word = new ByteArrayOutputStream();
         for (int next = in.read(); next != 0; next = in.read()) {
-            if (next < 0 || word.size() > LONGEST_WORD) {
+            if (next < 0 || word.size() > MAX_ARGUMENT_LENGTH) {
                 throw new EOFException();
             }
             word.write(next);
@@ -163,7 +163,7 @@ public final class WarmServer implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        listening.close();
+        serverSocket.close();
         if (isAddressed()) {
             Files.deleteIfExists(file);
         }

@@ -62,14 +62,14 @@ final class EtcdCopyOption {
             throw new CommandException(
                     "the location has snapshots of several schedules: specify one of " + String.join(", ", names));
         }
-        String wanted = schedule == null || schedule.contains("/") ? schedule : "default/" + schedule;
+        String desired = schedule == null || schedule.contains("/") ? schedule : "default/" + schedule;
         return runs.stream()
-                .filter(run -> wanted == null || schedule(run).equals(wanted))
+                .filter(run -> desired == null || schedule(run).equals(desired))
                 .findFirst()
                 .map(run -> run.id().series())
                 .orElseThrow(() -> new CommandException("no snapshots of %s found in this location: %s"
                         .formatted(
-                                wanted == null ? "etcd" : wanted,
+                                desired == null ? "etcd" : desired,
                                 repository.problems().stream()
                                         .findFirst()
                                         .map(RepositoryException::getMessage)

@@ -57,11 +57,11 @@ final class EtcdListCommand implements Runnable {
                         run.started().truncatedTo(ChronoUnit.SECONDS).toString(),
                         Long.toString(revision),
                         Long.toString(range.revision()),
-                        roundedUp(run.started()),
-                        roundedUp(range.time()),
+                        roundUp(run.started()),
+                        roundUp(range.time()),
                         run.isVerified() ? "yes" : "no"));
             }
-            out.print(RunTable.aligned(rows, runs));
+            out.print(RunTable.format(rows, runs));
             out.flush();
             warnings.forEach(spec.commandLine().getErr()::println);
             spec.commandLine().getErr().flush();
@@ -69,7 +69,7 @@ final class EtcdListCommand implements Runnable {
     }
 
     /** Rounds a time up, so that passing it to {@code --to-time} includes the changes made at that time. */
-    private static String roundedUp(Instant time) {
+    private static String roundUp(Instant time) {
         return time.plusNanos(999_999_999).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

@@ -96,7 +96,7 @@ final class EtcdRestoreCommand implements Runnable {
             paramLabel = "NUMBER",
             description =
                     "How much to increase the revision, so that clients never see a revision twice (default: ${DEFAULT-VALUE}).")
-    private long raise = DataDirectoryWriter.USUAL_RAISE;
+    private long raise = DataDirectoryWriter.DEFAULT_RAISE;
 
     @Spec
     private CommandSpec spec;

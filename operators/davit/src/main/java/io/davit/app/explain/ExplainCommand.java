@@ -82,23 +82,23 @@ public final class ExplainCommand implements Runnable {
                 name,
                 namespace,
                 kubeconfig,
-                (cluster, _, where, claim) -> Diagnosis.ofClaim(cluster, where, claim));
+                (cluster, _, location, claim) -> Diagnosis.ofClaim(cluster, location, claim));
     }
 
     private interface Doctor {
-        Optional<String> ask(ObjectSource cluster, ObjectSource.Server server, String namespace, String name);
+        Optional<String> explain(ObjectSource cluster, ObjectSource.Server server, String namespace, String name);
     }
 
     private void diagnose(
             String kind, String name, NamespaceOption namespace, KubeconfigOption kubeconfig, Doctor doctor) {
         Logging.verbosity(0);
         ClientConfig clientConfig = kubeconfig.access();
-        String where = namespace.or(clientConfig);
+        String location = namespace.or(clientConfig);
         PrintWriter out = spec.commandLine().getOut();
         try (RawApiClient api = new RawApiClient(clientConfig)) {
-            out.print(doctor.ask(ObjectSource.of(api::download), api::download, where, name)
+            out.print(doctor.explain(ObjectSource.of(api::download), api::download, location, name)
                     .orElseThrow(() -> new CommandException("%s \"%s\" not found%s"
-                            .formatted(kind, name, kind.equals("node") ? "" : " in namespace " + where))));
+                            .formatted(kind, name, kind.equals("node") ? "" : " in namespace " + location))));
             out.flush();
         }
     }
@@ -122,16 +122,16 @@ public final class ExplainCommand implements Runnable {
                     Path configuration) {
         Logging.verbosity(0);
         SchedulerConfiguration schedulers = configuration == null
-                ? SchedulerConfiguration.usual(Scheduler.DEFAULT)
+                ? SchedulerConfiguration.defaults(Scheduler.DEFAULT)
                 : SchedulerFile.read(configuration);
         ClientConfig clientConfig = kubeconfig.access();
-        String where = namespace.or(clientConfig);
+        String location = namespace.or(clientConfig);
         PrintWriter out = spec.commandLine().getOut();
         try (RawApiClient api = new RawApiClient(clientConfig)) {
-            out.print(SchedulingExplanation.of(where, name, schedulers, api::download)
+            out.print(SchedulingExplanation.of(location, name, schedulers, api::download)
                     .orElseThrow(() -> new CommandException(
                             "pod \"%s\" not found in namespace %s: specify another namespace with -n, or see kubectl get pods -A"
-                                    .formatted(name, where))));
+                                    .formatted(name, location))));
             out.flush();
         }
     }

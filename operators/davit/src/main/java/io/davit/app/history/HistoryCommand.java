@@ -41,7 +41,7 @@ public final class HistoryCommand implements Callable<Integer> {
             paramLabel = "RESOURCE NAME",
             hideParamSyntax = true,
             description = "As for kubectl: deployment web, deploy/web, deployments.apps web; also custom resources.")
-    private List<String> what = new ArrayList<>();
+    private List<String> arguments = new ArrayList<>();
 
     @Option(
             names = {"-n", "--namespace"},
@@ -84,35 +84,35 @@ public final class HistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Logging.verbosity(verbose ? 1 : 0);
-        OutputFormat form = form();
+        OutputFormat format = outputFormat();
         String[] words = words();
         if (at < 0) {
-            throw misunderstood("--at must be a resourceVersion, a positive number");
+            throw usageError("--at must be a resourceVersion, a positive number");
         }
         if (limit < 0) {
-            throw misunderstood("--limit must be 1 or more");
+            throw usageError("--limit must be 1 or more");
         }
         ClientConfig clientConfig = kubeconfig.access(environment);
         try (ObjectHistory history = ObjectHistory.of(clientConfig, words[0], namespace, words[1])) {
-            form.tell(history, at, limit, spec.commandLine().getOut(), charset());
+            format.print(history, at, limit, spec.commandLine().getOut(), charset());
         }
         return ExitCode.OK;
     }
 
-    private OutputFormat form() {
+    private OutputFormat outputFormat() {
         return switch (output.toLowerCase(Locale.ROOT)) {
             case "text" -> OutputFormat.TEXT;
             case "json" -> OutputFormat.JSON;
             case "yaml" -> OutputFormat.YAML;
-            default -> throw misunderstood("-o must be text, json or yaml, not " + output);
+            default -> throw usageError("-o must be text, json or yaml, not " + output);
         };
     }
 
     /** Returns the resource and the name, given as {@code TYPE NAME} or {@code TYPE/NAME}. */
     private String[] words() {
-        String[] words = what.size() == 1 ? what.getFirst().split("/", 2) : what.toArray(String[]::new);
+        String[] words = arguments.size() == 1 ? arguments.getFirst().split("/", 2) : arguments.toArray(String[]::new);
         if (words.length != 2 || words[0].isEmpty() || words[1].isEmpty()) {
-            throw misunderstood("a resource and a name are required, such as: deployment web");
+            throw usageError("a resource and a name are required, such as: deployment web");
         }
         return words;
     }
@@ -122,7 +122,7 @@ public final class HistoryCommand implements Callable<Integer> {
         return System.out.charset();
     }
 
-    private ParameterException misunderstood(String problem) {
+    private ParameterException usageError(String problem) {
         return new ParameterException(spec.commandLine(), problem);
     }
 }

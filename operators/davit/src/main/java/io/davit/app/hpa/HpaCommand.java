@@ -49,7 +49,7 @@ public final class HpaCommand implements Runnable {
     private CommandSpec spec;
 
     /** The arguments that identify the autoscaler. */
-    static final class Named {
+    static final class TargetOptions {
 
         @Parameters(
                 paramLabel = "NAME",
@@ -75,13 +75,13 @@ public final class HpaCommand implements Runnable {
                     "Explains the current scaling decision: each metric with the pods it counts, then each limit in order (read-only).",
             footer = {"", "For example: davit hpa explain web -n shop"},
             mixinStandardHelpOptions = true)
-    void explain(@Mixin Named named) {
+    void explain(@Mixin TargetOptions named) {
         print(with(
                 named,
-                (api, found) -> found instanceof Autoscaler autoscaler
-                        ? new AutoscalerDryRun(api, HpaSettings.USUAL, Instant.now()).explain(autoscaler)
-                        : new DecisionDryRun(api, HpaSettings.USUAL, Instant.now())
-                                .explain((HorizontalPodAutoscaler) found)));
+                (api, object) -> object instanceof Autoscaler autoscaler
+                        ? new AutoscalerDryRun(api, HpaSettings.DEFAULT, Instant.now()).explain(autoscaler)
+                        : new DecisionDryRun(api, HpaSettings.DEFAULT, Instant.now())
+                                .explain((HorizontalPodAutoscaler) object)));
     }
 
     @Command(
@@ -95,7 +95,7 @@ public final class HpaCommand implements Runnable {
             },
             mixinStandardHelpOptions = true)
     void replay(
-            @Mixin Named named,
+            @Mixin TargetOptions named,
             @Option(names = "--set", paramLabel = "FIELD=VALUE", description = "A spec field to override; repeatable.")
                     @Nullable
                     List<String> changes,
@@ -116,41 +116,41 @@ public final class HpaCommand implements Runnable {
         if (!List.of("text", "svg").contains(output)) {
             throw new ParameterException(spec.commandLine(), "-o must be text or svg, not " + output);
         }
-        PrometheusLoad past = prometheus.load(spec, Instant.now());
-        if (past != null && load != null) {
+        PrometheusLoad history = prometheus.load(spec, Instant.now());
+        if (history != null && load != null) {
             throw new ParameterException(spec.commandLine(), "specify either --load or --prometheus");
         }
-        Comparison comparison = with(named, (api, found) -> {
-            Replay replay = new Replay(api, HpaSettings.USUAL, Instant.now());
+        Comparison comparison = with(named, (api, object) -> {
+            Replay replay = new Replay(api, HpaSettings.DEFAULT, Instant.now());
             List<SpecChange> parsed = changes == null
                     ? List.of()
                     : changes.stream().map(SpecChange::parse).toList();
-            if (past != null) {
-                return found instanceof Autoscaler autoscaler
-                        ? replay.comparePast(autoscaler, parsed, past)
-                        : replay.comparePast((HorizontalPodAutoscaler) found, parsed, past);
+            if (history != null) {
+                return object instanceof Autoscaler autoscaler
+                        ? replay.compareOnHistory(autoscaler, parsed, history)
+                        : replay.compareOnHistory((HorizontalPodAutoscaler) object, parsed, history);
             }
-            return found instanceof Autoscaler autoscaler
+            return object instanceof Autoscaler autoscaler
                     ? replay.compare(autoscaler, parsed, load)
-                    : replay.compare((HorizontalPodAutoscaler) found, parsed, load);
+                    : replay.compare((HorizontalPodAutoscaler) object, parsed, load);
         });
         print(output.equals("svg") ? comparison.svg() : comparison.text() + "\n" + comparison.sentence() + "\n");
     }
 
-    private <T> T with(Named named, BiFunction<ClusterClient, HasMetadata, T> use) {
+    private <T> T with(TargetOptions target, BiFunction<ClusterClient, HasMetadata, T> use) {
         Logging.verbosity(0);
-        ClientConfig clientConfig = named.kubeconfig.access();
-        String namespace = named.namespace.or(clientConfig);
-        int slash = named.name.indexOf('/');
-        String name = named.name.substring(slash + 1);
-        List<Kind<?>> kinds = switch (named.name.substring(0, slash + 1).toLowerCase(Locale.ROOT)) {
+        ClientConfig clientConfig = target.kubeconfig.access();
+        String namespace = target.namespace.or(clientConfig);
+        int slash = target.name.indexOf('/');
+        String name = target.name.substring(slash + 1);
+        List<Kind<?>> kinds = switch (target.name.substring(0, slash + 1).toLowerCase(Locale.ROOT)) {
             case "" -> List.of(Kind.of(HorizontalPodAutoscaler.class), Kind.of(Autoscaler.class));
             case "hpa/", "horizontalpodautoscaler/", "horizontalpodautoscaler.autoscaling/" ->
                 List.of(Kind.of(HorizontalPodAutoscaler.class));
             case "autoscaler/", "autoscaler.davit.io/" -> List.of(Kind.of(Autoscaler.class));
             default ->
                 throw new ParameterException(
-                        spec.commandLine(), "NAME must be a name, hpa/NAME or autoscaler/NAME, not " + named.name);
+                        spec.commandLine(), "NAME must be a name, hpa/NAME or autoscaler/NAME, not " + target.name);
         };
         Kind<?> kind = find(clientConfig, kinds, namespace, name);
         try (OperatorClient client = new OperatorClient(clientConfig)) {
@@ -176,16 +176,16 @@ public final class HpaCommand implements Runnable {
                 return found.getFirst();
             }
             Kind<?> first = kinds.getFirst();
-            RawApiClient.Answer answer = plain.get(first.path(namespace, name));
+            RawApiClient.ApiResponse response = plain.get(first.path(namespace, name));
             throw new CommandException(
-                    answer.code() == 404
+                    response.code() == 404
                             ? "%s \"%s\" not found in namespace %s: specify another namespace with -n, or see kubectl get %s -A"
                                     .formatted(
                                             first.name(),
                                             name,
                                             namespace,
                                             first.type() == Autoscaler.class ? "autoscalers" : "hpa")
-                            : answer.message());
+                            : response.message());
         }
     }
 

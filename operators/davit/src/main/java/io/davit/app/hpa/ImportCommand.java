@@ -85,14 +85,15 @@ final class ImportCommand implements Callable<Integer> {
     }
 
     private int fromFiles() throws IOException {
-        String given = spec.commandLine().getParseResult().matchedOptionValue("--namespace", "");
+        String argument = spec.commandLine().getParseResult().matchedOptionValue("--namespace", "");
         List<ObjectNode> objects = new ArrayList<>();
         for (String file : files) {
             for (Manifest manifest : file.equals("-")
                     ? Manifests.read("standard input", System.in.readAllBytes())
                     : Manifests.read(Path.of(file))) {
-                if (!given.isEmpty() && metadata(manifest.object(), "namespace").isEmpty()) {
-                    manifest.object().withObjectProperty("metadata").put("namespace", given);
+                if (!argument.isEmpty()
+                        && metadata(manifest.object(), "namespace").isEmpty()) {
+                    manifest.object().withObjectProperty("metadata").put("namespace", argument);
                 }
                 objects.add(manifest.object());
             }
@@ -112,7 +113,7 @@ final class ImportCommand implements Callable<Integer> {
         ClientConfig config = kubeconfig.access();
         String scope = allNamespaces ? "" : namespace.or(config);
         try (RawApiClient client = new RawApiClient(config)) {
-            RawApiClient.Answer scaledObjects = client.get(path("ScaledObject", scope));
+            RawApiClient.ApiResponse scaledObjects = client.get(path("ScaledObject", scope));
             if (!scaledObjects.ok()) {
                 throw new CommandException(
                         scaledObjects.code() == 404
@@ -128,7 +129,7 @@ final class ImportCommand implements Callable<Integer> {
                     (kind, inNamespace, name) -> Optional.of(name)
                             .filter(valid -> valid.matches("[a-z0-9][-a-z0-9.]*"))
                             .map(valid -> client.get(path(kind, inNamespace) + "/" + valid))
-                            .filter(RawApiClient.Answer::ok)
+                            .filter(RawApiClient.ApiResponse::ok)
                             .map(response -> asMap(response.body())));
         }
     }

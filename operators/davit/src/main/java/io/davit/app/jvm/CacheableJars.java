@@ -60,7 +60,7 @@ final class CacheableJars {
                         JarEntry renewed = new JarEntry(entry.getName());
                         renewed.setTimeLocal(TIME);
                         copy.putNextEntry(renewed);
-                        copy.write(classes.renewed(entry));
+                        copy.write(classes.upgrade(entry));
                         copy.closeEntry();
                     }
                 }

@@ -18,37 +18,37 @@ import javax.management.openmbean.CompositeData;
 public final class GcOverheadMonitor {
 
     /** How long thrashing is tolerated, in milliseconds. */
-    static final long MOST = 10_000;
+    static final long MAX_THRASHING_MILLIS = 10_000;
 
     private static final double FULL = 0.9;
     private static final double BUSY = 0.8;
 
-    private final Consumer<String> end;
-    private long began = -1;
+    private final Consumer<String> onThrashing;
+    private long startTime = -1;
     private long stopped;
 
     /**
-     * @param end receives the error message
+     * @param onThrashing receives the error message
      */
-    public GcOverheadMonitor(Consumer<String> end) {
-        this.end = end;
+    public GcOverheadMonitor(Consumer<String> onThrashing) {
+        this.onThrashing = onThrashing;
     }
 
     /** Subscribes to this JVM's GC notifications. */
     public void watch() {
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
             if (collector instanceof NotificationEmitter emitter) {
-                emitter.addNotificationListener((notification, any) -> collected(notification), null, null);
+                emitter.addNotificationListener((notification, any) -> onCollection(notification), null, null);
             }
         }
     }
 
-    private void collected(Notification notification) {
+    private void onCollection(Notification notification) {
         if (notification.getUserData() instanceof CompositeData data) {
             GcInfo collection = GarbageCollectionNotificationInfo.from(data).getGcInfo();
             Runtime jvm = Runtime.getRuntime();
             double used = (double) (jvm.totalMemory() - jvm.freeMemory()) / jvm.maxMemory();
-            collected(collection.getStartTime(), collection.getEndTime(), used);
+            onCollection(collection.getStartTime(), collection.getEndTime(), used);
         }
     }
 
@@ -58,24 +58,24 @@ public final class GcOverheadMonitor {
      * @param start the start time in milliseconds, like {@code finish}
      * @param used the fraction of the heap in use afterwards
      */
-    synchronized void collected(long start, long finish, double used) {
+    synchronized void onCollection(long start, long finish, double used) {
         if (used < FULL) {
-            began = -1;
+            startTime = -1;
             return;
         }
-        if (began < 0) {
-            began = start;
+        if (startTime < 0) {
+            startTime = start;
             stopped = 0;
         }
         stopped += finish - start;
-        long lasted = finish - began;
-        if (lasted < MOST) {
+        long elapsed = finish - startTime;
+        if (elapsed < MAX_THRASHING_MILLIS) {
             return;
         }
-        began = -1;
-        if (stopped >= BUSY * lasted) {
-            end.accept("the heap of " + (Runtime.getRuntime().maxMemory() >> 20) + " MB is full: for " + lasted / 1000
-                    + " s, garbage collection took " + 100 * stopped / lasted + " % of the time");
+        startTime = -1;
+        if (stopped >= BUSY * elapsed) {
+            onThrashing.accept("the heap of " + (Runtime.getRuntime().maxMemory() >> 20) + " MB is full: for "
+                    + elapsed / 1000 + " s, garbage collection took " + 100 * stopped / elapsed + " % of the time");
         }
     }
 }

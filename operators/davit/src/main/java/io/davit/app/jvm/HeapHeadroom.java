@@ -8,52 +8,52 @@ import com.sun.management.HotSpotDiagnosticMXBean;
  */
 final class HeapHeadroom {
 
-    private static final String LEAST_FREE = "MinHeapFreeRatio";
-    private static final String MOST_FREE = "MaxHeapFreeRatio";
-    private static final int TIGHT = 10;
+    private static final String MIN_FREE = "MinHeapFreeRatio";
+    private static final String MAX_FREE = "MaxHeapFreeRatio";
+    private static final int TIGHT_FREE_PERCENT = 10;
 
     /**
      * The free percentage at which the heap keeps its size. It leaves 5% for old-generation garbage before marking
      * starts at 80%.
      */
-    private static final int AMPLE = 25;
+    private static final int AMPLE_FREE_PERCENT = 25;
 
     /** The minimum number of free bytes under load. */
-    private static final int ROOM = 96 << 20;
+    private static final int MIN_FREE_BYTES = 96 << 20;
 
-    private static final int REGION = 1 << 20;
+    private static final int REGION_SIZE = 1 << 20;
 
     private final HotSpotDiagnosticMXBean jvm;
-    private final int least;
-    private final int most;
+    private final int min;
+    private final int max;
 
     /** The last heap size that had enough free space. */
     private long ampleSize;
 
     HeapHeadroom(HotSpotDiagnosticMXBean jvm) {
         this.jvm = jvm;
-        this.least = Integer.parseInt(jvm.getVMOption(LEAST_FREE).getValue());
-        this.most = Integer.parseInt(jvm.getVMOption(MOST_FREE).getValue());
+        this.min = Integer.parseInt(jvm.getVMOption(MIN_FREE).getValue());
+        this.max = Integer.parseInt(jvm.getVMOption(MAX_FREE).getValue());
     }
 
     /**
      * Makes the next collections shrink the heap as far as possible. Under load, this would keep G1 marking constantly.
      */
     void tight() {
-        keepFree(TIGHT, TIGHT);
+        keepFree(TIGHT_FREE_PERCENT, TIGHT_FREE_PERCENT);
     }
 
     /** Restores the settings for light load. */
-    void usual() {
-        keepFree(leastNow(), most);
+    void restoreDefaults() {
+        keepFree(minNow(), max);
     }
 
     void forWork() {
         Runtime runtime = Runtime.getRuntime();
         long size = runtime.totalMemory();
-        int percent = (int) (100L * ROOM / (size - runtime.freeMemory() + ROOM));
-        keepFree(Math.max(leastNow(), percent), Math.max(most, percent));
-        if (size < ROOM + ROOM / 4 && runtime.maxMemory() > 4L * ROOM) {
+        int percent = (int) (100L * MIN_FREE_BYTES / (size - runtime.freeMemory() + MIN_FREE_BYTES));
+        keepFree(Math.max(minNow(), percent), Math.max(max, percent));
+        if (size < MIN_FREE_BYTES + MIN_FREE_BYTES / 4 && runtime.maxMemory() > 4L * MIN_FREE_BYTES) {
             grow();
         }
     }
@@ -62,13 +62,13 @@ final class HeapHeadroom {
      * G1 resizes the heap before it reclaims old-generation garbage, so every marking cycle would grow it slightly. A
      * size that once had enough free space is kept until it is nearly full.
      */
-    private int leastNow() {
+    private int minNow() {
         Runtime runtime = Runtime.getRuntime();
         long size = runtime.totalMemory();
-        if (100 * runtime.freeMemory() >= AMPLE * size) {
+        if (100 * runtime.freeMemory() >= AMPLE_FREE_PERCENT * size) {
             ampleSize = size;
         }
-        return size == ampleSize ? Math.min(TIGHT, least) : least;
+        return size == ampleSize ? Math.min(TIGHT_FREE_PERCENT, min) : min;
     }
 
     /**
@@ -76,12 +76,12 @@ final class HeapHeadroom {
      * which may never run.
      */
     private static void grow() {
-        var _ = new byte[ROOM / REGION][REGION / 2];
+        var _ = new byte[MIN_FREE_BYTES / REGION_SIZE][REGION_SIZE / 2];
     }
 
-    private void keepFree(int leastPercent, int mostPercent) {
-        jvm.setVMOption(LEAST_FREE, "0"); // the minimum free ratio must never exceed the maximum
-        jvm.setVMOption(MOST_FREE, Integer.toString(mostPercent));
-        jvm.setVMOption(LEAST_FREE, Integer.toString(leastPercent));
+    private void keepFree(int minPercent, int maxPercent) {
+        jvm.setVMOption(MIN_FREE, "0"); // the minimum free ratio must never exceed the maximum
+        jvm.setVMOption(MAX_FREE, Integer.toString(maxPercent));
+        jvm.setVMOption(MIN_FREE, Integer.toString(minPercent));
     }
 }

@@ -14,35 +14,35 @@ import java.time.Duration;
 public final class IdleGc {
 
     private static final String INTERVAL = "G1PeriodicGCInterval";
-    private static final Duration AFTER_START = Duration.ofSeconds(2);
-    private static final Duration AFTER_WORK = Duration.ofSeconds(10);
-    private static final Duration START = Duration.ofSeconds(6);
-    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
+    private static final Duration DELAY_AFTER_START = Duration.ofSeconds(2);
+    private static final Duration DELAY_AFTER_WORK = Duration.ofSeconds(10);
+    private static final Duration STARTUP_PERIOD = Duration.ofSeconds(6);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /** The number of idle checks after which the collections have had time to run. */
-    private static final int CHECKS = 45;
+    private static final int IDLE_CHECKS = 45;
 
     private static final int CHECKS_AFTER_START = 6;
 
     /** Allocating more than this many bytes within that many checks counts as work. */
-    private static final long WORK = 32 << 20;
+    private static final long WORK_BYTES = 32 << 20;
 
     /* By the bytes allocated since the last check, the process is busy, quiet, or in between. */
-    private static final long BUSY = 24 << 20;
-    private static final long QUIET = 2 << 20;
+    private static final long BUSY_BYTES = 24 << 20;
+    private static final long IDLE_BYTES = 2 << 20;
 
     private IdleGc() {}
 
-    public static void begin() {
+    public static void start() {
         Thread.ofPlatform().name("idle-collections").daemon().start(IdleGc::run);
     }
 
     private static void run() {
         try {
-            Thread.sleep(AFTER_START);
+            Thread.sleep(DELAY_AFTER_START);
             HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
             if (jvm.getVMOption(INTERVAL).getOrigin() == VMOption.Origin.DEFAULT) {
-                follow(jvm, ManagementFactory.getPlatformMXBean(ThreadMXBean.class));
+                monitor(jvm, ManagementFactory.getPlatformMXBean(ThreadMXBean.class));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -51,39 +51,39 @@ public final class IdleGc {
         }
     }
 
-    private static void follow(HotSpotDiagnosticMXBean jvm, ThreadMXBean threads) throws InterruptedException {
-        HeapHeadroom room = new HeapHeadroom(jvm);
+    private static void monitor(HotSpotDiagnosticMXBean jvm, ThreadMXBean threads) throws InterruptedException {
+        HeapHeadroom headroom = new HeapHeadroom(jvm);
         MixedGcTrigger garbage = new MixedGcTrigger();
-        jvm.setVMOption(INTERVAL, Long.toString(AFTER_START.toMillis()));
-        Thread.sleep(START);
+        jvm.setVMOption(INTERVAL, Long.toString(DELAY_AFTER_START.toMillis()));
+        Thread.sleep(STARTUP_PERIOD);
         long checked = threads.getTotalThreadAllocatedBytes();
         long lastCheck = checked;
         boolean collecting = true;
         for (int left = CHECKS_AFTER_START; ; left--) {
             long allocated = threads.getTotalThreadAllocatedBytes();
-            if (allocated - lastCheck > BUSY) {
-                room.forWork();
-                garbage.worked();
-            } else if (collecting && allocated - lastCheck < QUIET) {
-                room.tight();
-                long own = threads.getCurrentThreadAllocatedBytes();
+            if (allocated - lastCheck > BUSY_BYTES) {
+                headroom.forWork();
+                garbage.recordWork();
+            } else if (collecting && allocated - lastCheck < IDLE_BYTES) {
+                headroom.tight();
+                long ownAllocation = threads.getCurrentThreadAllocatedBytes();
                 garbage.remove();
                 // This thread's own allocations do not count as work.
-                own = threads.getCurrentThreadAllocatedBytes() - own;
-                allocated += own;
-                checked += own;
+                ownAllocation = threads.getCurrentThreadAllocatedBytes() - ownAllocation;
+                allocated += ownAllocation;
+                checked += ownAllocation;
             } else {
-                room.usual();
+                headroom.restoreDefaults();
             }
             lastCheck = allocated;
-            boolean worked = allocated - checked > WORK;
+            boolean worked = allocated - checked > WORK_BYTES;
             if (worked || left == 0) {
-                jvm.setVMOption(INTERVAL, worked ? Long.toString(AFTER_WORK.toMillis()) : "0");
+                jvm.setVMOption(INTERVAL, worked ? Long.toString(DELAY_AFTER_WORK.toMillis()) : "0");
                 collecting = worked;
                 checked = allocated;
-                left = CHECKS;
+                left = IDLE_CHECKS;
             }
-            Thread.sleep(BETWEEN_CHECKS);
+            Thread.sleep(CHECK_INTERVAL);
         }
     }
 }

@@ -45,7 +45,7 @@ final class LegacyClassUpgrader {
     }
 
     /** Returns an entry's content, upgraded to the Java 6 format if it is an older class file. */
-    byte[] renewed(JarEntry entry) throws IOException {
+    byte[] upgrade(JarEntry entry) throws IOException {
         try (InputStream in = jar.getInputStream(entry)) {
             byte[] content = in.readAllBytes();
             if (!isOld(entry)) {

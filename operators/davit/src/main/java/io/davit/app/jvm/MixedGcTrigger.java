@@ -25,7 +25,7 @@ final class MixedGcTrigger {
     private byte[] allocated = {};
 
     /** Records that work has produced garbage. */
-    void worked() {
+    void recordWork() {
         markingStopsAtWork = count(MARKING);
         due = true;
     }

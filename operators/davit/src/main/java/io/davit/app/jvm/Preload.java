@@ -13,7 +13,7 @@ public final class Preload {
 
     private Preload() {}
 
-    public static void begin() {
+    public static void start() {
         Thread.ofPlatform().name("preload").daemon().start(Preload::run);
     }
 

@@ -24,9 +24,9 @@ import java.util.function.Supplier;
 /** Starts API servers in this JVM one after another, as a test suite does. */
 public final class WarmStart {
 
-    private static final int WARM_UP = 5;
-    private static final int REHEARSALS = 12;
-    private static final Duration LONGEST_REHEARSING = Duration.ofSeconds(6);
+    private static final int WARM_UP_STARTS = 5;
+    private static final int WARM_UP_ROUNDS = 12;
+    private static final Duration MAX_WARM_UP_DURATION = Duration.ofSeconds(6);
     private static final String DISCOVERY = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
     private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final String DEFINITION = """
@@ -39,8 +39,8 @@ public final class WarmStart {
     /** Returns the median time from start to first response, in seconds. */
     public static double median(int starts) throws IOException, InterruptedException {
         double[] seconds = new double[starts];
-        for (int i = -WARM_UP; i < starts; i++) {
-            double once = once(WarmStart::keyring, false);
+        for (int i = -WARM_UP_STARTS; i < starts; i++) {
+            double once = measureOnce(WarmStart::keyring, false);
             if (i >= 0) {
                 seconds[i] = once;
             }
@@ -50,11 +50,11 @@ public final class WarmStart {
     }
 
     /** Warms up the JIT compiler with the operations that tests perform. */
-    public static void rehearse() throws IOException, InterruptedException {
+    public static void warmUp() throws IOException, InterruptedException {
         Keyring keyring = keyring();
-        long end = System.nanoTime() + LONGEST_REHEARSING.toNanos();
-        for (int i = 0; i < REHEARSALS && System.nanoTime() - end < 0; i++) {
-            var _ = once(() -> keyring, true);
+        long end = System.nanoTime() + MAX_WARM_UP_DURATION.toNanos();
+        for (int i = 0; i < WARM_UP_ROUNDS && System.nanoTime() - end < 0; i++) {
+            var _ = measureOnce(() -> keyring, true);
         }
     }
 
@@ -62,8 +62,9 @@ public final class WarmStart {
         return Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
     }
 
-    private static double once(Supplier<Keyring> keys, boolean defines) throws IOException, InterruptedException {
-        long began = System.nanoTime();
+    private static double measureOnce(Supplier<Keyring> keys, boolean defines)
+            throws IOException, InterruptedException {
+        long startTime = System.nanoTime();
         Keyring keyring = keys.get();
         Credential user = defines ? keyring.client("rehearsal", List.of(Keyring.ADMINISTRATORS)) : null;
         try (Store store = MemoryStore.create();
@@ -72,7 +73,7 @@ public final class WarmStart {
                         .sslContext(ClientTls.trusting(List.of(keyring.authority()), user))
                         .build()) {
             send(client, HttpRequest.newBuilder(server.url().resolve("/readyz")));
-            double seconds = (System.nanoTime() - began) / 1e9;
+            double seconds = (System.nanoTime() - startTime) / 1e9;
             if (defines) {
                 send(
                         client,
@@ -88,10 +89,10 @@ public final class WarmStart {
     }
 
     private static void send(HttpClient client, HttpRequest.Builder request) throws IOException, InterruptedException {
-        HttpResponse<String> answer = client.send(request.build(), BodyHandlers.ofString());
-        if (answer.statusCode() >= 300) {
+        HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
+        if (response.statusCode() >= 300) {
             throw new CommandException(
-                    "unexpected warm-up response to " + answer.uri().getPath() + ": " + answer.body());
+                    "unexpected warm-up response to " + response.uri().getPath() + ": " + response.body());
         }
     }
 }

@@ -86,12 +86,13 @@ public final class AddonController implements Controller {
     /** A cluster that had kubelets before it had kubeadm's configuration runs its own proxy and DNS. */
     private static Result labelNode(ClusterClient api, Cache<Node> nodes, Key key) {
         Optional<Instant> configured =
-                api.get(ConfigMap.class, NAMESPACE, "kubeadm-config").map(AddonController::created);
+                api.get(ConfigMap.class, NAMESPACE, "kubeadm-config").map(AddonController::creationTime);
         if (configured.isEmpty()) {
             return Result.requeueAfter(Duration.ofSeconds(5));
         }
         if (nodes.all().stream()
-                .noneMatch(node -> isUnlabeledKubelet(node) && created(node).isBefore(configured.get()))) {
+                .noneMatch(
+                        node -> isUnlabeledKubelet(node) && creationTime(node).isBefore(configured.get()))) {
             var patch = Map.of("metadata", Map.of("labels", Map.of(NODE_LABEL, "true")));
             String path = "/api/v1/nodes/" + key.name() + "?fieldManager=" + MANAGER;
             nodes.get(key)
@@ -159,7 +160,7 @@ public final class AddonController implements Controller {
         return object.getMetadata().getLabels().get(name);
     }
 
-    private static Instant created(HasMetadata object) {
+    private static Instant creationTime(HasMetadata object) {
         return Instant.parse(object.getMetadata().getCreationTimestamp());
     }
 }

@@ -33,9 +33,9 @@ final class LocalBody extends BaseSubscriber<byte[]> implements AsyncBody {
     }
 
     @Override
-    protected void hookOnNext(byte[] piece) {
+    protected void hookOnNext(byte[] chunk) {
         try {
-            consumer.consume(List.of(ByteBuffer.wrap(piece)), this);
+            consumer.consume(List.of(ByteBuffer.wrap(chunk)), this);
         } catch (Exception e) {
             done.completeExceptionally(e);
             cancel();

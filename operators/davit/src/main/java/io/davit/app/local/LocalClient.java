@@ -67,23 +67,23 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
             return network.client().consumeBytesDirect(request, consumer);
         }
         String target = uri.getRawQuery() == null ? uri.getRawPath() : uri.getRawPath() + "?" + uri.getRawQuery();
-        CompletableFuture<LocalResult> answer = server.send(request.method(), target, headers(request), body);
+        CompletableFuture<LocalResult> result = server.send(request.method(), target, headers(request), body);
         CompletableFuture<HttpResponse<AsyncBody>> response = new CompletableFuture<>();
         var _ = response.whenComplete((_, abandoned) -> {
             if (abandoned != null) {
-                answer.cancel(false);
+                result.cancel(false);
             }
         });
-        var _ = answer.whenComplete((head, failure) -> {
+        var _ = result.whenComplete((head, failure) -> {
             if (failure != null) {
                 response.completeExceptionally(failure);
                 return;
             }
-            AsyncBody pieces = head.body().subscribeWith(new LocalBody(consumer));
-            open.add(pieces);
-            var _ = pieces.done().whenComplete((_, _) -> open.remove(pieces));
-            if (!response.complete(new Response(request, head, pieces)) || isClosed()) {
-                pieces.cancel();
+            AsyncBody parts = head.body().subscribeWith(new LocalBody(consumer));
+            open.add(parts);
+            var _ = parts.done().whenComplete((_, _) -> open.remove(parts));
+            if (!response.complete(new Response(request, head, parts)) || isClosed()) {
+                parts.cancel();
             }
         });
         return response;

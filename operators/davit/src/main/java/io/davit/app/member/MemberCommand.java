@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 public final class MemberCommand implements Runnable {
 
     private static final String DATA = "The data directory (default: .davit).";
-    private static final String USUAL = ".davit";
+    private static final String DEFAULT_DATA_DIRECTORY = ".davit";
 
     @Spec
     private CommandSpec spec;
@@ -41,23 +41,25 @@ public final class MemberCommand implements Runnable {
     }
 
     @Command(name = "list", description = "Lists the cluster's members.", mixinStandardHelpOptions = true)
-    void list(@Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data) {
+    void list(
+            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = DEFAULT_DATA_DIRECTORY)
+                    Path data) {
         Logging.verbosity(0);
         MemberDirectory directory = new MemberDirectory(data);
         List<Belonging> all = members(directory);
         List<List<String>> rows = new ArrayList<>(List.of(List.of("NAME", "STATUS", "ADDRESS")));
         rows.addAll(all.parallelStream() // in parallel, because each unreachable member takes a full timeout
                 .map(each -> List.of(
-                        shown(each), status(directory, each), each.peer().getRawAuthority()))
+                        displayName(each), status(directory, each), each.peer().getRawAuthority()))
                 .toList());
-        say(TextTable.aligned(rows).stripTrailing());
+        print(TextTable.format(rows).stripTrailing());
     }
 
     private static String status(MemberDirectory directory, Belonging member) {
         if (!member.hasStarted()) {
             return "never started";
         }
-        if (!directory.answers(member)) {
+        if (!directory.isReachable(member)) {
             return "does not answer";
         }
         return member.learner() ? "joining" : "running";
@@ -68,7 +70,8 @@ public final class MemberCommand implements Runnable {
             description = "Prints a join command for another machine, invalidating the previous one.",
             mixinStandardHelpOptions = true)
     void add(
-            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data,
+            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = DEFAULT_DATA_DIRECTORY)
+                    Path data,
             @Option(
                             names = "--kubeconfig",
                             paramLabel = "FILE",
@@ -76,7 +79,7 @@ public final class MemberCommand implements Runnable {
                     @Nullable
                     Path kubeconfig) {
         Logging.verbosity(0);
-        say(ClusterFlags.lines(
+        print(ClusterFlags.lines(
                 new MemberDirectory(data).invite(kubeconfig == null ? data.resolve("kubeconfig") : kubeconfig)));
     }
 
@@ -86,21 +89,22 @@ public final class MemberCommand implements Runnable {
             mixinStandardHelpOptions = true)
     void remove(
             @Parameters(paramLabel = "NAME", description = "A name from davit member list.") String name,
-            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data) {
+            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = DEFAULT_DATA_DIRECTORY)
+                    Path data) {
         Logging.verbosity(0);
         try (Membership membership = new MemberDirectory(data).membership()) {
             List<Belonging> all = membership.list();
-            Belonging gone = all.stream()
-                    .filter(each -> shown(each).equals(name))
+            Belonging removed = all.stream()
+                    .filter(each -> displayName(each).equals(name))
                     .findFirst()
                     .orElseThrow(() -> new CommandException("the cluster has no member \"" + name + "\"; members: "
-                            + all.stream().map(MemberCommand::shown).collect(Collectors.joining(", "))));
+                            + all.stream().map(MemberCommand::displayName).collect(Collectors.joining(", "))));
             if (all.size() == 1) {
                 throw new CommandException(
                         name + " is the only member and cannot be removed: stop it to shut down the cluster");
             }
-            membership.remove(gone.id());
-            say(name + " was removed from the cluster");
+            membership.remove(removed.id());
+            print(name + " was removed from the cluster");
         }
     }
 
@@ -111,11 +115,11 @@ public final class MemberCommand implements Runnable {
     }
 
     /** Returns the display name. A member that has never started has no name yet. */
-    private static String shown(Belonging member) {
+    private static String displayName(Belonging member) {
         return member.hasStarted() ? member.name() : Long.toHexString(member.id());
     }
 
-    private void say(String text) {
+    private void print(String text) {
         PrintWriter to = spec.commandLine().getOut();
         to.println(text);
         to.flush();

@@ -79,8 +79,8 @@ public record ClusterRanges(Cidr services, Cidr pods) {
             if (services.overlaps(network.range())) {
                 report(overlap(SERVICES_FLAG, services, network), network.attached() && !servicesInUse, warnings);
             }
-            boolean mayLeadToPods = !network.attached() && network.range().length() >= NODE_PREFIX;
-            if (pods.overlaps(network.range()) && !mayLeadToPods) {
+            boolean mayBePodRoute = !network.attached() && network.range().length() >= NODE_PREFIX;
+            if (pods.overlaps(network.range()) && !mayBePodRoute) {
                 report(overlap(PODS_FLAG, pods, network), network.attached() && !podsInUse, warnings);
             }
         }
@@ -125,15 +125,15 @@ public record ClusterRanges(Cidr services, Cidr pods) {
         return parse(PODS_FLAG, text, NODE_PREFIX, DEFAULT_PODS);
     }
 
-    private static Cidr parse(String flag, String text, int longestPrefix, String example) {
+    private static Cidr parse(String flag, String text, int maxPrefixLength, String example) {
         Cidr range = Cidr.strict(text);
         if (range == null
                 || !range.isV4()
                 || !range.isNetwork()
                 || range.length() < 8
-                || range.length() > longestPrefix) {
+                || range.length() > maxPrefixLength) {
             throw new CommandException("%s must be an IPv4 block from /8 to /%d, such as %s, not \"%s\""
-                    .formatted(flag, longestPrefix, example, text));
+                    .formatted(flag, maxPrefixLength, example, text));
         }
         Ip first = range.network();
         if (first.isUnspecified() || first.isLoopback() || first.isLinkLocalUnicast() || first.isMulticast()) {

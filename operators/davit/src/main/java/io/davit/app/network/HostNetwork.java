@@ -23,7 +23,7 @@ public record HostNetwork(Cidr range, String description, boolean attached) {
             "lo|cni\\d+|(veth|flannel|cali|vxlan\\.calico|tunl|cilium_|lxc[0-9a-f_]{4}|kube-|nodelocaldns).*");
 
     /** Shorter prefixes are default routes, which VPN clients split in halves. */
-    private static final int SHORTEST_PREFIX = 8;
+    private static final int MIN_PREFIX_LENGTH = 8;
 
     /** Returns the machine's subnets and, on Linux, its routes, gateways and DNS servers. Sends no traffic. */
     public static List<HostNetwork> ofThisMachine() {
@@ -48,7 +48,7 @@ public record HostNetwork(Cidr range, String description, boolean attached) {
                     .flatMap(link -> link.getInterfaceAddresses().stream()
                             .map(address -> new Cidr(
                                     new Ip(address.getAddress().getAddress()), address.getNetworkPrefixLength()))
-                            .filter(range -> range.isV4() && range.length() >= SHORTEST_PREFIX)
+                            .filter(range -> range.isV4() && range.length() >= MIN_PREFIX_LENGTH)
                             .map(range -> new HostNetwork(range, "network " + range + " on " + link.getName(), true)))
                     .toList();
         } catch (SocketException noInterfaces) {
@@ -57,21 +57,21 @@ public record HostNetwork(Cidr range, String description, boolean attached) {
     }
 
     static List<HostNetwork> routes(String table) {
-        List<HostNetwork> found = new ArrayList<>();
+        List<HostNetwork> networks = new ArrayList<>();
         for (String line : table.lines().skip(1).toList()) {
             String[] columns = line.split("\\s+", -1);
             Cidr destination =
                     new Cidr(address(columns[1]), address(columns[7]).number().bitCount());
             Ip gateway = address(columns[2]);
-            if (destination.length() < SHORTEST_PREFIX) {
+            if (destination.length() < MIN_PREFIX_LENGTH) {
                 if (!gateway.isUnspecified()) {
-                    found.add(new HostNetwork(new Cidr(gateway, Integer.SIZE), "gateway " + gateway, true));
+                    networks.add(new HostNetwork(new Cidr(gateway, Integer.SIZE), "gateway " + gateway, true));
                 }
             } else if (!isClusterInterface(columns[0])) {
-                found.add(new HostNetwork(destination, "route to " + destination, false));
+                networks.add(new HostNetwork(destination, "route to " + destination, false));
             }
         }
-        return found;
+        return networks;
     }
 
     static List<HostNetwork> dnsServers(String resolvConf) {

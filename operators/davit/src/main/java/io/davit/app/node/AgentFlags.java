@@ -63,7 +63,7 @@ public final class AgentFlags {
             paramLabel = "THRESHOLDS",
             description =
                     "Hard eviction thresholds; empty disables eviction (default: memory.available<100Mi,nodefs.available<10%%).")
-    private String eviction = EvictionThresholds.USUAL;
+    private String eviction = EvictionThresholds.DEFAULT;
 
     /** Returns the node's directory within a data directory. */
     static Path directory(Path data) {
@@ -92,20 +92,20 @@ public final class AgentFlags {
             throw new CommandException("--resolv-conf " + resolvConf + " cannot be read");
         }
         if (name != null) {
-            checked(name);
+            validateName(name);
         }
         EvictionThresholds thresholds = thresholds();
         NodeSetup.check(endpoint.socket());
         NodeSetup.checkOwnership(directory(data), endpoint.socket());
-        String own = address(advertised);
+        String nodeAddress = address(advertised);
         return new NodeSettings(
-                checked(name != null ? name : HostInfo.name()),
-                own,
+                validateName(name != null ? name : HostInfo.name()),
+                nodeAddress,
                 directory(data),
                 endpoint.socket(),
                 local
                         ? new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)
-                        : new InetSocketAddress(own, KUBELET_PORT),
+                        : new InetSocketAddress(nodeAddress, KUBELET_PORT),
                 resolvConf != null ? resolvConf : Path.of("/etc/resolv.conf"),
                 cgroupRoot,
                 maxPods,
@@ -113,7 +113,7 @@ public final class AgentFlags {
                 Optional.ofNullable(staticPods));
     }
 
-    private static String checked(String name) {
+    private static String validateName(String name) {
         if (!name.matches("[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?")) {
             throw new CommandException(
                     "--node-name must be at most 63 lower-case letters, digits, '-' and '.', not \"" + name + "\"");
@@ -132,19 +132,19 @@ public final class AgentFlags {
     private String address(String advertised) {
         if (address == null) {
             return Optional.of(advertised)
-                    .filter(AgentFlags::isOwn)
+                    .filter(AgentFlags::isLocal)
                     .or(HostInfo::address)
                     .orElseThrow(() -> new CommandException(
                             "a node needs a non-loopback IPv4 address, and this machine has none"));
         }
-        if (!isOwn(address)) {
+        if (!isLocal(address)) {
             throw new CommandException(
                     "--node-ip must be an IPv4 address of this machine other than loopback, not \"" + address + "\"");
         }
         return address;
     }
 
-    private static boolean isOwn(String address) {
+    private static boolean isLocal(String address) {
         Ip ip = Ip.strict(address);
         return ip != null
                 && ip.isV4()

@@ -31,14 +31,14 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/">Bootstrap tokens</a>
  */
-public record JoinToken(String bearer, String authorityHash) {
+public record JoinToken(String bearer, String caHash) {
 
-    private static final Pattern FORM = Pattern.compile("([a-z0-9]{6}\\.[a-z0-9]{16})@(sha256:[0-9a-f]{64})");
+    private static final Pattern PATTERN = Pattern.compile("([a-z0-9]{6}\\.[a-z0-9]{16})@(sha256:[0-9a-f]{64})");
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
 
     /** Parses the format written by {@link #text}. */
     public static JoinToken parse(String text) {
-        Matcher parts = FORM.matcher(text.strip());
+        Matcher parts = PATTERN.matcher(text.strip());
         if (!parts.matches()) {
             throw new NodeException(
                     "--token must be the full token that ./davit node token prints: ID.SECRET@sha256:HASH");
@@ -83,22 +83,22 @@ public record JoinToken(String bearer, String authorityHash) {
         }
         return new JoinToken(
                 id + "." + secret,
-                PinnedAuthority.hash(administrator.authorities().getFirst()));
+                PinnedAuthority.hash(administrator.caCertificates().getFirst()));
     }
 
     /** Fetches the CA certificate from the server, and verifies the server against it. */
     public ClientConfig access(URI server) {
         try (SSLSocket socket = (SSLSocket)
-                ClientTls.trustingAuthority(authorityHash).getSocketFactory().createSocket()) {
+                ClientTls.trustingAuthority(caHash).getSocketFactory().createSocket()) {
             socket.connect(
                     new InetSocketAddress(server.getHost(), server.getPort() < 0 ? 443 : server.getPort()), 10_000);
             socket.setSoTimeout(10_000);
             socket.startHandshake();
-            List<X509Certificate> authority = Stream.of(socket.getSession().getPeerCertificates())
+            List<X509Certificate> caCertificates = Stream.of(socket.getSession().getPeerCertificates())
                     .map(X509Certificate.class::cast)
-                    .filter(each -> PinnedAuthority.hash(each).equals(authorityHash))
+                    .filter(each -> PinnedAuthority.hash(each).equals(caHash))
                     .toList();
-            return new ClientConfig(server, authority, false, null, bearer, "default");
+            return new ClientConfig(server, caCertificates, false, null, bearer, "default");
         } catch (SSLException e) {
             throw new NodeException(server + " does not match the token's CA hash, so the token was not sent", e);
         } catch (IOException e) {
@@ -107,7 +107,7 @@ public record JoinToken(String bearer, String authorityHash) {
     }
 
     public String text() {
-        return bearer + "@" + authorityHash;
+        return bearer + "@" + caHash;
     }
 
     private static String random(int length) {
@@ -120,6 +120,6 @@ public record JoinToken(String bearer, String authorityHash) {
     /** Omits the secret. */
     @Override
     public String toString() {
-        return "JoinToken[" + authorityHash + "]";
+        return "JoinToken[" + caHash + "]";
     }
 }

@@ -24,24 +24,24 @@ import org.slf4j.LoggerFactory;
 public final class NodeAgent {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
-    private static final Duration RETRY = Duration.ofSeconds(2);
-    private static final Duration RENEWAL_CHECK = Duration.ofHours(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+    private static final Duration RENEWAL_CHECK_INTERVAL = Duration.ofHours(1);
 
     private final NodeSettings settings;
     private final NodeIdentity identity;
     private final Runnable ready;
-    private final Consumer<InetSocketAddress> relayed;
+    private final Consumer<InetSocketAddress> onRelayAddress;
 
     /**
      * @param ready called whenever the node becomes ready
-     * @param relayed receives the address at which pods reach an API server that listens on loopback
+     * @param onRelayAddress receives the address at which pods reach an API server that listens on loopback
      */
     public NodeAgent(
-            NodeSettings settings, NodeIdentity identity, Runnable ready, Consumer<InetSocketAddress> relayed) {
+            NodeSettings settings, NodeIdentity identity, Runnable ready, Consumer<InetSocketAddress> onRelayAddress) {
         this.settings = settings;
         this.identity = identity;
         this.ready = ready;
-        this.relayed = relayed;
+        this.onRelayAddress = onRelayAddress;
     }
 
     /** Runs until the thread is interrupted, waiting whenever the API server or the runtime is unavailable. */
@@ -57,14 +57,14 @@ public final class NodeAgent {
     private Kubeconfig awaitRenewal(Kubeconfig current) throws InterruptedException {
         while (true) {
             try {
-                Kubeconfig next = identity.renewed(current, Instant.now());
+                Kubeconfig next = identity.renewIfDue(current, Instant.now());
                 if (!next.equals(current)) {
                     return next;
                 }
             } catch (NodeException | ClientException e) {
                 LOG.warn("Cannot renew the node certificate: {}", e.getMessage());
             }
-            Thread.sleep(RENEWAL_CHECK);
+            Thread.sleep(RENEWAL_CHECK_INTERVAL);
         }
     }
 
@@ -76,17 +76,18 @@ public final class NodeAgent {
                 .withClientKeyData(base64(access.user().keyPem()))
                 .withClientKeyAlgo("RSA")
                 .build();
-        String told = "";
+        String lastMessage = "";
         while (true) {
             try {
                 return ControlPlane.start(
-                        config, List.of(new ContainerNode(settings, List.of(access.authority()), ready, relayed)));
+                        config,
+                        List.of(new ContainerNode(settings, List.of(access.authority()), ready, onRelayAddress)));
             } catch (RuntimeException e) {
-                if (!told.equals(e.toString()) && !Thread.currentThread().isInterrupted()) {
-                    told = e.toString();
+                if (!lastMessage.equals(e.toString()) && !Thread.currentThread().isInterrupted()) {
+                    lastMessage = e.toString();
                     LOG.warn("Cannot start the node agent, retrying: {}", e.getMessage());
                 }
-                Thread.sleep(RETRY);
+                Thread.sleep(RETRY_DELAY);
             }
         }
     }

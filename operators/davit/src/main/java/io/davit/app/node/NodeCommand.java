@@ -45,8 +45,8 @@ public final class NodeCommand implements Runnable {
 
     private static final String DATA =
             "The data directory; the node's certificate and pod files are in node/ (default: .davit).";
-    private static final String USUAL = ".davit";
-    private static final Duration STOPPING = Duration.ofSeconds(10);
+    private static final String DEFAULT_DATA_DIRECTORY = ".davit";
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     @Spec
     private CommandSpec spec;
@@ -72,20 +72,20 @@ public final class NodeCommand implements Runnable {
         Logging.verbosity(0);
         Duration valid = DurationFlag.withDays(spec, "--ttl", ttl, Duration.ofSeconds(1));
         ClientConfig clientConfig = kubeconfig.accessToWrite(spec.commandLine().getErr());
-        if (clientConfig.authorities().isEmpty()) {
+        if (clientConfig.caCertificates().isEmpty()) {
             throw new CommandException("the kubeconfig has no CA certificate, which nodes need to verify the server");
         }
         if (kubeadm) {
             String endpoint = kubeadmEndpoint(clientConfig);
             JoinToken token =
                     JoinToken.createForKubelets(clientConfig, Instant.now().plus(valid));
-            say(
+            print(
                     spec.commandLine().getOut(),
                     "sudo kubeadm join %s --token %s --discovery-token-ca-cert-hash %s"
-                            .formatted(endpoint, token.bearer(), token.authorityHash()));
+                            .formatted(endpoint, token.bearer(), token.caHash()));
             return;
         }
-        say(
+        print(
                 spec.commandLine().getOut(),
                 "sudo ./davit node join --server " + clientConfig.server() + " --token "
                         + JoinToken.create(clientConfig, Instant.now().plus(valid))
@@ -112,7 +112,8 @@ public final class NodeCommand implements Runnable {
                             defaultValue = "${env:DAVIT_NODE_TOKEN}")
                     @Nullable
                     String token,
-            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data,
+            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = DEFAULT_DATA_DIRECTORY)
+                    Path data,
             @Mixin AgentFlags flags,
             @Option(names = "-v", description = "Logs more to stderr; -vv logs everything.")
                     boolean @Nullable [] verbosity)
@@ -126,14 +127,18 @@ public final class NodeCommand implements Runnable {
         NodeSettings settings = flags.read(data, "", false);
         try (Closeable _ = NodeSetup.lock(settings.directory(), settings.socket())) {
             NodeIdentity identity = new NodeIdentity(settings.directory(), settings.name());
-            Kubeconfig own = url != null && parsed != null
+            Kubeconfig nodeKubeconfig = url != null && parsed != null
                     ? joinCluster(identity, parsed.access(url))
-                    : identity.saved(Instant.now())
+                    : identity.load(Instant.now())
                             .orElseThrow(() -> new CommandException(
                                     "node " + settings.name() + " has no valid certificate in " + settings.directory()
                                             + ": specify --server and --token, as printed by ./davit node token"));
-            new NodeAgent(settings, identity, () -> sayReady(spec.commandLine().getOut(), settings), relay -> {})
-                    .run(own);
+            new NodeAgent(
+                            settings,
+                            identity,
+                            () -> printReady(spec.commandLine().getOut(), settings),
+                            relay -> {})
+                    .run(nodeKubeconfig);
         }
     }
 
@@ -142,7 +147,8 @@ public final class NodeCommand implements Runnable {
             description = "Removes this machine's pods, mounts, rules and routes. The agent must be stopped.",
             mixinStandardHelpOptions = true)
     void reset(
-            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data,
+            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = DEFAULT_DATA_DIRECTORY)
+                    Path data,
             @Mixin RuntimeEndpoint endpoint,
             @Option(names = "--delete-volumes", description = "Also deletes the data of PersistentVolumes.")
                     boolean volumes,
@@ -154,7 +160,7 @@ public final class NodeCommand implements Runnable {
             throw new CommandException("no node has run in " + data + ": specify its data directory with --data");
         }
         int pods = NodeSetup.reset(directory, endpoint.socket(), volumes, force);
-        say(
+        print(
                 spec.commandLine().getOut(),
                 "Removed %d %s and the node's network".formatted(pods, pods == 1 ? "pod" : "pods"));
     }
@@ -180,15 +186,15 @@ public final class NodeCommand implements Runnable {
             stopping.set(true);
             thread.interrupt();
             try {
-                var _ = thread.join(STOPPING);
+                var _ = thread.join(STOP_TIMEOUT);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         };
     }
 
-    public static void sayReady(PrintWriter out, NodeSettings settings) {
-        say(out, "Node " + settings.name() + " is ready at " + settings.address());
+    public static void printReady(PrintWriter out, NodeSettings settings) {
+        print(out, "Node " + settings.name() + " is ready at " + settings.address());
     }
 
     private static String kubeadmEndpoint(ClientConfig administrator) {
@@ -211,7 +217,7 @@ public final class NodeCommand implements Runnable {
 
     /** A new node first checks that the cluster's ranges would not cut it off from its own network. */
     private static Kubeconfig joinCluster(NodeIdentity identity, ClientConfig bootstrap) throws InterruptedException {
-        if (identity.saved(Instant.now()).isEmpty()) {
+        if (identity.load(Instant.now()).isEmpty()) {
             try (RawApiClient api = new RawApiClient(bootstrap)) {
                 ClusterRanges.ofKubeadmConfig(
                                 api.get(KubeadmManifests.CONFIG_PATH).body())
@@ -237,7 +243,7 @@ public final class NodeCommand implements Runnable {
         throw new CommandException("--server must be a URL such as https://10.1.0.1:6443, not \"" + server + "\"");
     }
 
-    private static void say(PrintWriter out, String line) {
+    private static void print(PrintWriter out, String line) {
         out.println(line);
         out.flush();
     }

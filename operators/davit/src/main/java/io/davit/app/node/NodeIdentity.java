@@ -34,8 +34,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class NodeIdentity {
 
     private static final String REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
-    private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final int TRIES = 1_200;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final int MAX_ATTEMPTS = 1_200;
     private static final Duration LIFETIME = Duration.ofDays(365);
     private static final List<String> USAGES = List.of("digital signature", "key encipherment", "client auth");
 
@@ -50,16 +50,16 @@ public final class NodeIdentity {
     /**
      * Returns the saved kubeconfig, or empty if the node has not joined under this name or its certificate has expired.
      */
-    public Optional<Kubeconfig> saved(Instant now) {
+    public Optional<Kubeconfig> load(Instant now) {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
         ClientConfig clientConfig = ClientConfig.read(file);
         return Optional.ofNullable(clientConfig.credential())
-                .filter(own -> own.owner().equals(user)
-                        && own.certificate().getNotAfter().toInstant().isAfter(now))
-                .map(own -> new Kubeconfig(
-                        clientConfig.server(), clientConfig.authorities().getFirst(), own));
+                .filter(credential -> credential.owner().equals(user)
+                        && credential.certificate().getNotAfter().toInstant().isAfter(now))
+                .map(credential -> new Kubeconfig(
+                        clientConfig.server(), clientConfig.caCertificates().getFirst(), credential));
     }
 
     /** Reuses the saved certificate if it belongs to the same cluster, and otherwise requests a new one. */
@@ -79,8 +79,8 @@ public final class NodeIdentity {
     }
 
     private Optional<Credential> savedFor(ClientConfig cluster, Instant now) {
-        return saved(now)
-                .filter(own -> cluster.authorities().contains(own.authority()))
+        return load(now)
+                .filter(kubeconfig -> cluster.caCertificates().contains(kubeconfig.authority()))
                 .map(Kubeconfig::user);
     }
 
@@ -88,14 +88,14 @@ public final class NodeIdentity {
      * Requests a new certificate once 80% of the current one's lifetime has passed, and otherwise returns the current
      * one.
      */
-    public Kubeconfig renewed(Kubeconfig present, Instant now) throws InterruptedException {
-        Instant from = present.user().certificate().getNotBefore().toInstant();
-        Duration life = Duration.between(
-                from, present.user().certificate().getNotAfter().toInstant());
-        return now.isBefore(from.plus(life.multipliedBy(4).dividedBy(5)))
-                ? present
+    public Kubeconfig renewIfDue(Kubeconfig existing, Instant now) throws InterruptedException {
+        Instant from = existing.user().certificate().getNotBefore().toInstant();
+        Duration lifetime = Duration.between(
+                from, existing.user().certificate().getNotAfter().toInstant());
+        return now.isBefore(from.plus(lifetime.multipliedBy(4).dividedBy(5)))
+                ? existing
                 : request(new ClientConfig(
-                        present.server(), List.of(present.authority()), false, present.user(), "", "default"));
+                        existing.server(), List.of(existing.authority()), false, existing.user(), "", "default"));
     }
 
     private Kubeconfig request(ClientConfig clientConfig) throws InterruptedException {
@@ -109,7 +109,7 @@ public final class NodeIdentity {
         USAGES.forEach(usages::add);
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             NodeRbac.require(api.create(REQUESTS, request));
-            for (int i = 0; i < TRIES; i++) {
+            for (int i = 0; i < MAX_ATTEMPTS; i++) {
                 String issued = NodeRbac.require(api.get(REQUESTS + "/" + name))
                         .path("status")
                         .path("certificate")
@@ -117,15 +117,15 @@ public final class NodeIdentity {
                 if (!issued.isEmpty()) {
                     return save(clientConfig, key.with(Base64.getDecoder().decode(issued)));
                 }
-                Thread.sleep(PAUSE);
+                Thread.sleep(POLL_INTERVAL);
             }
         }
         throw new NodeException("no certificate was issued within two minutes: see kubectl describe csr " + name);
     }
 
-    private Kubeconfig save(ClientConfig cluster, Credential own) {
+    private Kubeconfig save(ClientConfig cluster, Credential credential) {
         Kubeconfig kubeconfig =
-                new Kubeconfig(cluster.server(), cluster.authorities().getFirst(), own);
+                new Kubeconfig(cluster.server(), cluster.caCertificates().getFirst(), credential);
         kubeconfig.writeTo(file);
         return kubeconfig;
     }

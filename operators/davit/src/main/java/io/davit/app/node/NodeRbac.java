@@ -48,14 +48,14 @@ public final class NodeRbac {
         return object;
     }
 
-    static ObjectNode require(RawApiClient.Answer answer) {
-        if (answer.code() >= 300) {
+    static ObjectNode require(RawApiClient.ApiResponse response) {
+        if (response.code() >= 300) {
             throw new NodeException(
-                    answer.code() == 401
+                    response.code() == 401
                             ? "the server rejected the credentials: the token may have expired, or the server is not running with --runtime containerd or none"
-                            : answer.message());
+                            : response.message());
         }
-        return answer.body();
+        return response.body();
     }
 
     private static void watch(ArrayNode rules, String group, String... resources) {

@@ -19,14 +19,14 @@ final class RuntimeEndpoint {
     private @Nullable String endpoint;
 
     Path socket() {
-        String named = endpoint != null
+        String configured = endpoint != null
                 ? endpoint
                 : System.getenv().getOrDefault("CONTAINER_RUNTIME_ENDPOINT", "/run/containerd/containerd.sock");
-        String path = named.replaceFirst("^unix://", "");
+        String path = configured.replaceFirst("^unix://", "");
         if (path.isEmpty() || path.contains("://")) {
             throw new CommandException(
-                    "--container-runtime-endpoint must be the path of a socket, with or without unix://, not \"" + named
-                            + "\"");
+                    "--container-runtime-endpoint must be the path of a socket, with or without unix://, not \""
+                            + configured + "\"");
         }
         return Path.of(path).toAbsolutePath();
     }

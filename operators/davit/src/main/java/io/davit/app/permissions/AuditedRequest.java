@@ -10,10 +10,10 @@ import tools.jackson.databind.node.ObjectNode;
  * A request, as recorded in an audit event.
  *
  * @param user the requesting user, or the impersonated user
- * @param ended whether this is the request's last event; a watch also logs one when it starts
+ * @param complete whether this is the request's last event; a watch also logs one when it starts
  * @param time the event's timestamp, verbatim
  */
-record AuditedRequest(String user, Action action, Outcome outcome, boolean ended, String time) {
+record AuditedRequest(String user, Action action, Outcome outcome, boolean complete, String time) {
 
     /** The audit event fields that are needed. */
     static final Set<String> FIELDS = Set.of(

@@ -12,15 +12,15 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Renders a comparison as text or JSON. */
-record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long damaged) {
+record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long malformedLines) {
 
     /** Renders the report as text. Rules use RBAC syntax so that they can be pasted into a role. */
     String text() {
         List<String> lines = new ArrayList<>();
         lines.add("%s made %,d requests from %s to %s"
                 .formatted(account, comparison.requests(), comparison.first(), comparison.last()));
-        if (damaged > 0) {
-            lines.add("Skipped %,d log lines that are not valid JSON".formatted(damaged));
+        if (malformedLines > 0) {
+            lines.add("Skipped %,d log lines that are not valid JSON".formatted(malformedLines));
         }
         lines.add("");
         if (comparison.missing().isEmpty()) {
@@ -45,16 +45,16 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
     }
 
     private static String times(Missing missing) {
-        String where = missing.namespaces().stream()
+        String location = missing.namespaces().stream()
                 .map(each -> each.isEmpty() ? "the cluster" : each)
                 .collect(Collectors.joining(", "));
-        long most = Math.max(1, missing.requests());
-        String count = missing.refused() == 0
-                ? "allowed %,d times".formatted(most)
-                : missing.refused() == most
-                        ? "refused %,d times".formatted(most)
-                        : "denied %,d of %,d times".formatted(missing.refused(), most);
-        return where.isEmpty() ? count : count + " in " + where;
+        long max = Math.max(1, missing.requests());
+        String count = missing.rejected() == 0
+                ? "allowed %,d times".formatted(max)
+                : missing.rejected() == max
+                        ? "refused %,d times".formatted(max)
+                        : "denied %,d of %,d times".formatted(missing.rejected(), max);
+        return location.isEmpty() ? count : count + " in " + location;
     }
 
     private static String resource(UnusedRight unused) {
@@ -80,25 +80,25 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
                 .put("requests", comparison.requests())
                 .put("from", comparison.first())
                 .put("to", comparison.last())
-                .put("damagedLines", damaged);
+                .put("damagedLines", malformedLines);
         ArrayNode missing = report.putArray("missing");
         for (Map.Entry<Rule, Missing> each : comparison.missing().entrySet()) {
             ObjectNode entry = rule(each.getKey());
             entry.put("requests", each.getValue().requests())
-                    .put("refused", each.getValue().refused());
+                    .put("refused", each.getValue().rejected());
             each.getValue().namespaces().forEach(entry.putArray("namespaces")::add);
             missing.add(entry);
         }
         ArrayNode unused = report.putArray("unused");
         for (UnusedRight each : comparison.unused()) {
             boolean isPath = each.held().rule().resources().isEmpty();
-            List<String> about = List.of(each.resource());
+            List<String> key = List.of(each.resource());
             unused.add(rule(new Rule(
                             each.verbs(),
                             isPath ? List.of() : List.of(each.group()),
-                            isPath ? List.of() : about,
+                            isPath ? List.of() : key,
                             each.held().rule().names(),
-                            isPath ? about : List.of()))
+                            isPath ? key : List.of()))
                     .put("source", each.held().source()));
         }
         return report;

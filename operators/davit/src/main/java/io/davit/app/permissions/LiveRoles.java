@@ -21,11 +21,12 @@ final class LiveRoles {
     static RbacIndex read(RawApiClient api) {
         RbacIndex book = new RbacIndex();
         KINDS.forEach((resource, kind) -> {
-            RawApiClient.Answer answer = api.get(GROUP + resource);
-            if (!answer.ok()) {
-                throw new ClientException("cannot read the RBAC roles from " + api.server() + ": " + answer.message());
+            RawApiClient.ApiResponse response = api.get(GROUP + resource);
+            if (!response.ok()) {
+                throw new ClientException(
+                        "cannot read the RBAC roles from " + api.server() + ": " + response.message());
             }
-            for (JsonNode item : answer.body().path("items")) {
+            for (JsonNode item : response.body().path("items")) {
                 if (item instanceof ObjectNode object) {
                     String name = object.path("metadata").path("name").asString("");
                     String namespace = object.path("metadata").path("namespace").asString("");

@@ -14,15 +14,15 @@ import java.util.List;
 public final class PermissionComparison {
 
     private final ServiceAccount account;
-    private final List<HeldRule> rights;
+    private final List<HeldRule> permissions;
 
-    private PermissionComparison(ServiceAccount account, List<HeldRule> rights) {
+    private PermissionComparison(ServiceAccount account, List<HeldRule> permissions) {
         this.account = account;
-        this.rights = rights;
+        this.permissions = permissions;
     }
 
     /** The output format. */
-    public enum Form {
+    public enum Format {
         TEXT,
         JSON
     }
@@ -35,26 +35,27 @@ public final class PermissionComparison {
      * @throws ClientException if the files grant the account nothing
      */
     public static PermissionComparison ofFiles(String account, Path path, Collection<String> watched) {
-        ServiceAccount whose = ServiceAccount.parse(account);
+        ServiceAccount serviceAccount = ServiceAccount.parse(account);
         return new PermissionComparison(
-                whose,
+                serviceAccount,
                 Files.isDirectory(path)
-                        ? RoleFiles.chart(path, whose.namespace(), watched)
-                        : rulesOf(whose, RoleFiles.objects(path), path.toString()));
+                        ? RoleFiles.chart(path, serviceAccount.namespace(), watched)
+                        : rulesOf(serviceAccount, RoleFiles.objects(path), path.toString()));
     }
 
     /** Creates a comparison for the permissions currently granted in a cluster. */
     public static PermissionComparison ofCluster(String account, RawApiClient api) {
-        ServiceAccount whose = ServiceAccount.parse(account);
+        ServiceAccount serviceAccount = ServiceAccount.parse(account);
         return new PermissionComparison(
-                whose, rulesOf(whose, LiveRoles.read(api), api.server().toString()));
+                serviceAccount,
+                rulesOf(serviceAccount, LiveRoles.read(api), api.server().toString()));
     }
 
-    private static List<HeldRule> rulesOf(ServiceAccount account, RbacIndex book, String source) {
-        List<HeldRule> rules = book.of(account);
+    private static List<HeldRule> rulesOf(ServiceAccount account, RbacIndex index, String source) {
+        List<HeldRule> rules = index.of(account);
         if (rules.stream().allMatch(each -> each.source().isEmpty())) {
             throw new ClientException("no binding in %s grants %s a role; service accounts with bindings: %s"
-                    .formatted(source, account, String.join(", ", book.accounts())));
+                    .formatted(source, account, String.join(", ", index.accounts())));
         }
         return rules;
     }
@@ -64,8 +65,8 @@ public final class PermissionComparison {
      *
      * @throws ClientException if a log cannot be read or has no requests by the account
      */
-    public String with(List<Path> logs, Form form) {
-        PermissionDiff permissionDiff = new PermissionDiff(account.user(), rights);
+    public String with(List<Path> logs, Format format) {
+        PermissionDiff permissionDiff = new PermissionDiff(account.user(), permissions);
         AuditLog log = new AuditLog(AuditedRequest.FIELDS, event -> permissionDiff.add(AuditedRequest.of(event)));
         logs.forEach(log::read);
         if (permissionDiff.first().isEmpty() && permissionDiff.requests() == 0) {
@@ -74,8 +75,8 @@ public final class PermissionComparison {
                             ? "there are no audit events in the log"
                             : "none of the log's %,d events is a request by %s".formatted(log.events(), account));
         }
-        ComparisonReport report = new ComparisonReport(account, permissionDiff, log.damaged());
-        return form == Form.JSON
+        ComparisonReport report = new ComparisonReport(account, permissionDiff, log.malformedLines());
+        return format == Format.JSON
                 ? Json.mapper().writerWithDefaultPrettyPrinter().writeValueAsString(report.json()) + "\n"
                 : report.text();
     }

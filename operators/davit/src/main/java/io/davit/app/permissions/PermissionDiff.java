@@ -18,7 +18,7 @@ import java.util.TreeSet;
 final class PermissionDiff {
 
     /** Caps the number of missing rules reported; a longer list would not be useful. */
-    private static final int MOST_MISSING = 1000;
+    private static final int MAX_MISSING = 1000;
 
     /**
      * Verbs that are only checked as part of another request, and so never appear in audit logs. The same applies to
@@ -26,33 +26,33 @@ final class PermissionDiff {
      */
     private static final Set<String> UNSEEN = Set.of("bind", "escalate", "approve", "sign", "impersonate", "use");
 
-    private static final Set<String> MAY_CREATE = Set.of("patch", "update");
+    private static final Set<String> UPSERT_VERBS = Set.of("patch", "update");
 
     private final String user;
-    private final RightsInUse rights;
+    private final RightsInUse permissions;
     private final Map<Rule, Missing> missing = new LinkedHashMap<>();
     private long requests;
     private String first = "";
     private String last = "";
 
-    PermissionDiff(String user, Collection<HeldRule> rights) {
+    PermissionDiff(String user, Collection<HeldRule> permissions) {
         this.user = user;
-        this.rights = new RightsInUse(rights);
+        this.permissions = new RightsInUse(permissions);
     }
 
     /** Counts the requests for one missing permission. */
     static final class Missing {
 
-        private static final int MOST_NAMESPACES = 5;
+        private static final int MAX_NAMESPACES = 5;
 
         private final Set<String> namespaces = new TreeSet<>();
         private long requests;
-        private long refused;
+        private long rejected;
 
-        private void add(Action action, boolean isRefused, boolean counts) {
+        private void add(Action action, boolean isRejected, boolean counts) {
             requests += counts ? 1 : 0;
-            refused += counts && isRefused ? 1 : 0;
-            if (action instanceof Action.OnResource on && namespaces.size() < MOST_NAMESPACES) {
+            rejected += counts && isRejected ? 1 : 0;
+            if (action instanceof Action.OnResource on && namespaces.size() < MAX_NAMESPACES) {
                 namespaces.add(on.namespace());
             }
         }
@@ -62,8 +62,8 @@ final class PermissionDiff {
             return requests;
         }
 
-        long refused() {
-            return refused;
+        long rejected() {
+            return rejected;
         }
 
         /** Returns the first few namespaces; an empty string means cluster scope. */
@@ -76,30 +76,30 @@ final class PermissionDiff {
         if (!request.user().equals(user)) {
             return;
         }
-        requests += request.ended() ? 1 : 0;
+        requests += request.complete() ? 1 : 0;
         first = first.isEmpty() || request.time().compareTo(first) < 0 ? request.time() : first;
         last = request.time().compareTo(last) > 0 ? request.time() : last;
         Action action = request.action();
-        note(action, request.outcome() == Outcome.FORBIDDEN, request.ended());
-        boolean mayCreate = action instanceof Action.OnResource on
-                && MAY_CREATE.contains(on.verb())
+        recordRequest(action, request.outcome() == Outcome.FORBIDDEN, request.complete());
+        boolean isUpsert = action instanceof Action.OnResource on
+                && UPSERT_VERBS.contains(on.verb())
                 && on.subresource().isEmpty();
         Action creation = action.withVerb("create");
-        if (mayCreate && request.outcome() == Outcome.CREATED) {
-            note(creation, false, true);
-        } else if (mayCreate && request.outcome() == Outcome.REFUSED_LATER && !rights.use(creation)) {
-            note(creation, true, true);
+        if (isUpsert && request.outcome() == Outcome.CREATED) {
+            recordRequest(creation, false, true);
+        } else if (isUpsert && request.outcome() == Outcome.REFUSED_LATER && !permissions.use(creation)) {
+            recordRequest(creation, true, true);
         }
     }
 
-    private void note(Action action, boolean isRefused, boolean counts) {
-        if (rights.use(action) || EverybodysRights.allow(action)) {
+    private void recordRequest(Action action, boolean isRejected, boolean counts) {
+        if (permissions.use(action) || EverybodysRights.allow(action)) {
             return;
         }
         Rule exact = Rule.allowing(action);
-        Rule wanted = new Rule(exact.verbs(), exact.groups(), exact.resources(), List.of(), exact.paths());
-        if (missing.containsKey(wanted) || missing.size() < MOST_MISSING) {
-            missing.computeIfAbsent(wanted, any -> new Missing()).add(action, isRefused, counts);
+        Rule desired = new Rule(exact.verbs(), exact.groups(), exact.resources(), List.of(), exact.paths());
+        if (missing.containsKey(desired) || missing.size() < MAX_MISSING) {
+            missing.computeIfAbsent(desired, any -> new Missing()).add(action, isRejected, counts);
         }
     }
 
@@ -127,7 +127,7 @@ final class PermissionDiff {
      * not reported.
      */
     List<UnusedRight> unused() {
-        return rights.unused().stream()
+        return permissions.unused().stream()
                 .filter(each -> !each.held().source().isEmpty())
                 .map(PermissionDiff::withoutUnseen)
                 .filter(each -> !each.verbs().isEmpty())

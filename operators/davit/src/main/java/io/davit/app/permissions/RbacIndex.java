@@ -22,7 +22,7 @@ final class RbacIndex {
     private final Map<RoleRef, List<Placed>> roles = new HashMap<>();
     private final List<Binding> bindings = new ArrayList<>();
 
-    private record Placed(Rule rule, String place) {}
+    private record Placed(Rule rule, String location) {}
 
     /**
      * Adds a role or a binding; other objects are ignored.
@@ -53,11 +53,11 @@ final class RbacIndex {
     List<HeldRule> of(ServiceAccount account) {
         List<HeldRule> held = new ArrayList<>();
         for (Binding binding : bindings) {
-            boolean isOwn = binding.subjects().stream().anyMatch(account::is);
-            if (isOwn || binding.subjects().stream().anyMatch(account::isMemberOf)) {
+            boolean bindsAccount = binding.subjects().stream().anyMatch(account::is);
+            if (bindsAccount || binding.subjects().stream().anyMatch(account::isMemberOf)) {
                 roles.getOrDefault(binding.role(), List.of())
-                        .forEach(each ->
-                                held.add(new HeldRule(each.rule(), binding.namespace(), isOwn ? each.place() : "")));
+                        .forEach(each -> held.add(
+                                new HeldRule(each.rule(), binding.namespace(), bindsAccount ? each.location() : "")));
             }
         }
         return held;

@@ -89,7 +89,7 @@ final class RoleFiles {
             for (Node document : documents) {
                 if (document instanceof SequenceNode rules) {
                     for (Node rule : rules.getValue()) {
-                        namespaces.forEach(each -> held.add(new HeldRule(Rule.of(tree(rule)), each, place(rule))));
+                        namespaces.forEach(each -> held.add(new HeldRule(Rule.of(tree(rule)), each, location(rule))));
                     }
                 }
             }
@@ -105,13 +105,13 @@ final class RoleFiles {
      */
     static RbacIndex objects(Path file) {
         RoleFiles read = new RoleFiles(file);
-        RbacIndex book = new RbacIndex();
+        RbacIndex index = new RbacIndex();
         try {
-            read.documents.forEach(document -> read.add(document, book));
+            read.documents.forEach(document -> read.add(document, index));
         } catch (YamlEngineException e) {
             throw read.unreadable(e);
         }
-        return book;
+        return index;
     }
 
     private void add(Node object, RbacIndex book) {
@@ -120,7 +120,7 @@ final class RoleFiles {
             items.forEach(item -> add(item, book));
             List<Node> rules = elements(members, "rules");
             if (items.isEmpty() && tree(members) instanceof ObjectNode tree) {
-                book.add(tree, index -> place(rules.get(index)));
+                book.add(tree, index -> location(rules.get(index)));
             }
         }
     }
@@ -141,7 +141,7 @@ final class RoleFiles {
     }
 
     /** Returns the rule's line and the comment above it, which in a chart names the code that needs the rule. */
-    private String place(Node rule) {
+    private String location(Node rule) {
         int line = rule.getStartMark().map(Mark::getLine).orElse(0);
         String above = line == 0 ? "" : lines.get(line - 1).strip();
         return name + ":" + (line + 1) + (above.startsWith("#") ? "  " + above : "");

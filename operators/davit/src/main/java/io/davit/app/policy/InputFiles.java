@@ -21,7 +21,7 @@ final class InputFiles {
             arity = "1..*",
             paramLabel = "FILE",
             description = "Manifest files, directories, or - for standard input.")
-    private List<String> places = List.of();
+    private List<String> paths = List.of();
 
     @Option(
             names = "--exclude",
@@ -33,12 +33,12 @@ final class InputFiles {
     Documents read() throws IOException {
         List<PathMatcher> matchers = excluded.stream().map(InputFiles::matcher).toList();
         Documents documents = ManifestTree.read(
-                places.stream()
+                paths.stream()
                         .filter(each -> !each.equals(STANDARD_INPUT))
                         .map(Path::of)
                         .toList(),
                 path -> matchers.stream().anyMatch(each -> each.matches(path.normalize())));
-        if (places.contains(STANDARD_INPUT)) {
+        if (paths.contains(STANDARD_INPUT)) {
             documents.addAll(Documents.parse("stdin", System.in.readAllBytes()));
         }
         return documents;
@@ -54,6 +54,6 @@ final class InputFiles {
 
     @Override
     public String toString() {
-        return String.join(", ", places);
+        return String.join(", ", paths);
     }
 }

@@ -37,7 +37,7 @@ final class PolicyCheckCommand implements Callable<Integer> {
     private InputFiles input = new InputFiles();
 
     @Mixin
-    private PolicySelection.Named named = new PolicySelection.Named();
+    private PolicySelection.PolicyOption policyOption = new PolicySelection.PolicyOption();
 
     @Mixin
     private PolicySelection choice = new PolicySelection();
@@ -63,14 +63,14 @@ final class PolicyCheckCommand implements Callable<Integer> {
             throw new CommandException(input + " contains no manifests"
                     + documents.skipped().stream()
                             .findFirst()
-                            .map(each -> ": " + each.file() + " " + each.why())
+                            .map(each -> ": " + each.file() + " " + each.reason())
                             .orElse(""));
         }
         List<CheckedManifest> checked = new ArrayList<>();
         documents.skipped().forEach(each -> checked.add(CheckedManifest.of(each)));
-        List<Manifest> judging = judging(manifests);
+        List<Manifest> activePolicies = policiesFor(manifests);
         try (ManifestCheck check = new ManifestCheck()) {
-            checked.addAll(check.check(judging, manifests));
+            checked.addAll(check.check(activePolicies, manifests));
             if (strict) {
                 checked.replaceAll(CheckedManifest::strict);
             }
@@ -81,13 +81,13 @@ final class PolicyCheckCommand implements Callable<Integer> {
                             ? PolicyCommand.printable(report.lines().toList())
                             : report);
             out.flush();
-            return checked.stream().anyMatch(CheckedManifest::isRefused) ? ExitCode.SOFTWARE : ExitCode.OK;
+            return checked.stream().anyMatch(CheckedManifest::isRejected) ? ExitCode.SOFTWARE : ExitCode.OK;
         }
     }
 
     /** Returns the policies to evaluate. A built-in policy that is among the manifests keeps its own binding. */
-    private List<Manifest> judging(List<Manifest> checked) {
-        for (String policy : named.policies) {
+    private List<Manifest> policiesFor(List<Manifest> checked) {
+        for (String policy : policyOption.policies) {
             Optional<String> missing = choice.missingParameter(policy);
             if (missing.isPresent() && !has(checked, "ConfigMap", policy)) {
                 throw new CommandException(policy + " requires parameters: add the ConfigMap " + policy
@@ -95,7 +95,7 @@ final class PolicyCheckCommand implements Callable<Integer> {
             }
         }
         return choice.manifests(
-                named.policies.stream()
+                policyOption.policies.stream()
                         .filter(each -> !has(checked, PolicyObjects.VALIDATING, each))
                         .toList(),
                 Action.Deny);

@@ -32,7 +32,7 @@ final class PolicyExportCommand implements Runnable {
             paramLabel = "POLICY",
             description =
                     "Built-in policies, or files or directories of policies and exceptions (default: those marked in davit policy list).")
-    private List<String> names = BuiltInPolicies.USUAL;
+    private List<String> names = BuiltInPolicies.DEFAULTS;
 
     @Option(
             names = "--action",
@@ -50,7 +50,7 @@ final class PolicyExportCommand implements Runnable {
     public void run() {
         Logging.verbosity(0);
         List<Manifest> manifests = choice.manifests(names, action);
-        PolicyFiles.validated(manifests, BuiltInPolicies.JAVA);
+        PolicyFiles.validate(manifests, BuiltInPolicies.JAVA);
         List<ObjectNode> objects = PolicyExport.of(manifests, BuiltInPolicies.JAVA, Clock.systemUTC());
         // Only a warning: the parameter may already exist in the cluster.
         PrintWriter err = spec.commandLine().getErr();

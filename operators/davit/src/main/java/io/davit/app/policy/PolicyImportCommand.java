@@ -52,9 +52,9 @@ final class PolicyImportCommand implements Callable<Integer> {
         for (SkippedDocument each : documents.skipped()) {
             String position = each.file() + ":" + each.line();
             if (each.invalid()) {
-                outcomes.add(new Outcome(position, List.of(), List.of("it " + each.why())));
+                outcomes.add(new Outcome(position, List.of(), List.of("it " + each.reason())));
             } else {
-                lines.add(position + ": skipped: it " + each.why());
+                lines.add(position + ": skipped: it " + each.reason());
             }
         }
         if (outcomes.isEmpty()) {

@@ -24,10 +24,10 @@ final class PolicyListCommand implements Runnable {
         List<List<String>> rows = new ArrayList<>();
         for (String name : BuiltInPolicies.names()) {
             rows.add(List.of(
-                    name + (BuiltInPolicies.USUAL.contains(name) ? " *" : ""), BuiltInPolicies.description(name)));
+                    name + (BuiltInPolicies.DEFAULTS.contains(name) ? " *" : ""), BuiltInPolicies.description(name)));
         }
         PrintWriter out = spec.commandLine().getOut();
-        out.print(TextTable.aligned(rows));
+        out.print(TextTable.format(rows));
         out.flush();
     }
 }

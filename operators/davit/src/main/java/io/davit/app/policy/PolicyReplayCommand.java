@@ -39,7 +39,7 @@ final class PolicyReplayCommand implements Callable<Integer> {
     private List<Path> logs = List.of();
 
     @Mixin
-    private PolicySelection.Named named = new PolicySelection.Named();
+    private PolicySelection.PolicyOption policyOption = new PolicySelection.PolicyOption();
 
     @Mixin
     private PolicySelection choice = new PolicySelection();
@@ -70,20 +70,20 @@ final class PolicyReplayCommand implements Callable<Integer> {
         Instant first = since == null
                 ? Instant.MIN
                 : Instant.now().minus(DurationFlag.withDays(spec, "--since", since, Duration.ZERO));
-        AuditLogReplay replay = new AuditLogReplay(choice.compiled(named.policies), first);
+        AuditLogReplay replay = new AuditLogReplay(choice.compile(policyOption.policies), first);
         AuditLog log = new AuditLog(AuditLogReplay.FIELDS, replay::add);
         logs.forEach(log::read);
-        DenialSummary denialSummary = replay.refusals();
+        DenialSummary denialSummary = replay.rejections();
         if (log.events() == 0) {
             throw new CommandException("there are no audit events in the log");
         }
-        if (denialSummary.lacksObjects()) {
+        if (denialSummary.hasNoObjects()) {
             throw new CommandException(
                     "the log does not contain the written objects: the audit policy must log these writes at level RequestResponse");
         }
         List<String> lines = new ArrayList<>(denialSummary.lines());
-        if (log.damaged() > 0) {
-            lines.add("Lines that are not valid JSON: " + log.damaged());
+        if (log.malformedLines() > 0) {
+            lines.add("Lines that are not valid JSON: " + log.malformedLines());
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(
@@ -91,7 +91,7 @@ final class PolicyReplayCommand implements Callable<Integer> {
                         ? PolicyCommand.printable(lines)
                         : denialSummary
                                         .toJson()
-                                        .put("damagedLines", log.damaged())
+                                        .put("damagedLines", log.malformedLines())
                                         .toPrettyString() + "\n");
         out.flush();
         return denialSummary.any() ? ExitCode.SOFTWARE : ExitCode.OK;

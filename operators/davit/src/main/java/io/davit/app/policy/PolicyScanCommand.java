@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class PolicyScanCommand implements Callable<Integer> {
 
     @Mixin
-    private PolicySelection.Named named = new PolicySelection.Named();
+    private PolicySelection.PolicyOption policyOption = new PolicySelection.PolicyOption();
 
     @Mixin
     private PolicySelection choice = new PolicySelection();
@@ -59,14 +59,14 @@ public final class PolicyScanCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Logging.verbosity(0);
-        PolicySet policies = choice.compiled(named.policies);
+        PolicySet policies = choice.compile(policyOption.policies);
         ScanReports reports = new ScanReports(ScanReports.Limits.NONE, Instant.now());
         try (RawApiClient api = new RawApiClient(kubeconfig.access())) {
             ClusterScan.run(policies, (path, accept) -> body(api.get(path, accept)), reports);
-        } catch (ClusterReader.Refused e) {
+        } catch (ClusterReader.RequestFailedException e) {
             throw new CommandException("cannot scan: " + e.getMessage(), e);
         }
-        long refused = reports.listed().stream()
+        long rejected = reports.listed().stream()
                 .filter(each -> each.status() == ScanReports.Status.fail)
                 .map(ScanReports.Listed::object)
                 .distinct()
@@ -74,25 +74,25 @@ public final class PolicyScanCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.print(
                 switch (output) {
-                    case TEXT -> text(reports, refused);
+                    case TEXT -> text(reports, rejected);
                     case JSON -> reports.toJson().toPrettyString() + "\n";
                     case YAML -> Yaml.of(reports.toJson());
                 });
         out.flush();
         PrintWriter err = spec.commandLine().getErr();
-        reports.missed().forEach((resource, why) -> err.println("not scanned: " + resource + ": " + why));
+        reports.recordSkipped().forEach((resource, reason) -> err.println("not scanned: " + resource + ": " + reason));
         err.flush();
-        return !reports.missed().isEmpty() ? ExitCode.USAGE : refused > 0 ? ExitCode.SOFTWARE : ExitCode.OK;
+        return !reports.recordSkipped().isEmpty() ? ExitCode.USAGE : rejected > 0 ? ExitCode.SOFTWARE : ExitCode.OK;
     }
 
-    public static ObjectNode body(RawApiClient.Answer answer) {
-        if (!answer.ok()) {
-            throw new ClusterReader.Refused(answer.code(), answer.message());
+    public static ObjectNode body(RawApiClient.ApiResponse response) {
+        if (!response.ok()) {
+            throw new ClusterReader.RequestFailedException(response.code(), response.message());
         }
-        return answer.body();
+        return response.body();
     }
 
-    private static String text(ScanReports reports, long refused) {
+    private static String text(ScanReports reports, long rejected) {
         List<String> lines = new ArrayList<>();
         reports.listed()
                 .forEach(each -> lines.add("%s%s: %s (%s)"
@@ -105,7 +105,7 @@ public final class PolicyScanCommand implements Callable<Integer> {
                 .formatted(
                         reports.objects(),
                         reports.objects() == 1 ? "object" : "objects",
-                        refused == 0 ? "none" : refused));
+                        rejected == 0 ? "none" : rejected));
         return PolicyCommand.printable(lines);
     }
 }

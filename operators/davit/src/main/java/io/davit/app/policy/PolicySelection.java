@@ -34,7 +34,7 @@ public final class PolicySelection {
     private Map<String, String> parameters = Map.of();
 
     /** The {@code --policy} option, for commands whose positional arguments are not policies. */
-    static final class Named {
+    static final class PolicyOption {
 
         @Option(
                 names = {"-p", "--policy"},
@@ -42,7 +42,7 @@ public final class PolicySelection {
                 split = ",",
                 description =
                         "A built-in policy, a file or directory of policies and exceptions, or none (default: those marked in davit policy list).")
-        List<String> policies = BuiltInPolicies.USUAL;
+        List<String> policies = BuiltInPolicies.DEFAULTS;
     }
 
     /**
@@ -50,31 +50,31 @@ public final class PolicySelection {
      *
      * @param action the validation action for policies without a binding
      */
-    List<Manifest> manifests(List<String> named, Action action) {
+    List<Manifest> manifests(List<String> paths, Action action) {
         Map<String, Action> ready = new LinkedHashMap<>();
-        List<Manifest> own = new ArrayList<>();
-        for (String each : named) {
+        List<Manifest> custom = new ArrayList<>();
+        for (String each : paths) {
             if (!BuiltInPolicies.names().contains(each) && Files.exists(Path.of(each))) {
-                own.addAll(read(each, action));
+                custom.addAll(read(each, action));
             } else if (!each.equals(NONE)) {
                 ready.put(each, action);
             }
         }
         return PolicyObjects.allBound(
-                Stream.concat(BuiltInPolicies.chosen(ready, parameters).stream(), own.stream())
+                Stream.concat(BuiltInPolicies.manifestsFor(ready, parameters).stream(), custom.stream())
                         .toList(),
                 action);
     }
 
-    private static List<Manifest> read(String place, Action action) {
-        List<Manifest> found = PolicyResources.expanded(TestedPolicy.withoutExamples(Path.of(place)), action);
-        if (found.stream()
+    private static List<Manifest> read(String path, Action action) {
+        List<Manifest> manifests = PolicyResources.expand(TestedPolicy.withoutExamples(Path.of(path)), action);
+        if (manifests.stream()
                 .map(Manifest::kind)
                 .noneMatch(kind -> PolicyObjects.contain(kind) || kind.equals(PolicyException.KIND))) {
             throw new CommandException(
-                    place + " contains no ValidatingAdmissionPolicy, MutatingAdmissionPolicy or PolicyException");
+                    path + " contains no ValidatingAdmissionPolicy, MutatingAdmissionPolicy or PolicyException");
         }
-        return found;
+        return manifests;
     }
 
     /** Returns the name of a required parameter of a built-in policy that has no value. */
@@ -85,20 +85,20 @@ public final class PolicySelection {
     }
 
     /** Validates and compiles the policies. */
-    public PolicySet compiled(List<String> named) {
-        named.forEach(policy -> missingParameter(policy).ifPresent(name -> {
+    public PolicySet compile(List<String> paths) {
+        paths.forEach(policy -> missingParameter(policy).ifPresent(name -> {
             throw new CommandException(policy + " requires a parameter: --param " + name + "=…");
         }));
         PolicySet policies = new PolicySet(
-                PolicyFiles.validated(manifests(named, Action.Deny), BuiltInPolicies.JAVA),
+                PolicyFiles.validate(manifests(paths, Action.Deny), BuiltInPolicies.JAVA),
                 BuiltInPolicies.JAVA,
                 Clock.systemUTC());
         if (!policies.verifyingImages().isEmpty()) {
             throw new CommandException("only the webhook service verifies image signatures; omit "
                     + String.join(" and ", policies.verifyingImages()));
         }
-        if (policies.validating().isEmpty()) {
-            throw new CommandException("there is no validating policy among " + String.join(", ", named));
+        if (policies.validatingConstraints().isEmpty()) {
+            throw new CommandException("there is no validating policy among " + String.join(", ", paths));
         }
         return policies;
     }

@@ -35,14 +35,14 @@ final class PolicyTestCommand implements Callable<Integer> {
     public Integer call() {
         Logging.verbosity(0);
         PrintWriter out = spec.commandLine().getOut();
-        int wrong = 0;
+        int failures = 0;
         for (TestedPolicy policy : TestedPolicy.in(directory)) {
             out.println(policy.name());
             // one API server per directory, so that mutating policies do not affect other directories
             try (ManifestCheck check = new ManifestCheck()) {
                 for (CheckedManifest good : check.check(policy.manifests(), policy.good())) {
                     if (good.input()) {
-                        wrong += tell(out, good, good.findings().isEmpty(), "passes", "should pass");
+                        failures += report(out, good, good.findings().isEmpty(), "passes", "should pass");
                     } else {
                         good.findings()
                                 .forEach(each -> out.println(
@@ -50,34 +50,35 @@ final class PolicyTestCommand implements Callable<Integer> {
                     }
                 }
                 for (CheckedManifest bad : check.check(policy.manifests(), policy.bad())) {
-                    boolean judged = bad.findings().stream()
+                    boolean evaluated = bad.findings().stream()
                             .anyMatch(finding ->
-                                    finding.refused() && !finding.policy().isEmpty());
+                                    finding.rejected() && !finding.policy().isEmpty());
                     if (bad.input()) {
-                        wrong += tell(out, bad, judged, "is denied", "should be denied by a policy");
+                        failures += report(out, bad, evaluated, "is denied", "should be denied by a policy");
                     }
                 }
             }
             for (CheckedManifest each : MutationCheck.compare(policy.manifests(), policy.good(), policy.expected())) {
-                wrong += tell(out, each, each.findings().isEmpty(), "is the result", "should be the result");
+                failures += report(out, each, each.findings().isEmpty(), "is the result", "should be the result");
             }
         }
-        out.println(wrong == 0 ? "all as expected" : wrong + " not as expected");
+        out.println(failures == 0 ? "all as expected" : failures + " not as expected");
         out.flush();
-        return wrong == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
+        return failures == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
-    private static int tell(PrintWriter out, CheckedManifest example, boolean right, String does, String should) {
+    private static int report(
+            PrintWriter out, CheckedManifest example, boolean passed, String actual, String expected) {
         Manifest manifest = example.manifest();
-        List<String> why = example.findings().stream().map(Finding::message).toList();
+        List<String> reason = example.findings().stream().map(Finding::message).toList();
         out.printf(
                 "  %s %s:%d %s %s%s%n",
-                right ? "ok  " : "FAIL",
+                passed ? "ok  " : "FAIL",
                 Path.of(manifest.file()).getFileName(),
                 manifest.line(),
                 manifest.title(),
-                right ? does : should,
-                why.isEmpty() ? "" : ": " + String.join("; ", why));
-        return right ? 0 : 1;
+                passed ? actual : expected,
+                reason.isEmpty() ? "" : ": " + String.join("; ", reason));
+        return passed ? 0 : 1;
     }
 }

@@ -44,9 +44,9 @@ record ExampleResource(ObjectNode object, List<String> violations) {
     }
 
     private static JsonNode value(JsonNode schema) {
-        for (String given : List.of("/default", "/example", "/enum/0")) {
-            if (!schema.at(given).isMissingNode()) {
-                return schema.at(given);
+        for (String pointer : List.of("/default", "/example", "/enum/0")) {
+            if (!schema.at(pointer).isMissingNode()) {
+                return schema.at(pointer);
             }
         }
         return switch (schema.path("type").asString("")) {

@@ -23,17 +23,17 @@ record ExistingCrd(String group, String kind, boolean namespaced, String version
         if (!Files.isRegularFile(file)) {
             throw new CommandException("--crd: " + file + " is not a file");
         }
-        List<ExistingCrd> found = Manifests.read(file).stream()
+        List<ExistingCrd> crds = Manifests.read(file).stream()
                 .filter(manifest -> manifest.kind().kind().equals("CustomResourceDefinition"))
                 .map(ExistingCrd::of)
                 .toList();
-        if (found.isEmpty()) {
+        if (crds.isEmpty()) {
             throw new CommandException("--crd: " + file + " has no CustomResourceDefinition");
         }
-        if (found.stream().map(ExistingCrd::kind).distinct().count() < found.size()) {
+        if (crds.stream().map(ExistingCrd::kind).distinct().count() < crds.size()) {
             throw new CommandException("--crd: " + file + " defines a kind more than once");
         }
-        return found;
+        return crds;
     }
 
     private static ExistingCrd of(Manifest manifest) {
@@ -62,8 +62,8 @@ record ExistingCrd(String group, String kind, boolean namespaced, String version
         return crd;
     }
 
-    private static CommandException invalid(Manifest manifest, String why) {
-        return new CommandException("--crd: %s:%d: %s".formatted(manifest.file(), manifest.line(), why));
+    private static CommandException invalid(Manifest manifest, String reason) {
+        return new CommandException("--crd: %s:%d: %s".formatted(manifest.file(), manifest.line(), reason));
     }
 
     /** Returns the name of the class that fabric8's java-generator writes. */

@@ -61,7 +61,7 @@ public final class NewCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Path place = directory.toAbsolutePath().normalize();
+        Path target = directory.toAbsolutePath().normalize();
         if (crd != null && group != null) {
             throw new ParameterException(
                     spec.commandLine(), "--group cannot be combined with --crd, which defines the group");
@@ -69,19 +69,19 @@ public final class NewCommand implements Callable<Integer> {
         Optional<BundledLibraries> libraries = BundledLibraries.find(Instant.now());
         ProjectVariant variant = new ProjectVariant(
                 gradle, kotlin, crd == null ? List.of() : ExistingCrd.read(crd), libraries.isPresent());
-        ProjectNames names = names(place, variant.crds());
-        write(new ProjectTemplate(names, variant), libraries, place);
+        ProjectNames names = names(target, variant.crds());
+        write(new ProjectTemplate(names, variant), libraries, target);
         PrintWriter out = spec.commandLine().getOut();
         out.println("Created project " + names.project() + ". Next steps:");
         out.println();
         out.println("  cd " + (directory.toString().contains(" ") ? "\"" + directory + "\"" : directory));
-        variant.commands(place.getFileSystem().getSeparator()).forEach(command -> out.println("  " + command));
+        variant.commands(target.getFileSystem().getSeparator()).forEach(command -> out.println("  " + command));
         out.flush();
         return ExitCode.OK;
     }
 
-    private ProjectNames names(Path place, List<ExistingCrd> crds) {
-        String project = String.valueOf(place.getFileName());
+    private ProjectNames names(Path target, List<ExistingCrd> crds) {
+        String project = String.valueOf(target.getFileName());
         try {
             return ProjectNames.of(
                     project,
@@ -95,26 +95,26 @@ public final class NewCommand implements Callable<Integer> {
         }
     }
 
-    private void write(ProjectTemplate template, Optional<BundledLibraries> libraries, Path place) {
+    private void write(ProjectTemplate template, Optional<BundledLibraries> libraries, Path target) {
         try {
-            if (Files.exists(place) && !Files.isDirectory(place)) {
+            if (Files.exists(target) && !Files.isDirectory(target)) {
                 throw new CommandException(directory + " is a file: choose a new directory");
             }
-            Optional<String> obstacle = ProjectTemplate.obstacle(place);
-            if (obstacle.isPresent()) {
+            Optional<String> blocker = ProjectTemplate.conflictingEntry(target);
+            if (blocker.isPresent()) {
                 throw new CommandException(
-                        directory + " is not empty (it has " + obstacle.get() + "): choose a new or empty directory");
+                        directory + " is not empty (it has " + blocker.get() + "): choose a new or empty directory");
             }
-            template.writeTo(place);
+            template.writeTo(target);
             if (crd != null) {
-                Path sources = Files.createDirectories(place.resolve("src/main/api"));
+                Path sources = Files.createDirectories(target.resolve("src/main/api"));
                 Files.copy(
                         crd,
                         sources.resolve(
                                 String.valueOf(crd.getFileName()).replaceFirst("(\\.(ya?ml|json))?$", ".yaml")));
             }
             if (libraries.isPresent()) {
-                libraries.get().writeTo(place.resolve(".davit/repository"));
+                libraries.get().writeTo(target.resolve(".davit/repository"));
             }
         } catch (IOException e) {
             throw new CommandException("cannot write the project: " + DataDirectory.describe(e), e);

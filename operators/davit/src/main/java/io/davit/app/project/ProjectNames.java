@@ -17,7 +17,7 @@ public record ProjectNames(String project, String group, String packageName) {
     private static final Pattern PROJECT = Pattern.compile("[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final Pattern GROUP =
             Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)+");
-    private static final Pattern KUBERNETES_OWN = Pattern.compile("(.*\\.)?(k8s|kubernetes)\\.io");
+    private static final Pattern RESERVED_GROUPS = Pattern.compile("(.*\\.)?(k8s|kubernetes)\\.io");
 
     /**
      * @throws IllegalArgumentException if a name is invalid; the message gives a valid example
@@ -31,7 +31,7 @@ public record ProjectNames(String project, String group, String packageName) {
                 GROUP.matcher(group).matches() && group.length() <= 253,
                 "--group must be a lowercase domain, such as example.com, not " + group);
         require(
-                !KUBERNETES_OWN.matcher(group).matches(),
+                !RESERVED_GROUPS.matcher(group).matches(),
                 "--group " + group + " is reserved for Kubernetes: use your own domain");
         require(
                 SourceVersion.isName(packageName) && packageName.indexOf('.') > 0,
@@ -57,9 +57,9 @@ public record ProjectNames(String project, String group, String packageName) {
         return (domain + "." + project).replace("-", "");
     }
 
-    private static void require(boolean good, String otherwise) {
+    private static void require(boolean good, String fallback) {
         if (!good) {
-            throw new IllegalArgumentException(otherwise);
+            throw new IllegalArgumentException(fallback);
         }
     }
 }

@@ -66,7 +66,7 @@ final class ProjectTemplate {
     }
 
     /** Returns an existing entry that prevents using the directory, if any. */
-    static Optional<String> obstacle(Path directory) throws IOException {
+    static Optional<String> conflictingEntry(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return Optional.empty();
         }
@@ -127,7 +127,7 @@ final class ProjectTemplate {
 
     /** Keeps the lines whose enclosing conditions all hold. */
     private static String selected(String text, Set<String> conditions) {
-        StringBuilder kept = new StringBuilder();
+        StringBuilder retained = new StringBuilder();
         Deque<Boolean> enclosing = new ArrayDeque<>();
         text.lines().forEach(line -> {
             if (line.startsWith("#if ")) {
@@ -137,24 +137,24 @@ final class ProjectTemplate {
             } else if (line.equals("#end")) {
                 enclosing.pop();
             } else if (!enclosing.contains(false)) {
-                kept.append(line).append('\n');
+                retained.append(line).append('\n');
             }
         });
-        return kept.toString();
+        return retained.toString();
     }
 
     private static void write(Path directory, String path, String text, Map<String, String> replacements)
             throws IOException {
         // The template stores .gitignore and .gitattributes without the dot, because they would be excluded from the
         // jar.
-        Path file = directory.resolve(path.startsWith("git") ? "." + path : named(path, replacements));
+        Path file = directory.resolve(path.startsWith("git") ? "." + path : substituteNames(path, replacements));
         Files.createDirectories(Objects.requireNonNull(file.getParent()));
-        Files.writeString(file, named(text, replacements));
+        Files.writeString(file, substituteNames(text, replacements));
     }
 
-    private static String named(String text, Map<String, String> replacements) {
+    private static String substituteNames(String text, Map<String, String> replacements) {
         return NAMES.matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(replacements.getOrDefault(found.group(), found.group())));
+                .replaceAll(match -> Matcher.quoteReplacement(replacements.getOrDefault(match.group(), match.group())));
     }
 
     private Map<String, String> replacements() {

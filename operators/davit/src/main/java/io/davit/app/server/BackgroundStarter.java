@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 final class BackgroundStarter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundStarter.class);
-    private static final int TRIES = 10;
+    private static final int MAX_ATTEMPTS = 10;
 
     /** One start attempt, which must leave nothing running if it fails. */
     interface Part {
@@ -23,7 +23,7 @@ final class BackgroundStarter implements AutoCloseable {
     }
 
     private final String name;
-    private @Nullable Thread starting;
+    private @Nullable Thread starterThread;
     private @Nullable Runnable stop;
     private boolean closed;
 
@@ -38,13 +38,13 @@ final class BackgroundStarter implements AutoCloseable {
      * @param failed called after the last failed attempt
      */
     synchronized void start(Part part, Runnable failed) {
-        starting = Thread.ofPlatform().name("start-" + name).start(() -> run(part, failed));
+        starterThread = Thread.ofPlatform().name("start-" + name).start(() -> run(part, failed));
     }
 
     private void run(Part part, Runnable failed) {
-        for (int left = TRIES; !isClosed(); left--) {
+        for (int left = MAX_ATTEMPTS; !isClosed(); left--) {
             try {
-                keep(part.start());
+                register(part.start());
                 return;
             } catch (InterruptedException e) {
                 return; // only close() interrupts
@@ -62,7 +62,7 @@ final class BackgroundStarter implements AutoCloseable {
         }
     }
 
-    private void keep(Runnable started) {
+    private void register(Runnable started) {
         synchronized (this) {
             if (!closed) {
                 stop = started;
@@ -83,7 +83,7 @@ final class BackgroundStarter implements AutoCloseable {
         synchronized (this) {
             closed = true;
             stopping = stop;
-            thread = starting;
+            thread = starterThread;
         }
         if (stopping != null) {
             stopping.run();

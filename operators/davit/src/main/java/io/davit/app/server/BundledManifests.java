@@ -77,8 +77,9 @@ public final class BundledManifests {
     private static ResourceTarget target(Registry registry, ObjectNode object) {
         GroupVersionKind kind = GroupVersion.parse(object.path("apiVersion").asString())
                 .kind(object.path("kind").asString());
-        ServedVersion served = Objects.requireNonNull(registry.catalog().find(kind), () -> kind + " is not served");
+        ServedVersion servedVersion =
+                Objects.requireNonNull(registry.catalog().find(kind), () -> kind + " is not served");
         return ResourceTarget.of(
-                served, Meta.of(object).namespace(), Meta.of(object).name());
+                servedVersion, Meta.of(object).namespace(), Meta.of(object).name());
     }
 }

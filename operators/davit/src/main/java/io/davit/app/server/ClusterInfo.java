@@ -52,9 +52,9 @@ public final class ClusterInfo {
 
     /** Applies the ConfigMap and the permission to read it. Changes by an administrator, such as a load balancer's URL, are kept. */
     static void publish(DavitServer server, URI address) {
-        String authority = Pem.certificates(List.of(server.options().keyring().authority()));
+        String caData = Pem.certificates(List.of(server.options().keyring().authority()));
         String manifests = MANIFESTS.formatted(
-                address, Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)));
+                address, Base64.getEncoder().encodeToString(caData.getBytes(StandardCharsets.US_ASCII)));
         BundledManifests.read(manifests).forEach(object -> BundledManifests.publish(server.registry(), object, false));
     }
 

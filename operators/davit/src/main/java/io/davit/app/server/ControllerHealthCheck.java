@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ControllerHealthCheck implements Supplier<String> {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final RunningController controller;
     private @Nullable Long lostSince;
@@ -33,6 +33,6 @@ final class ControllerHealthCheck implements Supplier<String> {
         long now = System.nanoTime();
         long since = lostSince == null ? now : lostSince;
         lostSince = since;
-        return now - since < PATIENCE.toNanos() ? "" : "a watch is disconnected";
+        return now - since < TIMEOUT.toNanos() ? "" : "a watch is disconnected";
     }
 }

@@ -11,15 +11,15 @@ final class CorruptionHints {
     private CorruptionHints() {}
 
     /** Returns the failure, with recovery instructions added if corruption caused it. */
-    static RuntimeException explained(RuntimeException failure, @Nullable Path data) {
+    static RuntimeException explain(RuntimeException failure, @Nullable Path data) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof DamagedException damaged) {
-                String where = data == null ? "" : " --data " + data;
+                String location = data == null ? "" : " --data " + data;
                 return new CommandException(
                         damaged.problem()
                                 + ". Nothing was changed. Restore a snapshot: ./davit snapshot restore"
-                                + " SNAPSHOT" + where + "; or continue from the last readable revision: ./davit up"
-                                + where + " --open-damaged",
+                                + " SNAPSHOT" + location + "; or continue from the last readable revision: ./davit up"
+                                + location + " --open-damaged",
                         failure);
             }
         }

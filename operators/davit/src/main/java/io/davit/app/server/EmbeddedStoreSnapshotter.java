@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Exposes the embedded store to the snapshot operator for scheduled snapshots. */
 record EmbeddedStoreSnapshotter(EmbeddedStore store) implements EmbeddedStoreSource {
 
-    private static final int PAGE = 500;
+    private static final int PAGE_SIZE = 500;
 
     @Override
     public void save(OutputStream out) throws IOException {
@@ -29,16 +29,16 @@ record EmbeddedStoreSnapshotter(EmbeddedStore store) implements EmbeddedStoreSou
     }
 
     @Override
-    public KeyValueHash read(InputStream saved, Path place) throws IOException {
+    public KeyValueHash read(InputStream saved, Path directory) throws IOException {
         try {
-            Archive.read(saved, place);
-            try (EmbeddedStore copy = EmbeddedStore.open(place)) {
+            Archive.read(saved, directory);
+            try (EmbeddedStore copy = EmbeddedStore.open(directory)) {
                 return new KeyValueHash(copy.revision(), 0, hash(copy));
             }
         } catch (StoreException e) {
             throw new EtcdException(Reason.Damaged, String.valueOf(e.getMessage()), e);
         } finally {
-            Archive.delete(place);
+            Archive.delete(directory);
         }
     }
 
@@ -48,7 +48,7 @@ record EmbeddedStoreSnapshotter(EmbeddedStore store) implements EmbeddedStoreSou
         @Nullable String last = null;
         Page page;
         do {
-            page = copy.list("", last, PAGE, 0);
+            page = copy.list("", last, PAGE_SIZE, 0);
             for (Entry entry : page.entries()) {
                 hash.update(entry.key().getBytes(StandardCharsets.UTF_8));
                 hash.update(ByteBuffer.allocate(Long.BYTES)

@@ -14,7 +14,7 @@ public final class LeaderLeases {
     private static final String NAMESPACE = "kube-system";
 
     /** No leader election: the process always leads. */
-    public static final LeaderLeases ALONE = new LeaderLeases("", null);
+    public static final LeaderLeases DISABLED = new LeaderLeases("", null);
 
     private final String identity;
     private final @Nullable LeaseTimes times;
@@ -25,7 +25,7 @@ public final class LeaderLeases {
     }
 
     /** Enables leader election with the given timings. */
-    public static LeaderLeases among(LeaseTimes times) {
+    public static LeaderLeases enabled(LeaseTimes times) {
         return new LeaderLeases(host() + "_" + UUID.randomUUID(), times);
     }
 
@@ -39,7 +39,7 @@ public final class LeaderLeases {
     }
 
     /** Returns the settings for the named Lease, or empty if leader election is disabled. */
-    Optional<Settings.Lease> named(String name) {
-        return Optional.ofNullable(times).map(given -> new Settings.Lease(NAMESPACE, name, identity, given));
+    Optional<Settings.Lease> forName(String name) {
+        return Optional.ofNullable(times).map(times -> new Settings.Lease(NAMESPACE, name, identity, times));
     }
 }

@@ -94,7 +94,7 @@ final class RunningControllers implements AutoCloseable {
                 config -> new LocalClients(server.localCalls(), config),
                 accounts,
                 controllers,
-                leases.named(ControlPlane.NAME),
+                leases.forName(ControlPlane.NAME),
                 meters.of(server));
         server.health()
                 .add(started.running().stream().map(ControllerHealthCheck::of).toList());

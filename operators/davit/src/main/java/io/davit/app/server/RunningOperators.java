@@ -128,10 +128,10 @@ final class RunningOperators implements AutoCloseable {
     }
 
     private static void awaitObject(Store store) throws InterruptedException {
-        Page present = store.list(OBJECTS, null, 1, 0);
-        if (present.entries().isEmpty()) {
+        Page existing = store.list(OBJECTS, null, 1, 0);
+        if (existing.entries().isEmpty()) {
             CountDownLatch written = new CountDownLatch(1);
-            try (Subscription _ = store.watch(OBJECTS, present.revision(), change -> written.countDown())) {
+            try (Subscription _ = store.watch(OBJECTS, existing.revision(), change -> written.countDown())) {
                 written.await();
             }
         }
@@ -141,7 +141,7 @@ final class RunningOperators implements AutoCloseable {
             KubernetesClient client,
             ClusterClient api,
             KubernetesJson json,
-            @Nullable EmbeddedStoreSource own,
+            @Nullable EmbeddedStoreSource embeddedSource,
             MeterRegistry registry) {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
         Events events = new EventRecorder(new ApiClient(client, json, REQUEST_TIMEOUT), clock).from(NAME);
@@ -149,7 +149,7 @@ final class RunningOperators implements AutoCloseable {
         Stream.of(
                         BackupOperators.of(client, api, events, defaultLocation, RUNS, clock, registry)
                                 .all(),
-                        EtcdOperators.of(client, api, events, defaultLocation, own, SCRATCH, clock, registry)
+                        EtcdOperators.of(client, api, events, defaultLocation, embeddedSource, SCRATCH, clock, registry)
                                 .all())
                 .flatMap(List::stream)
                 .forEach(operator -> plans.put(OperatorPlan.of(operator.getClass()), operator));
@@ -171,15 +171,15 @@ final class RunningOperators implements AutoCloseable {
                 REQUEST_TIMEOUT,
                 Duration.ofSeconds(2),
                 new Settings.Retry(Duration.ofSeconds(1), Duration.ofMinutes(1), 2),
-                leases.named(NAME),
+                leases.forName(NAME),
                 ControllerTokens.SHARED);
     }
 
     private Config config(DavitServer server) {
-        String authority = Pem.certificates(List.of(server.options().keyring().authority()));
+        String caData = Pem.certificates(List.of(server.options().keyring().authority()));
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl(server.url().toString())
-                .withCaCertData(Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)))
+                .withCaCertData(Base64.getEncoder().encodeToString(caData.getBytes(StandardCharsets.US_ASCII)))
                 .withOauthToken(token)
                 .withNamespace("kube-system")
                 .build();

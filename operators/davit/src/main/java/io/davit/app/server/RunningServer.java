@@ -49,12 +49,12 @@ public final class RunningServer implements AutoCloseable {
     private static final String SERVICE_ADDRESS = "10.0.0.1";
 
     /** How long to wait for etcd, which may start later when machines boot together. */
-    private static final Duration ETCD_PATIENCE = Duration.ofMinutes(1);
+    private static final Duration ETCD_TIMEOUT = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningServer.class);
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
-    private final CompletableFuture<StoreException> lost = new CompletableFuture<>();
+    private final CompletableFuture<StoreException> storeFailure = new CompletableFuture<>();
     private final CompletableFuture<List<String>> startup = new CompletableFuture<>();
     private @Nullable DavitServer running;
     private @Nullable URI address;
@@ -67,10 +67,10 @@ public final class RunningServer implements AutoCloseable {
      *
      * @param data the data directory; null to write nothing to disk, which requires {@code inMemory}
      * @param kubeconfig where to write the admin kubeconfig; null for the data directory
-     * @param keep the history retention period
+     * @param retention the history retention period
      * @param controllers the controllers to run
      * @param backups the default backup location; null to disable the backup operator
-     * @param damaged whether to open a corrupt store at its last readable revision
+     * @param salvage whether to open a corrupt store at its last readable revision
      * @param settings all other server options
      * @param sharing the etcd settings; null to store objects in the data directory
      */
@@ -79,10 +79,10 @@ public final class RunningServer implements AutoCloseable {
             boolean inMemory,
             int port,
             @Nullable Path kubeconfig,
-            Duration keep,
+            Duration retention,
             List<Controller> controllers,
             @Nullable DefaultLocation backups,
-            boolean damaged,
+            boolean salvage,
             ServerAddresses reach,
             UnaryOperator<DavitServerOptions> settings,
             @Nullable SharedStoreSettings sharing) {}
@@ -95,10 +95,10 @@ public final class RunningServer implements AutoCloseable {
         } catch (RuntimeException e) {
             try {
                 runningServer.close();
-            } catch (RuntimeException alsoWrong) {
-                e.addSuppressed(alsoWrong);
+            } catch (RuntimeException suppressed) {
+                e.addSuppressed(suppressed);
             }
-            if (CommandException.isNoAddressOfOurs(e)) {
+            if (CommandException.isAddressNotAvailable(e)) {
                 throw new CommandException(
                         "this machine has no address " + plan.reach().bind()
                                 + ": specify a local address with --bind-address",
@@ -110,7 +110,7 @@ public final class RunningServer implements AutoCloseable {
                                 + " is in use: stop the process that is listening on it, or choose another port with --port",
                         e);
             }
-            throw CorruptionHints.explained(e, plan.data());
+            throw CorruptionHints.explain(e, plan.data());
         }
     }
 
@@ -133,13 +133,13 @@ public final class RunningServer implements AutoCloseable {
      * @return descriptions of what could not be created; empty if the cluster is ready
      */
     public List<String> awaitReady() {
-        return startup.applyToEither(lost.thenApply(cause -> List.of("the store")), missing -> missing)
+        return startup.applyToEither(storeFailure.thenApply(cause -> List.of("the store")), missing -> missing)
                 .join();
     }
 
     /** Registers a callback for when the running server loses its store permanently. */
-    public void whenLost(Consumer<StoreException> then) {
-        var _ = lost.thenAccept(then);
+    public void onStoreFailure(Consumer<StoreException> callback) {
+        var _ = storeFailure.thenAccept(callback);
     }
 
     /** Stops serving, closes the store, and then unlocks the data directory. */
@@ -163,29 +163,29 @@ public final class RunningServer implements AutoCloseable {
 
     private void start(Plan plan, Clock clock) {
         HostNames hosts = hosts(plan.reach());
-        Path given = plan.data();
-        DataDirectory directory = given == null ? null : opened(DataDirectory.open(given, "--data"));
-        EtcdOptions shared = plan.sharing() == null ? null : etcd(plan.sharing(), given);
-        CompletableFuture<Store> opening = opening(() -> open(plan, directory, shared));
+        Path configured = plan.data();
+        DataDirectory directory = configured == null ? null : register(DataDirectory.open(configured, "--data"));
+        EtcdOptions shared = plan.sharing() == null ? null : etcd(plan.sharing(), configured);
+        CompletableFuture<Store> opening = openAsync(() -> open(plan, directory, shared));
         Keyring keyring = directory == null
                 ? Keyring.inMemory(hosts, clock)
                 : Keyring.open(directory.certificates(), hosts, clock);
         // Generate the admin key in the background: RSA is slow, and the kubeconfig only needs it at the end.
         Thread.ofPlatform().name("administrator").daemon().start(keyring::administrator);
         Store store = opening.join();
-        opened(
+        register(
                 store instanceof EtcdStore etcd
-                        ? share(etcd, plan.keep())
-                        : CompactionSchedule.start(store, plan.keep()));
+                        ? share(etcd, plan.retention())
+                        : CompactionSchedule.start(store, plan.retention()));
         SharedMeters meters = new SharedMeters();
         LeaderLeases leases =
-                plan.sharing() == null ? LeaderLeases.ALONE : plan.sharing().leases();
+                plan.sharing() == null ? LeaderLeases.DISABLED : plan.sharing().leases();
         if (store.isShared()) {
             // generate the signing key now, so that joining servers can copy it
             keyring.accountKeys().signing();
         }
-        RunningControllers controllers =
-                new RunningControllers(CsrSigningController.by(keyring.signer(), plan.controllers()), leases, meters);
+        RunningControllers controllers = new RunningControllers(
+                CsrSigningController.withSigner(keyring.signer(), plan.controllers()), leases, meters);
         RunningOperators operators =
                 plan.backups() == null ? null : new RunningOperators(plan.backups(), leases, meters);
         List<StaticToken> tokens = new ArrayList<>(controllers.tokens());
@@ -198,7 +198,7 @@ public final class RunningServer implements AutoCloseable {
         if (plan.sharing() != null && plan.sharing().member() != null) {
             options = options.withBootstrapTokens(); // other servers join with a bootstrap token
         }
-        DavitServer server = opened(DavitServer.start(options.withHealthCheck(HealthCheck.ofReadiness(
+        DavitServer server = register(DavitServer.start(options.withHealthCheck(HealthCheck.ofReadiness(
                 "poststarthook/start-controllers", () -> startup.isDone() ? "" : "not finished"))));
         Path file = plan.kubeconfig() == null ? required(directory).kubeconfig() : plan.kubeconfig();
         URI reached = plan.reach().isLocal() ? server.url() : server.advertisedUrl();
@@ -209,20 +209,20 @@ public final class RunningServer implements AutoCloseable {
         this.kubeconfig = file.toAbsolutePath().normalize();
         this.address = reached;
         this.running = server;
-        var _ = opened(controllers)
+        var _ = register(controllers)
                 .start(server)
                 .thenCombine(
                         operators == null
                                 ? CompletableFuture.completedFuture(List.<String>of())
-                                : opened(operators).start(server, store),
+                                : register(operators).start(server, store),
                         (some, more) ->
                                 Stream.concat(some.stream(), more.stream()).toList())
                 .thenAccept(startup::complete);
     }
 
-    private AutoCloseable share(EtcdStore store, Duration keep) {
-        store.whenLost(lost::complete);
-        return store.compactKeeping(keep);
+    private AutoCloseable share(EtcdStore store, Duration retention) {
+        store.whenLost(storeFailure::complete);
+        return store.compactKeeping(retention);
     }
 
     /** Returns the etcd settings, starting the local member first if there is one. */
@@ -230,8 +230,8 @@ public final class RunningServer implements AutoCloseable {
         if (sharing.member() == null) {
             return required(sharing.etcd());
         }
-        ClusterMember member = opened(ClusterMember.start(sharing.member(), required(data), LOG::warn));
-        member.whenLost(lost::complete);
+        ClusterMember member = register(ClusterMember.start(sharing.member(), required(data), LOG::warn));
+        member.onFailure(storeFailure::complete);
         if (member.isImportPending()) {
             LOG.warn("Importing the objects in {} into the new cluster", data);
             try (EtcdStore cluster = EtcdStore.open(member.etcd())) {
@@ -244,27 +244,28 @@ public final class RunningServer implements AutoCloseable {
 
     private static Store open(Plan plan, @Nullable DataDirectory directory, @Nullable EtcdOptions etcd) {
         if (etcd != null) {
-            return EtcdStore.open(etcd, ETCD_PATIENCE, why -> LOG.warn("Waiting up to a minute for etcd: {}", why));
+            return EtcdStore.open(
+                    etcd, ETCD_TIMEOUT, reason -> LOG.warn("Waiting up to a minute for etcd: {}", reason));
         }
         if (directory == null || plan.inMemory()) {
             return MemoryStore.create();
         }
-        return plan.damaged()
+        return plan.salvage()
                 ? EmbeddedStore.openReadable(directory.store(), LOG::warn)
                 : EmbeddedStore.open(directory.store());
     }
 
     /** Opens the store asynchronously, in parallel with loading the certificates. */
-    private CompletableFuture<Store> opening(Supplier<Store> how) {
+    private CompletableFuture<Store> openAsync(Supplier<Store> opener) {
         CompletableFuture<Store> opening = CompletableFuture.supplyAsync(
-                how, task -> Thread.ofPlatform().name("open-store").start(task));
+                opener, task -> Thread.ofPlatform().name("open-store").start(task));
         open.push(() -> opening.handle((store, failed) -> Optional.ofNullable(store))
                 .join()
                 .ifPresent(Store::close));
         return opening;
     }
 
-    private <T extends AutoCloseable> T opened(T part) {
+    private <T extends AutoCloseable> T register(T part) {
         open.push(part);
         return part;
     }

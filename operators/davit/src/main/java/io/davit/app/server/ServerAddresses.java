@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bind the IP address to listen on
  * @param advertised the IP address that other machines use; empty for a loopback-only server
- * @param others additional names and addresses, such as a load balancer's
+ * @param alternativeNames additional names and addresses, such as a load balancer's
  * @param endpoint the URL that nodes use instead of the advertised address; null if there is none
  */
 public record ServerAddresses(
         String bind,
         String advertised,
-        List<String> others,
+        List<String> alternativeNames,
         @Nullable URI endpoint) {
 
     public ServerAddresses(String bind, String advertised) {
@@ -42,8 +42,8 @@ public record ServerAddresses(
     public static ServerAddresses of(String bind, @Nullable String advertised) {
         InetAddress listening = address("--bind-address", bind);
         if (advertised != null) {
-            InetAddress told = address("--advertise-address", advertised);
-            if (told.isAnyLocalAddress() || told.isLoopbackAddress()) {
+            InetAddress address = address("--advertise-address", advertised);
+            if (address.isAnyLocalAddress() || address.isLoopbackAddress()) {
                 throw new CommandException(
                         "--advertise-address must be an address that other machines can use, not " + advertised);
             }
@@ -76,7 +76,8 @@ public record ServerAddresses(
                 return new ServerAddresses(
                         bind,
                         advertised,
-                        Stream.concat(others.stream(), Stream.of(url.getHost())).toList(),
+                        Stream.concat(alternativeNames.stream(), Stream.of(url.getHost()))
+                                .toList(),
                         url);
             }
         } catch (URISyntaxException e) {
@@ -87,12 +88,12 @@ public record ServerAddresses(
                         + hostAndPort + "\"");
     }
 
-    /** @param own the URL of this server */
-    URI urlForNodes(URI own) {
+    /** @param ownUrl the URL of this server */
+    URI urlForNodes(URI ownUrl) {
         if (endpoint == null) {
-            return own;
+            return ownUrl;
         }
-        return endpoint.getPort() < 0 ? URI.create(endpoint + ":" + own.getPort()) : endpoint;
+        return endpoint.getPort() < 0 ? URI.create(endpoint + ":" + ownUrl.getPort()) : endpoint;
     }
 
     /** Returns whether only local clients can connect directly. Others may still connect through a proxy. */
@@ -102,7 +103,7 @@ public record ServerAddresses(
 
     /** Returns the subject alternative names for the serving certificate. */
     HostNames hosts() {
-        return HostNames.of(Stream.concat(Stream.of(bind, advertised), others.stream())
+        return HostNames.of(Stream.concat(Stream.of(bind, advertised), alternativeNames.stream())
                 .filter(each -> !each.isEmpty())
                 .toList());
     }

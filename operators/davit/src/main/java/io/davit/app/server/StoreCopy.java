@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class StoreCopy {
 
     private static final String OBJECTS = "/registry/";
-    private static final int PAGE = 500;
+    private static final int PAGE_SIZE = 500;
 
     private StoreCopy() {}
 
@@ -52,7 +52,7 @@ public final class StoreCopy {
             String after = null;
             Page page;
             do {
-                page = from.list(OBJECTS, after, PAGE, 0);
+                page = from.list(OBJECTS, after, PAGE_SIZE, 0);
                 List<Future<?>> writes = new ArrayList<>();
                 for (Entry entry : page.entries()) {
                     writes.add(writers.submit(() -> write(to, entry)));

@@ -74,7 +74,7 @@ public final class SnapshotCommand implements Runnable {
             Archive.read(snapshot, directory);
             Path ofEtcd = directory.resolve(EtcdStore.SNAPSHOT);
             if (Files.exists(ofEtcd)) {
-                say("Saved a snapshot of the etcd behind " + clientConfig.server() + " as " + ofEtcd
+                print("Saved a snapshot of the etcd behind " + clientConfig.server() + " as " + ofEtcd
                         + ": restore it with etcdutl snapshot restore");
                 saved = true;
                 return;
@@ -83,7 +83,7 @@ public final class SnapshotCommand implements Runnable {
                 throw new CommandException(
                         clientConfig.server() + " keeps its objects in memory only: there is nothing to save");
             }
-            say("Saved revision " + revision(directory) + " of " + clientConfig.server() + " into " + directory);
+            print("Saved revision " + revision(directory) + " of " + clientConfig.server() + " into " + directory);
             saved = true;
         } catch (IOException e) {
             throw new CommandException("the snapshot download is incomplete: " + e.getMessage() + ": try again", e);
@@ -107,9 +107,9 @@ public final class SnapshotCommand implements Runnable {
         Logging.verbosity(0);
         try (DataDirectory directory = DataDirectory.open(data == null ? DefaultPaths.DATA : data, "--data")) {
             EmbeddedStore.Restored restored = EmbeddedStore.restore(snapshot, directory.store());
-            say("Restored revision " + restored.revision() + " from " + snapshot);
+            print("Restored revision " + restored.revision() + " from " + snapshot);
             if (restored.replaced() != null) {
-                say("The previous store was moved to " + restored.replaced());
+                print("The previous store was moved to " + restored.replaced());
             }
         }
     }
@@ -131,7 +131,7 @@ public final class SnapshotCommand implements Runnable {
         }
     }
 
-    private void say(String line) {
+    private void print(String line) {
         spec.commandLine().getOut().println(line);
         spec.commandLine().getOut().flush();
     }

@@ -59,14 +59,14 @@ final class SnapshotDiffCommand implements Runnable {
         try (Snapshot before = Snapshot.open(old);
                 Snapshot after = Snapshot.open(now)) {
             if (resource != null && name != null) {
-                StoredObjects objects = StoredObjects.named(after, now, name, 0);
-                new SnapshotDifferences(StoredObjects.named(before, old, name, 0), objects, lines, out::println)
-                        .tellFields(objects.name(resource, namespace == null ? "default" : namespace, name));
+                StoredObjects objects = StoredObjects.loadByName(after, now, name, 0);
+                new SnapshotDifferences(StoredObjects.loadByName(before, old, name, 0), objects, lines, out::println)
+                        .printFields(objects.name(resource, namespace == null ? "default" : namespace, name));
             } else {
                 StoredObjects objects = StoredObjects.all(after, now, 0);
-                GroupResource wanted = resource == null ? null : objects.resource(resource);
+                GroupResource desired = resource == null ? null : objects.resource(resource);
                 new SnapshotDifferences(StoredObjects.all(before, old, 0), objects, lines, out::println)
-                        .tell(each -> (wanted == null || wanted.equals(each.resource()))
+                        .print(each -> (desired == null || desired.equals(each.resource()))
                                 && (namespace == null || namespace.equals(each.namespace())));
             }
         }

@@ -57,11 +57,11 @@ final class SnapshotGetCommand implements Runnable {
         Logging.verbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         try (Snapshot snapshot = Snapshot.open(file)) {
-            StoredObjects objects = StoredObjects.named(snapshot, file, name, at);
-            ObjectName wanted = objects.name(resource, namespace, name);
-            out.print(Yaml.of(ExportedObject.of(wanted, objects.read(wanted), !showSecrets)));
+            StoredObjects objects = StoredObjects.loadByName(snapshot, file, name, at);
+            ObjectName desired = objects.name(resource, namespace, name);
+            out.print(Yaml.of(ExportedObject.of(desired, objects.read(desired), !showSecrets)));
             out.flush();
-            if (wanted.isSecret() && !showSecrets) {
+            if (desired.isSecret() && !showSecrets) {
                 spec.commandLine().getErr().println("The values are hidden: --show-secrets prints them.");
                 spec.commandLine().getErr().flush();
             }

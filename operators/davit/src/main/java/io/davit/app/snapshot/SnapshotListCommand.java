@@ -63,20 +63,20 @@ final class SnapshotListCommand implements Runnable {
         try (Snapshot snapshot = Snapshot.open(file)) {
             StoredObjects objects = StoredObjects.all(snapshot, file, at);
             List<List<String>> rows = resource == null ? counts(objects) : objects(objects, objects.resource(resource));
-            TextTable.aligned(rows).lines().forEach(line -> out.println(lines.printable(line)));
+            TextTable.format(rows).lines().forEach(line -> out.println(lines.printable(line)));
         }
         out.flush();
     }
 
-    private boolean isWanted(ObjectName name) {
+    private boolean matchesFilter(ObjectName name) {
         return namespace == null || namespace.equals(name.namespace());
     }
 
-    private List<List<String>> objects(StoredObjects objects, GroupResource wanted) {
+    private List<List<String>> objects(StoredObjects objects, GroupResource desired) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("NAMESPACE", "NAME", "REVISION", "SIZE"));
         objects.all().forEach((name, value) -> {
-            if (name.resource().equals(wanted) && isWanted(name)) {
+            if (name.resource().equals(desired) && matchesFilter(name)) {
                 rows.add(List.of(
                         name.namespace(), name.name(), Long.toString(value.revision()), TextTable.size(value.size())));
             }
@@ -88,12 +88,12 @@ final class SnapshotListCommand implements Runnable {
     private List<List<String>> counts(StoredObjects objects) {
         Map<String, Count> counts = new HashMap<>();
         objects.all().forEach((name, value) -> {
-            if (isWanted(name)) {
+            if (matchesFilter(name)) {
                 counts.merge(name.resource().toString(), Count.of(value), Count::plus);
             }
         });
         if (namespace == null) {
-            objects.others().forEach(value -> counts.merge("(no objects)", Count.of(value), Count::plus));
+            objects.otherValues().forEach(value -> counts.merge("(no objects)", Count.of(value), Count::plus));
         }
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("RESOURCE", "OBJECTS", "SIZE"));

@@ -69,7 +69,7 @@ public final class StoreCommand implements Runnable {
         }
     }
 
-    private static boolean isUrl(String place) {
-        return place.startsWith("http://") || place.startsWith("https://");
+    private static boolean isUrl(String location) {
+        return location.startsWith("http://") || location.startsWith("https://");
     }
 }

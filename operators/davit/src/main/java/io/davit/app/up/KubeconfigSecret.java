@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class KubeconfigSecret {
 
     private static final Duration PERIOD = Duration.ofMinutes(1);
-    private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
     @Option(
             names = "--kubeconfig-secret",
@@ -49,18 +49,18 @@ public final class KubeconfigSecret {
     }
 
     /** Writes the Secret now, and again whenever the file changes. */
-    void follow(Path kubeconfig) {
+    void startSync(Path kubeconfig) {
         if (name != null && server != null) {
             String secret = name;
             URI reached = server;
-            Thread.ofVirtual().name("kubeconfig-secret").start(() -> keep(secret, () -> text(kubeconfig, reached)));
+            Thread.ofVirtual().name("kubeconfig-secret").start(() -> syncLoop(secret, () -> text(kubeconfig, reached)));
         }
     }
 
-    private static void keep(String name, Supplier<String> kubeconfig) {
+    private static void syncLoop(String name, Supplier<String> kubeconfig) {
         String written = "";
         while (true) {
-            Duration pause = PERIOD;
+            Duration delay = PERIOD;
             try {
                 String text = kubeconfig.get();
                 if (!text.equals(written)) {
@@ -70,10 +70,10 @@ public final class KubeconfigSecret {
             } catch (RuntimeException e) {
                 LoggerFactory.getLogger(KubeconfigSecret.class)
                         .warn("cannot write Secret {}, retrying: {}", name, CommandException.describe(e));
-                pause = AFTER_FAILURE;
+                delay = RETRY_DELAY;
             }
             try {
-                Thread.sleep(pause);
+                Thread.sleep(delay);
             } catch (InterruptedException stopped) {
                 return;
             }
@@ -81,8 +81,9 @@ public final class KubeconfigSecret {
     }
 
     public static String text(Path kubeconfig, URI server) {
-        ClientConfig own = ClientConfig.read(kubeconfig);
-        return new Kubeconfig(server, own.authorities().getFirst(), Objects.requireNonNull(own.credential())).text();
+        ClientConfig config = ClientConfig.read(kubeconfig);
+        return new Kubeconfig(server, config.caCertificates().getFirst(), Objects.requireNonNull(config.credential()))
+                .text();
     }
 
     public static void write(ClientConfig host, String name, String kubeconfig) {
@@ -91,10 +92,10 @@ public final class KubeconfigSecret {
         secret.putObject("data")
                 .put("kubeconfig", Base64.getEncoder().encodeToString(kubeconfig.getBytes(StandardCharsets.UTF_8)));
         try (RawApiClient api = new RawApiClient(host)) {
-            RawApiClient.Answer answer =
+            RawApiClient.ApiResponse response =
                     api.apply("/api/v1/namespaces/" + host.namespace() + "/secrets/" + name, secret);
-            if (answer.code() >= 300) {
-                throw new CommandException(answer.message());
+            if (response.code() >= 300) {
+                throw new CommandException(response.message());
             }
         }
     }

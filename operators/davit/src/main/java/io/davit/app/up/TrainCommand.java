@@ -40,7 +40,7 @@ public final class TrainCommand implements Callable<Integer> {
     private static final String JSON = "application/json";
     private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
     private static final int ROUNDS = 200;
-    private static final long PATIENCE = 20_000_000_000L;
+    private static final long TIMEOUT = 20_000_000_000L;
 
     @Parameters(
             paramLabel = "DIR",
@@ -104,25 +104,25 @@ public final class TrainCommand implements Callable<Integer> {
     /** Waits for the Deployment's pod, so that every controller involved has run. */
     private static void awaitPod(KubernetesClient client) throws InterruptedException {
         String running = NAMESPACE + "/pods?fieldSelector=status.phase=Running";
-        long end = System.nanoTime() + PATIENCE;
+        long end = System.nanoTime() + TIMEOUT;
         while (!get(client, running, JSON).contains("simulated://") && System.nanoTime() < end) {
             Thread.sleep(100);
         }
     }
 
     private static String get(KubernetesClient client, String path, String accept) {
-        return answer(client, request(client, path).header("Accept", accept));
+        return responseTo(client, request(client, path).header("Accept", accept));
     }
 
     private static void send(KubernetesClient client, String method, String path, String body) {
-        answer(client, request(client, path).method(method, JSON, body));
+        responseTo(client, request(client, path).method(method, JSON, body));
     }
 
     private static HttpRequest.Builder request(KubernetesClient client, String path) {
         return client.getHttpClient().newHttpRequestBuilder().uri(client.getMasterUrl() + path.substring(1));
     }
 
-    private static String answer(KubernetesClient client, HttpRequest.Builder request) {
+    private static String responseTo(KubernetesClient client, HttpRequest.Builder request) {
         return client.getHttpClient()
                 .sendAsync(request.build(), String.class)
                 .join()
@@ -134,13 +134,12 @@ public final class TrainCommand implements Callable<Integer> {
      * into every server.
      */
     private static KubernetesClient client(RunningServer runningServer) {
-        String authority = Pem.certificates(
+        String caData = Pem.certificates(
                 List.of(runningServer.server().options().keyring().authority()));
         return new KubernetesClientBuilder()
                 .withConfig(new ConfigBuilder(Config.empty())
                         .withMasterUrl(runningServer.address().toString())
-                        .withCaCertData(
-                                Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)))
+                        .withCaCertData(Base64.getEncoder().encodeToString(caData.getBytes(StandardCharsets.US_ASCII)))
                         .withOauthToken(TOKEN)
                         .build())
                 .withKubernetesSerialization(new KubernetesJson().serialization())

@@ -63,7 +63,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class UpCommand implements Callable<Integer> {
 
-    private static final int OUT_OF_MEMORY = 3;
+    private static final int OUT_OF_MEMORY_EXIT_CODE = 3;
 
     @Option(
             names = "--data",
@@ -95,7 +95,7 @@ public final class UpCommand implements Callable<Integer> {
             names = "--keep-history",
             paramLabel = "TIME",
             description = "The minimum time to retain object history, such as 30m, 12h or 7d (default: 5m).")
-    private String keep = "5m";
+    private String keepHistory = "5m";
 
     @OptionGroup(Heading.STORAGE)
     @Option(
@@ -169,7 +169,7 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--open-damaged",
             description = "Opens a corrupt store at its last readable revision; later revisions are lost.")
-    private boolean damaged;
+    private boolean salvage;
 
     @Option(names = "-v", description = "Logs more to stderr; -vv logs everything.")
     private boolean[] verbosity = {};
@@ -199,23 +199,24 @@ public final class UpCommand implements Callable<Integer> {
         secret.check();
         Path directory = dataDirectory();
         SharedStoreSettings shared = sharing.read(inMemory ? null : directory, access.reach());
-        if (shared != null && damaged) {
+        if (shared != null && salvage) {
             throw new ParameterException(
                     spec.commandLine(), "--open-damaged only applies to a store in a data directory, not to etcd");
         }
         Duration events = DurationFlag.withDays(spec, "--event-ttl", eventTtl, Duration.ZERO);
-        UnaryOperator<DavitServerOptions> given = access.settings();
+        UnaryOperator<DavitServerOptions> customizer = access.settings();
         UnaryOperator<DavitServerOptions> settings =
-                options -> given.apply(runtime.isReal() ? options.withBootstrapTokens() : options);
+                options -> customizer.apply(runtime.isReal() ? options.withBootstrapTokens() : options);
         UnaryOperator<DavitServerOptions> pages = console.settings(access::issuers);
         UnaryOperator<DavitServerOptions> network = runtime.networkSettings();
         AuditOptions audited = audit.read();
-        List<Controller> real =
-                runtime.controllers(data != null ? data : DefaultPaths.DATA, access.reach(), port, !balancer.isOff());
+        List<Controller> real = runtime.controllers(
+                data != null ? data : DefaultPaths.DATA, access.reach(), port, !balancer.isDisabled());
         List<Node> simulated = runtime.isReal() ? List.of() : nodes.read();
         List<Controller> outside = simulated.isEmpty() ? real : balancer.controllers();
         Optional<ClusterDns> dns = names.open();
-        List<Controller> running = new ArrayList<>(ControllerNames.withNodes(chosen(), simulated, scaling.read()));
+        List<Controller> running =
+                new ArrayList<>(ControllerNames.withNodes(selectedControllers(), simulated, scaling.read()));
         running.addAll(outside);
         dns.ifPresent(running::add);
         TracingSettings traced = tracing.read();
@@ -226,13 +227,13 @@ public final class UpCommand implements Callable<Integer> {
                 inMemory,
                 port,
                 kubeconfig,
-                DurationFlag.withDays(spec, "--keep-history", keep, Duration.ofSeconds(1)),
+                DurationFlag.withDays(spec, "--keep-history", keepHistory, Duration.ofSeconds(1)),
                 running,
-                backups.home(directory),
-                damaged,
+                backups.defaultLocation(directory),
+                salvage,
                 access.reach(),
                 options -> network.apply(
-                        pages.apply(plugins.apply(encrypted(settings.apply(limits.apply(options.withServiceAccounts()
+                        pages.apply(plugins.apply(encrypt(settings.apply(limits.apply(options.withServiceAccounts()
                                 .withEventTtl(events)
                                 .withAudit(audited)
                                 .withTracing(traced))))))),
@@ -255,7 +256,7 @@ public final class UpCommand implements Callable<Integer> {
                 .addShutdownHook(new Thread(() -> stop(stopNode.getNow(() -> {}), runningServer, stopped), "stop"));
         PrintWriter out = spec.commandLine().getOut();
         Optional<String> consoleLine = console.serve(runningServer.server(), runningServer.address(), schedulers);
-        secret.follow(runningServer.kubeconfig());
+        secret.startSync(runningServer.kubeconfig());
         new GcOverheadMonitor(this::endWithoutMemory).watch();
         out.println(readyLine(runningServer.address(), runningServer.awaitReady()));
         out.println(Kubeconfig.export(runningServer.kubeconfig()));
@@ -265,15 +266,15 @@ public final class UpCommand implements Callable<Integer> {
                         out.println("DNS is at 127.0.0.1:" + each.address().getPort()));
         out.flush();
         if (directory != null) {
-            sharing.tellHowToJoin(out, directory, runningServer.kubeconfig());
+            sharing.printJoinCommand(out, directory, runningServer.kubeconfig());
         }
         AtomicInteger code = new AtomicInteger(ExitCode.OK);
         Consumer<RuntimeException> fail = cause -> {
-            complain(CommandException.describe(cause));
+            printError(CommandException.describe(cause));
             code.set(ExitCode.SOFTWARE);
             stopped.countDown();
         };
-        runningServer.whenLost(fail::accept);
+        runningServer.onStoreFailure(fail::accept);
         stopNode.complete(runtime.startNode(runningServer, out, fail));
         stopped.await();
         return code.get();
@@ -286,13 +287,13 @@ public final class UpCommand implements Callable<Integer> {
                         .formatted(address, String.join(", ", missing));
     }
 
-    private DavitServerOptions encrypted(DavitServerOptions options) {
+    private DavitServerOptions encrypt(DavitServerOptions options) {
         return encryption == null ? options : options.withEncryption(encryption);
     }
 
-    private List<Controller> chosen() {
-        List<Controller> chosen = eviction.in(ControllerNames.choose(controllers));
-        return schedulers == null ? chosen : ControllerNames.withSchedulers(chosen, SchedulerFile.read(schedulers));
+    private List<Controller> selectedControllers() {
+        List<Controller> selected = eviction.in(ControllerNames.choose(controllers));
+        return schedulers == null ? selected : ControllerNames.withSchedulers(selected, SchedulerFile.read(schedulers));
     }
 
     /**
@@ -300,17 +301,17 @@ public final class UpCommand implements Callable<Integer> {
      * side by side.
      */
     private @Nullable Path dataDirectory() {
-        boolean needed = !inMemory || data != null || kubeconfig == null;
-        return !needed ? null : data != null ? data : DefaultPaths.DATA;
+        boolean required = !inMemory || data != null || kubeconfig == null;
+        return !required ? null : data != null ? data : DefaultPaths.DATA;
     }
 
     /* As the JVM itself ends where it finds no memory at all. */
     private void endWithoutMemory(String reason) {
-        complain("out of memory: " + reason + "; restart with a larger heap");
-        Runtime.getRuntime().halt(OUT_OF_MEMORY);
+        printError("out of memory: " + reason + "; restart with a larger heap");
+        Runtime.getRuntime().halt(OUT_OF_MEMORY_EXIT_CODE);
     }
 
-    private void complain(String problem) {
+    private void printError(String problem) {
         PrintWriter err = spec.commandLine().getErr();
         err.println("davit up: " + problem);
         err.flush();
@@ -321,7 +322,7 @@ public final class UpCommand implements Callable<Integer> {
             stopNode.run();
             runningServer.close();
         } catch (RuntimeException e) {
-            complain(CommandException.describe(e));
+            printError(CommandException.describe(e));
         } finally {
             stopped.countDown();
         }

@@ -59,7 +59,7 @@ class AuditCommandTest {
     }
 
     @Test
-    void findsEveryBrokenPointThatObjectsShowAndAsksAboutTheRest() {
+    void reportsFailedChecksAndListsManualOnes() {
         Run run = audit(broken.kubeconfig(), "-o", "json");
 
         assertThat(run.code()).as(run.err()).isEqualTo(1);
@@ -83,7 +83,7 @@ class AuditCommandTest {
     }
 
     @Test
-    void namesTheObjectsAndTheCommandsThatHelp() throws IOException {
+    void reportsAffectedObjectsAndRemedies() throws IOException {
         String report = audit(broken.kubeconfig(), "--all").out();
         Path actual = Files.writeString(Path.of("target/broken.txt"), report.substring(report.indexOf("Availability")));
 
@@ -133,9 +133,9 @@ class AuditCommandTest {
     }
 
     @Test
-    void whatTheUserMayNotReadIsUnknown() {
+    void forbiddenResourcesYieldUnknown() {
         Path kubeconfig = temp.resolve("jane");
-        Run made = run(
+        Run created = run(
                 "kubeconfig",
                 "--user",
                 "jane",
@@ -143,7 +143,7 @@ class AuditCommandTest {
                 temp.resolve("broken").toString(),
                 "-o",
                 kubeconfig.toString());
-        assertThat(made.code()).as(made.err()).isZero();
+        assertThat(created.code()).as(created.err()).isZero();
 
         Run run = audit(kubeconfig, "-o", "json");
 
@@ -156,7 +156,7 @@ class AuditCommandTest {
     }
 
     @Test
-    void leavesOutPointsAndNamespaces() {
+    void skipsExcludedChecksAndNamespaces() {
         Run run = audit(broken.kubeconfig(), "-o", "json", "--skip", "logs,cni", "--exclude-namespaces", "shop");
 
         assertThat(run.withStatus("skipped")).containsExactly("logs", "cni");
@@ -164,7 +164,7 @@ class AuditCommandTest {
     }
 
     @Test
-    void refusesAnUnknownPointAndAMissingKubeconfig() {
+    void rejectsAnUnknownCheckAndAMissingKubeconfig() {
         Run misspelt = audit(broken.kubeconfig(), "--skip", "log");
         Run missing = audit(temp.resolve("none"));
 
@@ -175,7 +175,7 @@ class AuditCommandTest {
     }
 
     @Test
-    void theGuideNamesEveryPoint() {
+    void theGuideListsEveryCheck() {
         assertThat(Path.of("../../src-docs/guide/production-readiness.md"))
                 .content()
                 .contains(ProductionAudit.points().stream()
@@ -206,8 +206,10 @@ class AuditCommandTest {
                     + (kind.endsWith("s") ? kind + "es" : kind.replaceAll("y$", "ie") + "s") + "/"
                     + object.at("/metadata/name").asString();
             for (String target : object.has("status") ? List.of(path, path + "/status") : List.of(path)) {
-                RawApiClient.Answer answer = api.apply(target, object);
-                assertThat(answer.code()).as("%s: %s", target, answer.message()).isIn(200, 201);
+                RawApiClient.ApiResponse response = api.apply(target, object);
+                assertThat(response.code())
+                        .as("%s: %s", target, response.message())
+                        .isIn(200, 201);
             }
         }
     }

@@ -38,7 +38,7 @@ class BackupCommandTest {
             spec: {sources: [{resources: [configmaps, secrets, roles.rbac.authorization.k8s.io]}]}
             """;
 
-    private StringWriter said = new StringWriter();
+    private StringWriter output = new StringWriter();
 
     @AutoClose
     private final FileSystem windows = Jimfs.newFileSystem(Configuration.windows());
@@ -47,7 +47,7 @@ class BackupCommandTest {
     Path temp;
 
     @Test
-    void backsUpAndReadsWhatItHasCopied() throws IOException {
+    void backsUpAndReadsTheBackup() throws IOException {
         DefaultLocation defaultLocation = new DefaultLocation(temp.resolve("backups"), temp.resolve("backup.key"));
         try (RunningServer runningServer = RunningServer.of(plan(defaultLocation));
                 KubernetesClient client = new KubernetesClientBuilder()
@@ -66,31 +66,31 @@ class BackupCommandTest {
             client.resource(map("before")).create();
 
             assertThat(run("now", "nightly", "--kubeconfig", kubeconfig)).isZero();
-            assertThat(said.toString())
+            assertThat(output.toString())
                     .contains("Using the cluster https://", "Started nightly-", "objects were restored unchanged");
             client.resource(map("after")).update();
             assertThat(run("now", "nightly", "--kubeconfig", kubeconfig)).isZero();
             assertThat(run("now", "weekly", "--kubeconfig", kubeconfig)).isEqualTo(1);
-            assertThat(said.toString()).contains("Backup \"weekly\" not found in namespace default");
+            assertThat(output.toString()).contains("Backup \"weekly\" not found in namespace default");
         }
         assertThat(read("list")).isZero();
-        assertThat(said.toString().lines())
+        assertThat(output.toString().lines())
                 .hasSize(3)
                 .last()
                 .asString()
                 .startsWith("default/nightly")
                 .endsWith("yes");
         assertThat(read("describe", "nightly")).isZero();
-        assertThat(said.toString()).containsPattern("configmaps +1\n");
+        assertThat(output.toString()).containsPattern("configmaps +1\n");
         assertThat(read("diff", "nightly")).isZero();
-        assertThat(said.toString()).contains("~ configmaps/default/greeting: data.text (after, was before)");
+        assertThat(output.toString()).contains("~ configmaps/default/greeting: data.text (after, was before)");
         assertThat(read("verify", "nightly")).isZero();
         String newest = newestRun();
         damageVerifications();
         assertThat(read("list")).isEqualTo(1);
-        assertThat(said.toString()).contains("not verified", "verifications/", "is damaged");
+        assertThat(output.toString()).contains("not verified", "verifications/", "is damaged");
         assertThat(read("verify", "nightly")).isEqualTo(1);
-        assertThat(said.toString()).contains("the newest run of default/nightly may be damaged", "verifications/");
+        assertThat(output.toString()).contains("the newest run of default/nightly may be damaged", "verifications/");
         assertThat(read("verify", "nightly", newest)).isZero();
         Path files = temp.resolve("files");
         assertThat(read("restore", "nightly", "--to", files.toString())).isZero();
@@ -99,10 +99,10 @@ class BackupCommandTest {
                 .contains("text: \"after\"")
                 .doesNotContain("resourceVersion");
         assertThat(read("describe", "weekly")).isEqualTo(1);
-        assertThat(said.toString()).contains("no runs of default/weekly found");
+        assertThat(output.toString()).contains("no runs of default/weekly found");
 
         assertThat(read("restore", "nightly", "--to", "C:\\My Export"))
-                .as(said::toString)
+                .as(output::toString)
                 .isZero();
 
         assertThat(windows.getPath(
@@ -123,7 +123,7 @@ class BackupCommandTest {
 
     private String newestRun() {
         assertThat(read("list")).isZero();
-        return said.toString().lines().skip(1).findFirst().orElseThrow().split(" +")[1];
+        return output.toString().lines().skip(1).findFirst().orElseThrow().split(" +")[1];
     }
 
     private void damageVerifications() throws IOException {
@@ -160,11 +160,11 @@ class BackupCommandTest {
     }
 
     private int run(String... words) {
-        said = new StringWriter();
+        output = new StringWriter();
         CommandLine davit = Davit.commandLine("backup")
                 .registerConverter(Path.class, path -> path.startsWith("C:") ? windows.getPath(path) : Path.of(path));
-        davit.setOut(new PrintWriter(said, true));
-        davit.setErr(new PrintWriter(said, true));
+        davit.setOut(new PrintWriter(output, true));
+        davit.setErr(new PrintWriter(output, true));
         List<String> arguments = new ArrayList<>(List.of("backup"));
         arguments.addAll(List.of(words));
         return davit.execute(arguments.toArray(String[]::new));

@@ -77,10 +77,10 @@ class BackupDeleteCommandTest {
         assertThat(repository.runs()).map(run -> run.id().name()).containsExactlyInAnyOrder("tuesday", "monday@east");
     }
 
-    private Run write(String cluster, String name, ObjectNode facts) {
+    private Run write(String cluster, String name, ObjectNode metadata) {
         try (RunWriter writer = repository.usedBy(_ -> new Origin(cluster, 0)).begin(new RunId("shop/nightly", name))) {
             writer.add("data", new byte[10]);
-            Run run = writer.commit(facts);
+            Run run = writer.commit(metadata);
             repository.add(run.id(), new Verification(run.completed(), true, 1, "intact"));
             return repository.run(run.id()).orElseThrow();
         }

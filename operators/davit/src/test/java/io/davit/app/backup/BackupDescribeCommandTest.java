@@ -26,12 +26,12 @@ class BackupDescribeCommandTest {
         byte[] key = KeyEncryptionKey.random();
         Path keyFile = Files.write(temp.resolve("key"), key);
         Path location = temp.resolve("location");
-        ObjectNode facts = Json.object();
-        facts.putArray("fileWarnings").add("logo.png changed");
+        ObjectNode metadata = Json.object();
+        metadata.putArray("fileWarnings").add("logo.png changed");
         try (Repository repository =
                         Repository.open(new FileBlobStore(location), KeyEncryptionKey.of(key), InstantSource.system());
                 RunWriter writer = repository.begin(new RunId("default/nightly", "monday"))) {
-            writer.commit(facts);
+            writer.commit(metadata);
         }
         StringWriter out = new StringWriter();
 

@@ -160,7 +160,7 @@ class PartialRestoreCommandTest {
             --dry-run --to TEMP/out                             | 2 | --to cannot be combined with --dry-run
             --patches TEMP/typo.yaml --kubeconfig TEMP/none     | 1 | patches[0]: unknown field "knid"
             """)
-    void explainsAMistakeAndWritesNothing(String options, int exitCode, String message) throws IOException {
+    void explainsAnErrorAndWritesNothing(String options, int exitCode, String message) throws IOException {
         Files.writeString(temp.resolve("typo.yaml"), "- {target: {knid: Pod}, patch: '{}'}");
 
         assertThat(restore(options)).as("%s", output).isEqualTo(exitCode);

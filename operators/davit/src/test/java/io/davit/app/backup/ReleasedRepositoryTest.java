@@ -51,7 +51,7 @@ class ReleasedRepositoryTest {
     private static final Path FIXTURE = Path.of("../backup-support/repository/src/test/resources/releases/1271ef77");
 
     private final List<String> requests = new CopyOnWriteArrayList<>();
-    private StringWriter said = new StringWriter();
+    private StringWriter output = new StringWriter();
 
     @TempDir
     Path temp;
@@ -63,12 +63,12 @@ class ReleasedRepositoryTest {
 
     @Test
     void verifiesAndRestoresObjectsAndVolumeData() {
-        assertThat(local("backup", "verify", "shop/nightly")).as("%s", said).isZero();
-        assertThat(said.toString()).contains("shop/nightly/nightly-1 passed verification: 6 objects");
+        assertThat(local("backup", "verify", "shop/nightly")).as("%s", output).isZero();
+        assertThat(output.toString()).contains("shop/nightly/nightly-1 passed verification: 6 objects");
 
         Path files = temp.resolve("files");
         assertThat(local("backup", "restore", "shop/nightly", "--to", files.toString()))
-                .as("%s", said)
+                .as("%s", output)
                 .isZero();
         assertThat(files.resolve("namespaces/shop/configmaps/settings.yaml"))
                 .content()
@@ -84,9 +84,9 @@ class ReleasedRepositoryTest {
     void restoresAnEtcdSnapshotWithItsChanges() throws IOException {
         Path data = temp.resolve("etcd");
         assertThat(local("etcd", "restore", "--data-dir", data.toString()))
-                .as("%s", said)
+                .as("%s", output)
                 .isZero();
-        assertThat(said.toString()).contains("Restored revision 5");
+        assertThat(output.toString()).contains("Restored revision 5");
         try (EtcdDatabase restored = EtcdDatabase.open(data.resolve("member/snap/db"))) {
             assertThat(restored.get("kept").orElseThrow().value())
                     .asString(UTF_8)
@@ -118,9 +118,9 @@ class ReleasedRepositoryTest {
                                 ca.toString(),
                                 "--key-file",
                                 temp.resolve("backup.key").toString()))
-                        .as("%s", said)
+                        .as("%s", output)
                         .isZero();
-                assertThat(said.toString()).contains(command.equals("etcd") ? "hourly-1" : "nightly-1");
+                assertThat(output.toString()).contains(command.equals("etcd") ? "hourly-1" : "nightly-1");
             }
         } finally {
             System.clearProperty("aws.configFile");
@@ -222,13 +222,13 @@ class ReleasedRepositoryTest {
             repository.addKey(KeyEncryptionKey.ofKms(socket));
             repository.removeOtherKeys(KeyEncryptionKey.ofKms(socket));
 
-            assertThat(run(list)).as("%s", said).isZero();
-            assertThat(said.toString()).contains("nightly-1");
+            assertThat(run(list)).as("%s", output).isZero();
+            assertThat(output.toString()).contains("nightly-1");
             assertThat(local("backup", "list")).isOne();
         }
         Files.deleteIfExists(socket);
         assertThat(run(list)).isOne();
-        assertThat(said.toString()).contains(socket.toString());
+        assertThat(output.toString()).contains(socket.toString());
     }
 
     @Test
@@ -236,20 +236,20 @@ class ReleasedRepositoryTest {
         Path next = Files.write(temp.resolve("next.key"), KeyEncryptionKey.random());
 
         assertThat(local("backup", "rotate-key", "--new-key-file", next.toString()))
-                .as("%s", said)
+                .as("%s", output)
                 .isZero();
 
         assertThat(local("backup", "list")).isOne();
         Files.write(temp.resolve("backup.key"), Files.readAllBytes(next));
         assertThat(local("backup", "list")).isZero();
-        assertThat(said.toString()).contains("nightly-1");
+        assertThat(output.toString()).contains("nightly-1");
     }
 
     @Test
     void rejectsTwoKindsOfKey() {
         assertThat(local("backup", "list", "--kms-endpoint", "unix://" + temp.resolve("kms.sock")))
                 .isOne();
-        assertThat(said.toString()).contains("omit --key-file");
+        assertThat(output.toString()).contains("omit --key-file");
     }
 
     private HttpsServer serve(Credential credential) throws IOException, GeneralSecurityException {
@@ -297,10 +297,10 @@ class ReleasedRepositoryTest {
     }
 
     private int run(List<String> words, String... more) {
-        said = new StringWriter();
+        output = new StringWriter();
         CommandLine davit = Davit.commandLine("backup");
-        davit.setOut(new PrintWriter(said, true));
-        davit.setErr(new PrintWriter(said, true));
+        davit.setOut(new PrintWriter(output, true));
+        davit.setErr(new PrintWriter(output, true));
         List<String> arguments = new ArrayList<>(words);
         arguments.addAll(List.of(more));
         return davit.execute(arguments.toArray(String[]::new));

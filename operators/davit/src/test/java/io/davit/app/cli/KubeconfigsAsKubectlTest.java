@@ -84,8 +84,8 @@ class KubeconfigsAsKubectlTest {
         keyring = Keyring.inMemory(HostNames.of(List.of("127.0.0.1", "api.example.test")), Clock.systemUTC());
         store = MemoryStore.create();
         server = DavitServer.start(DavitServerOptions.of(store, keyring)
-                .withAuthenticators(List.of(shown -> TOKENS.contains(shown.token())
-                        ? Identity.of(Caller.of(shown.token(), Keyring.ADMINISTRATORS))
+                .withAuthenticators(List.of(credentials -> TOKENS.contains(credentials.token())
+                        ? Identity.of(Caller.of(credentials.token(), Keyring.ADMINISTRATORS))
                         : null)));
         proxy = new TunnelProxy(server.url().getPort());
         closed = new Socket();

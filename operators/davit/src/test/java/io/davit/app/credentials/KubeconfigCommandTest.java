@@ -27,7 +27,7 @@ class KubeconfigCommandTest {
 
     private Path temp;
     private RunningServer runningServer;
-    private String said = "";
+    private String output = "";
 
     @BeforeAll
     void start(@TempDir Path directory) {
@@ -41,27 +41,27 @@ class KubeconfigCommandTest {
     }
 
     @Test
-    void letsSomebodyInForWhatHerRoleAllows() {
+    void issuesAKubeconfigLimitedToTheRole() {
         assertThat(run("--user", "jane", "--role", "cluster-admin", "--namespace", "default"))
-                .as(said)
+                .as(output)
                 .isZero();
 
-        assertThat(said).contains("jane is bound to ClusterRole \"cluster-admin\" in namespace \"default\"");
-        assertThat(said).contains("export KUBECONFIG=" + file());
+        assertThat(output).contains("jane is bound to ClusterRole \"cluster-admin\" in namespace \"default\"");
+        assertThat(output).contains("export KUBECONFIG=" + file());
         try (RawApiClient asJane = new RawApiClient(ClientConfig.read(file()))) {
             assertThat(asJane.get(PODS.formatted("default")).code()).isEqualTo(200);
             assertThat(asJane.get(PODS.formatted("kube-system")).message())
                     .startsWith("pods is forbidden: User \"jane\"");
         }
         assertThat(run("--user", "jane", "--role", "cluster-admin", "--namespace", "default"))
-                .as("again: " + said)
+                .as("again: " + output)
                 .isZero();
     }
 
     @Test
-    void groupsCountWithoutARole() {
+    void groupsApplyWithoutARole() {
         assertThat(run("--user", "root", "--group", "system:masters", "--group", "ops"))
-                .as(said)
+                .as(output)
                 .isZero();
 
         try (RawApiClient asRoot = new RawApiClient(ClientConfig.read(file()))) {
@@ -70,43 +70,44 @@ class KubeconfigCommandTest {
     }
 
     @Test
-    void aRoleThatIsNotThereWritesNothing() {
+    void writesNothingForAMissingRole() {
         assertThat(run("--user", "eve", "--role", "edti")).isEqualTo(1);
-        assertThat(said).contains("ClusterRole \"edti\" not found on " + runningServer.address());
+        assertThat(output).contains("ClusterRole \"edti\" not found on " + runningServer.address());
         assertThat(run("--user", "eve", "--role", "edti", "-n", "default")).isEqualTo(1);
-        assertThat(said).contains("neither a ClusterRole \"edti\" nor a Role with that name in namespace \"default\"");
+        assertThat(output)
+                .contains("neither a ClusterRole \"edti\" nor a Role with that name in namespace \"default\"");
         assertThat(file()).doesNotExist();
     }
 
     @Test
-    void saysWhatIsMissing() throws IOException {
+    void reportsMissingInputs() throws IOException {
         Path nothing = temp.resolve("nothing");
         assertThat(davit("kubeconfig", "--user", "eve", "--data", nothing.toString()))
                 .isEqualTo(1);
-        assertThat(said)
+        assertThat(output)
                 .contains("there are no certificates in " + nothing.resolve("pki") + ": ./davit up generates them");
 
         Path other = temp.resolve("other");
         RunningServer.of(RunningServerTest.plan(other, 0, null)).close();
         Path its = other.resolve("kubeconfig");
         assertThat(run("--user", "eve", "--kubeconfig", its.toString())).isEqualTo(1);
-        assertThat(said).contains("belongs to a different server than");
+        assertThat(output).contains("belongs to a different server than");
         assertThat(davit("kubeconfig", "--user", "eve", "--role", "edit", "--data", other.toString()))
                 .isEqualTo(1);
-        assertThat(said).contains("cannot reach https://127.0.0.1:").contains("is it running?");
+        assertThat(output).contains("cannot reach https://127.0.0.1:").contains("is it running?");
         assertThat(Files.exists(file())).isFalse();
     }
 
     @Test
     void certificatesAreShownAndRenewed() {
         String data = temp.resolve("data").toString();
-        assertThat(davit("certs", "list", "--data", data)).as(said).isZero();
-        assertThat(said.lines().map(line -> line.split(" ")[0]))
+        assertThat(davit("certs", "list", "--data", data)).as(output).isZero();
+        assertThat(output.lines().map(line -> line.split(" ")[0]))
                 .containsExactly("NAME", "ca", "apiserver", "admin", "front-proxy-ca");
-        assertThat(said).contains("kubernetes-admin", "364 days");
+        assertThat(output).contains("kubernetes-admin", "364 days");
 
-        assertThat(davit("certs", "renew", "admin", "--data", data)).as(said).isZero();
-        assertThat(said).contains("kubernetes-admin").doesNotContain("kube-apiserver");
+        assertThat(davit("certs", "renew", "admin", "--data", data)).as(output).isZero();
+        assertThat(output).contains("kubernetes-admin").doesNotContain("kube-apiserver");
     }
 
     private Path file() {
@@ -132,7 +133,7 @@ class KubeconfigCommandTest {
         davit.setOut(new PrintWriter(out));
         davit.setErr(new PrintWriter(out));
         int code = davit.execute(line);
-        said = out.toString();
+        output = out.toString();
         return code;
     }
 }

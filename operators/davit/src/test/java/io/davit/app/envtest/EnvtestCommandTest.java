@@ -31,18 +31,18 @@ class EnvtestCommandTest {
     @TempDir
     Path temp;
 
-    private final StringWriter said = new StringWriter();
+    private final StringWriter output = new StringWriter();
 
     private int layOut(Path directory) {
         return Davit.commandLine("envtest")
-                .setOut(new PrintWriter(said))
-                .setErr(new PrintWriter(said))
+                .setOut(new PrintWriter(output))
+                .setErr(new PrintWriter(output))
                 .execute("envtest", directory.toString(), "--no-daemon");
     }
 
     @Test
     @Tag("e2e")
-    void oneDaemonServesADirectoryUntilItIsDismissed() throws Exception {
+    void oneDaemonServesADirectoryUntilStopped() throws Exception {
         ProcessHandle daemon = layOutWithDaemon();
         try {
             assertThat(layOutWithDaemon()).isEqualTo(daemon);
@@ -58,7 +58,7 @@ class EnvtestCommandTest {
     private ProcessHandle layOutWithDaemon() {
         StringWriter err = new StringWriter();
         assertThat(Davit.commandLine("envtest")
-                        .setOut(new PrintWriter(said))
+                        .setOut(new PrintWriter(output))
                         .setErr(new PrintWriter(err))
                         .execute("envtest", temp.toString()))
                 .isEqualTo(ExitCode.OK);
@@ -68,7 +68,7 @@ class EnvtestCommandTest {
     }
 
     @Test
-    void aWarmServerEndsWithoutTests() throws Exception {
+    void aWarmServerExitsWhenIdle() throws Exception {
         try (WarmServer server = EnvtestCommand.warmServer(temp)) {
             server.serve(Duration.ofMillis(100));
         }
@@ -77,7 +77,7 @@ class EnvtestCommandTest {
 
     @Test
     @Tag("e2e")
-    void fabric8StartsThemUnchangedAlsoAfterAWarmServerWasKilled() throws IOException {
+    void fabric8RunsTheBinariesEvenAfterAWarmServerIsKilled() throws IOException {
         Path directory = temp.resolve("it's here");
         assertThat(layOut(directory)).isEqualTo(ExitCode.OK);
         try (WarmServer _ = EnvtestCommand.warmServer(directory)) {
@@ -90,7 +90,7 @@ class EnvtestCommandTest {
 
     @Test
     @Tag("e2e")
-    void aWarmServerGivesEachTestAnEmptyApiServerAndNamesMistakes() throws Exception {
+    void aWarmServerGivesEachTestAnEmptyApiServerAndNamesErrors() throws Exception {
         assertThat(layOut(temp)).isEqualTo(ExitCode.OK);
         try (WarmServer server = EnvtestCommand.warmServer(temp)) {
             var _ = Executors.newVirtualThreadPerTaskExecutor().submit(() -> {
@@ -158,7 +158,7 @@ class EnvtestCommandTest {
             named = "davit.go",
             matches = "true",
             disabledReason = "-Ddavit.go runs it: the first build of its Go modules takes minutes")
-    void controllerRuntimeStartsThemUnchanged() throws Exception {
+    void controllerRuntimeRunsTheBinaries() throws Exception {
         assertThat(layOut(temp)).isEqualTo(ExitCode.OK);
         Path log = temp.resolve("go.log");
         ProcessBuilder go = new ProcessBuilder("go", "test", "-count=1", "-vet=off", "-v", ".")
@@ -174,14 +174,14 @@ class EnvtestCommandTest {
     }
 
     @Test
-    void replacesItsOwnProgramsAndNoOthers() throws IOException {
+    void replacesOnlyItsOwnBinaries() throws IOException {
         assertThat(layOut(temp)).isEqualTo(ExitCode.OK);
         assertThat(layOut(temp)).isEqualTo(ExitCode.OK);
         Files.writeString(temp.resolve("etcd"), "the real one");
 
         assertThat(layOut(temp)).isEqualTo(ExitCode.SOFTWARE);
 
-        assertThat(said.toString()).contains("etcd already exists and was not written by Davit");
+        assertThat(output.toString()).contains("etcd already exists and was not written by Davit");
         assertThat(temp.resolve("etcd")).hasContent("the real one");
     }
 }

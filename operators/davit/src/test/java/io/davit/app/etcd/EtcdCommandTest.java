@@ -47,7 +47,7 @@ class EtcdCommandTest {
     private static final Path RECORDED =
             Path.of("../../framework/storage/etcd-file/src/test/resources/io/davit/etcdfile/etcd-3.6.db.gz");
 
-    private final StringWriter said = new StringWriter();
+    private final StringWriter output = new StringWriter();
     private long revision;
 
     @AutoClose
@@ -75,15 +75,15 @@ class EtcdCommandTest {
                 RunWriter writer = repository.begin(id);
                 InputStream content = Files.newInputStream(file)) {
             writer.add("snapshot.db", content);
-            ObjectNode facts = Json.object();
-            facts.putObject("etcd").put("revision", revision);
-            writer.commit(facts);
+            ObjectNode metadata = Json.object();
+            metadata.putObject("etcd").put("revision", revision);
+            writer.commit(metadata);
             repository.add(id, new Verification(Instant.now(), true, 1, "restored"));
         }
     }
 
     private int run(String... arguments) {
-        said.getBuffer().setLength(0);
+        output.getBuffer().setLength(0);
         List<String> all = new ArrayList<>(List.of("etcd"));
         all.addAll(List.of(arguments));
         all.addAll(List.of(
@@ -93,15 +93,15 @@ class EtcdCommandTest {
                 temp.resolve("key").toString()));
         CommandLine command = Davit.commandLine("etcd")
                 .registerConverter(Path.class, path -> path.startsWith("C:") ? windows.getPath(path) : Path.of(path));
-        command.setOut(new PrintWriter(said));
-        command.setErr(new PrintWriter(said));
+        command.setOut(new PrintWriter(output));
+        command.setErr(new PrintWriter(output));
         return command.execute(all.toArray(String[]::new));
     }
 
     @Test
     void restoresOnWindows() {
         assertThat(run("restore", "--data-dir", "C:\\My Snapshots\\data"))
-                .as(said::toString)
+                .as(output::toString)
                 .isZero();
 
         assertThat(windows.getPath("C:\\My Snapshots\\data\\member\\snap\\db")).isNotEmptyFile();
@@ -110,20 +110,20 @@ class EtcdCommandTest {
     @Test
     void listsAndRestoresWithoutACluster() {
         assertThat(run("list")).isZero();
-        assertThat(said.toString().lines())
+        assertThat(output.toString().lines())
                 .last()
                 .asString()
                 .startsWith("shop/main")
                 .endsWith("yes");
 
         String data = temp.resolve("data").toString();
-        assertThat(run("restore", "--data-dir", data)).as(said.toString()).isZero();
-        assertThat(said.toString())
+        assertThat(run("restore", "--data-dir", data)).as(output.toString()).isZero();
+        assertThat(output.toString())
                 .contains("Restored revision " + revision + " from shop/main first into " + data)
                 .contains("continues from revision " + (revision + 1_000_000_000));
         assertThat(temp.resolve("data/member/snap/db")).isNotEmptyFile();
         assertThat(run("restore", "--data-dir", data)).isEqualTo(1);
-        assertThat(said.toString()).contains("already exists: stop etcd and move it aside");
+        assertThat(output.toString()).contains("already exists: stop etcd and move it aside");
     }
 
     /** Replaces the repository with one that release 1271ef77 wrote: a snapshot of revision 2, and changes up to 7. */
@@ -147,7 +147,7 @@ class EtcdCommandTest {
         useEarlierRelease();
         String data = temp.resolve("data").toString();
 
-        assertThat(run("restore", "--data-dir", data)).as(said.toString()).isZero();
+        assertThat(run("restore", "--data-dir", data)).as(output.toString()).isZero();
         try (EtcdDatabase restored = EtcdDatabase.open(temp.resolve("data/member/snap/db"))) {
             KeyValueHash original = new KeyValueHash(7, -1, 1750484124);
             assertThat(RevisionHash.of(restored, original).hash()).isEqualTo(original.hash());
@@ -171,20 +171,21 @@ class EtcdCommandTest {
         String data = temp.resolve("data").toString();
 
         assertThat(run("restore", "--data-dir", data)).isEqualTo(1);
-        assertThat(said.toString()).contains("are damaged", link.toString(), "The last intact revision is 6");
+        assertThat(output.toString()).contains("are damaged", link.toString(), "The last intact revision is 6");
         assertThat(temp.resolve("data")).doesNotExist();
         assertThat(run("list")).isZero();
-        assertThat(said.toString()).contains("Warning: shop/main first: the changes after revision 6 are damaged");
+        assertThat(output.toString()).contains("Warning: shop/main first: the changes after revision 6 are damaged");
         assertThat(run("restore", "--data-dir", data, "--to-revision", "6")).isZero();
-        assertThat(said.toString()).contains("Restored revision 6");
+        assertThat(output.toString()).contains("Restored revision 6");
     }
 
     @Test
     void restoresAtTheEarliestTimeThatItLists() {
         String data = temp.resolve("data").toString();
         assertThat(run("list")).isZero();
-        assertThat(said.toString()).containsPattern("UP TO +EARLIEST +LATEST");
-        Instant earliest = Instant.parse(said.toString().lines().toList().get(1).split(" +", -1)[5]);
+        assertThat(output.toString()).containsPattern("UP TO +EARLIEST +LATEST");
+        Instant earliest =
+                Instant.parse(output.toString().lines().toList().get(1).split(" +", -1)[5]);
 
         assertThat(run(
                         "restore",
@@ -193,14 +194,14 @@ class EtcdCommandTest {
                         "--to-time",
                         earliest.minusSeconds(1).toString()))
                 .isEqualTo(1);
-        assertThat(said.toString()).contains("no verified snapshot at or before");
+        assertThat(output.toString()).contains("no verified snapshot at or before");
         assertThat(run("restore", "--data-dir", data, "--to-time", "2026-03-01T12:00"))
                 .isEqualTo(2);
-        assertThat(said.toString()).contains("must be a time with its zone");
+        assertThat(output.toString()).contains("must be a time with its zone");
         assertThat(run("restore", "--data-dir", data, "--to-time", earliest.toString(), "--to-revision", "1"))
                 .isEqualTo(2);
         assertThat(run("restore", "--data-dir", data, "--to-time", earliest.toString()))
-                .as(said.toString())
+                .as(output.toString())
                 .isZero();
     }
 
@@ -215,20 +216,20 @@ class EtcdCommandTest {
                             .usedBy(_ -> new Origin(cluster, 1));
                     RunWriter writer = repository.begin(id)) {
                 writer.add("snapshot.db", Files.readAllBytes(temp.resolve("snapshot")));
-                ObjectNode facts = Json.object();
-                facts.putObject("etcd").put("revision", revision).put("history", id.name());
-                writer.commit(facts);
+                ObjectNode metadata = Json.object();
+                metadata.putObject("etcd").put("revision", revision).put("history", id.name());
+                writer.commit(metadata);
                 repository.add(id, new Verification(Instant.now(), true, 1, "restored"));
             }
         }
         String data = temp.resolve("data").toString();
 
         assertThat(run("restore", "--data-dir", data)).isOne();
-        assertThat(said.toString()).contains("of-production (cluster production", "of-rehearsal (cluster rehearsal");
+        assertThat(output.toString()).contains("of-production (cluster production", "of-rehearsal (cluster rehearsal");
         assertThat(run("list")).isZero();
-        assertThat(said.toString()).contains("CLUSTER").containsPattern("yes +production");
+        assertThat(output.toString()).contains("CLUSTER").containsPattern("yes +production");
         assertThat(run("restore", "shop/main", "of-production", "--data-dir", data))
-                .as("%s", said)
+                .as("%s", output)
                 .isZero();
 
         try (Repository production = Repository.open(
@@ -246,15 +247,15 @@ class EtcdCommandTest {
     }
 
     @Test
-    void tellsWhatDoesNotFit() {
+    void reportsInvalidArguments() {
         String data = temp.resolve("data").toString();
         assertThat(run("restore", "other", "--data-dir", data)).isEqualTo(1);
-        assertThat(said.toString()).contains("no snapshots of default/other found");
+        assertThat(output.toString()).contains("no snapshots of default/other found");
         assertThat(run("restore", "--data-dir", data, "--initial-cluster", "m1=10.0.0.1"))
                 .isEqualTo(1);
-        assertThat(said.toString()).contains("'m1=10.0.0.1' is not a valid member: use NAME=URL");
+        assertThat(output.toString()).contains("'m1=10.0.0.1' is not a valid member: use NAME=URL");
         assertThat(run("restore", "--data-dir", data, "--to-revision", "1")).isEqualTo(1);
-        assertThat(said.toString()).contains("shop/main has no verified snapshot at or before revision 1");
+        assertThat(output.toString()).contains("shop/main has no verified snapshot at or before revision 1");
         assertThat(run("restore", "--data-dir", data, "--bump-revision", "0")).isEqualTo(2);
         assertThat(temp.resolve("data")).doesNotExist();
     }

@@ -38,13 +38,13 @@ class ScheduledSnapshotTest {
             spec: {schedule: '0 3 * * *', retention: 2}
             """;
 
-    private final StringWriter said = new StringWriter();
+    private final StringWriter output = new StringWriter();
 
     @TempDir
     Path temp;
 
     @Test
-    void takesTheFirstAtOnceAndRestoresIt() throws IOException {
+    void takesTheFirstSnapshotImmediatelyAndRestoresIt() throws IOException {
         try (RunningServer runningServer = RunningServer.of(plan());
                 KubernetesClient client = new KubernetesClientBuilder()
                         .withConfig(Config.fromKubeconfig(Files.readString(runningServer.kubeconfig())))
@@ -74,12 +74,12 @@ class ScheduledSnapshotTest {
         }
         Path fresh = temp.resolve("fresh");
         assertThat(run("etcd", "restore", "--data-dir", fresh.toString(), "--to-revision", "1"))
-                .as(said.toString())
+                .as(output.toString())
                 .isNotZero();
         assertThat(run("etcd", "restore", "--data-dir", fresh.toString()))
-                .as(said.toString())
+                .as(output.toString())
                 .isZero();
-        assertThat(said.toString()).contains(" from default/store store-");
+        assertThat(output.toString()).contains(" from default/store store-");
         try (EmbeddedStore store = EmbeddedStore.open(fresh.resolve("store"))) {
             assertThat(store.get("/registry/configmaps/default/kept")).isPresent();
         }
@@ -105,8 +105,8 @@ class ScheduledSnapshotTest {
         all.addAll(List.of("--location", temp.resolve("backups/own").toString()));
         all.addAll(List.of("--key-file", temp.resolve("backup.key").toString()));
         CommandLine davit = Davit.commandLine();
-        davit.setOut(new PrintWriter(said, true));
-        davit.setErr(new PrintWriter(said, true));
+        davit.setOut(new PrintWriter(output, true));
+        davit.setErr(new PrintWriter(output, true));
         return davit.execute(all.toArray(String[]::new));
     }
 }

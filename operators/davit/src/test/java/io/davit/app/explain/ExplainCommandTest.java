@@ -20,13 +20,13 @@ import picocli.CommandLine;
 @Tag("e2e")
 class ExplainCommandTest {
 
-    private final StringWriter said = new StringWriter();
+    private final StringWriter output = new StringWriter();
 
     @TempDir
     Path temp;
 
     @Test
-    void explainsWhereAPodCouldGo() {
+    void explainsScheduling() {
         try (EmbeddedStore store = EmbeddedStore.open(temp.resolve("store"))) {
             put(store, "/registry/nodes/node1", """
                     {"apiVersion":"v1","kind":"Node","metadata":{"name":"node1"},"spec":{"unschedulable":true}}""");
@@ -38,12 +38,12 @@ class ExplainCommandTest {
             String kubeconfig = runningServer.kubeconfig().toString();
 
             assertThat(run("explain", "schedule", "web", "-n", "shop", "--kubeconfig", kubeconfig))
-                    .as(said.toString())
+                    .as(output.toString())
                     .isZero();
             assertThat(run("explain", "schedule", "web", "--kubeconfig", kubeconfig))
                     .isEqualTo(1);
         }
-        assertThat(said.toString())
+        assertThat(output.toString())
                 .contains("shop/web is not scheduled yet.", "It fits 0 of 1 nodes.", "node(s) were unschedulable")
                 .contains("davit explain schedule: pod \"web\" not found in namespace default");
         assertThat(run(
@@ -53,7 +53,7 @@ class ExplainCommandTest {
                         "--kubeconfig",
                         temp.resolve("kubeconfig").toString()))
                 .isEqualTo(1);
-        assertThat(said.toString()).contains("is it running? (./davit up)");
+        assertThat(output.toString()).contains("is it running? (./davit up)");
     }
 
     @Test
@@ -89,12 +89,12 @@ class ExplainCommandTest {
                             "ipvs",
                             "--kubeconfig",
                             kubeconfig))
-                    .as(said.toString())
+                    .as(output.toString())
                     .isZero();
             assertThat(run("explain", "connection", "web", "db:5432", "--kubeconfig", kubeconfig))
                     .isEqualTo(1);
         }
-        assertThat(said.toString())
+        assertThat(output.toString())
                 .contains(
                         "shop/web reaches db:5432.",
                         "db.shop.svc.cluster.local. resolves to 10.0.0.7",
@@ -104,12 +104,12 @@ class ExplainCommandTest {
     }
 
     @Test
-    void saysWhatIsWrongWithAFileOfSchedulers() throws Exception {
+    void reportsAnInvalidSchedulerConfiguration() throws Exception {
         Path file = Files.writeString(temp.resolve("schedulers.yaml"), "kind: Pod");
 
         assertThat(run("explain", "schedule", "web", "--scheduler-config", file.toString()))
                 .isEqualTo(1);
-        assertThat(said.toString())
+        assertThat(output.toString())
                 .contains("--scheduler-config " + file + ": the file must begin with apiVersion: kubescheduler");
     }
 
@@ -119,8 +119,8 @@ class ExplainCommandTest {
 
     private int run(String... arguments) {
         CommandLine davit = Davit.commandLine(arguments);
-        davit.setOut(new PrintWriter(said, true));
-        davit.setErr(new PrintWriter(said, true));
+        davit.setOut(new PrintWriter(output, true));
+        davit.setErr(new PrintWriter(output, true));
         return davit.execute(arguments);
     }
 }

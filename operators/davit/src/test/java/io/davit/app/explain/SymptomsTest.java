@@ -117,7 +117,7 @@ class SymptomsTest {
         List<Controller> controllers = new ArrayList<>(ControlPlane.controllers());
         controllers.addAll(ControlPlane.workloads());
         controllers.add(new Scheduler(Scheduler.DEFAULT));
-        controllers.add(KubeletController.withTokens(KubeletController.alike(2), new SimulatedRuntime()));
+        controllers.add(KubeletController.withTokens(KubeletController.defaultNodes(2), new SimulatedRuntime()));
         runningServer = RunningServer.of(new RunningServer.Plan(
                 null,
                 true,
@@ -152,19 +152,19 @@ class SymptomsTest {
     }
 
     /** Until the cluster has come that far, the answer is another. */
-    private static void explains(String question, String... expected) {
+    private static void explains(String request, String... expected) {
         Await.atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(100))
-                .untilAsserted(() -> assertThat(explain(question)).contains(expected));
+                .untilAsserted(() -> assertThat(explain(request)).contains(expected));
     }
 
-    private static String explain(String question) {
-        StringWriter said = new StringWriter();
+    private static String explain(String request) {
+        StringWriter output = new StringWriter();
         CommandLine davit = Davit.commandLine("explain");
-        davit.setOut(new PrintWriter(said, true));
-        davit.setErr(new PrintWriter(said, true));
-        davit.execute(("explain " + question + " --kubeconfig " + runningServer.kubeconfig()).split(" "));
-        return said.toString();
+        davit.setOut(new PrintWriter(output, true));
+        davit.setErr(new PrintWriter(output, true));
+        davit.execute(("explain " + request + " --kubeconfig " + runningServer.kubeconfig()).split(" "));
+        return output.toString();
     }
 
     private static List<String> events(String name) {
@@ -175,7 +175,7 @@ class SymptomsTest {
     }
 
     @Test
-    void aPodStaysPending() throws InterruptedException {
+    void explainsAPendingPod() throws InterruptedException {
         explains("pod large", "default/large: it has no node: 0/2 nodes are available:", "Insufficient cpu");
         explains("pod picky", "node(s) didn't match Pod's node affinity/selector", "PodScheduled=False");
         explains("pod unbound", "PVC unknown is not bound: there is no storage class none, only broken");
@@ -184,7 +184,7 @@ class SymptomsTest {
     }
 
     @Test
-    void aPodCrashesAgainAndAgain() throws InterruptedException {
+    void explainsACrashLoop() throws InterruptedException {
         explains(
                 "pod failing",
                 "default/failing: container app fails with exit code 3, with the message: no configuration",
@@ -202,7 +202,7 @@ class SymptomsTest {
     }
 
     @Test
-    void aServiceIsNotReached() throws InterruptedException {
+    void explainsAnUnreachableService() throws InterruptedException {
         explains(
                 "connection failing mislabelled:80",
                 "the selector of Service default/mislabelled, app=wbe, matches no pod; the closest is default/web with app=web");
@@ -211,21 +211,21 @@ class SymptomsTest {
     }
 
     @Test
-    void aNodeIsNotReady() throws InterruptedException {
-        setTrouble("\"network\"");
+    void explainsANotReadyNode() throws InterruptedException {
+        setFault("\"network\"");
         explains(
                 "node node2",
                 "node node2: it is not ready: container runtime network not ready",
                 "Ready=False",
                 "KubeletNotReady");
-        setTrouble("\"memory\"");
+        setFault("\"memory\"");
         explains("node node2", "it is under resource pressure: kubelet has insufficient memory available");
-        setTrouble("null");
+        setFault("null");
         explains("node node2", "node node2: nothing is wrong.");
     }
 
     /** A merge patch cannot conflict with the kubelet's status updates. */
-    private void setTrouble(String json) {
+    private void setFault(String json) {
         client.nodes()
                 .withName("node2")
                 .patch(
@@ -234,7 +234,7 @@ class SymptomsTest {
     }
 
     @Test
-    void aClaimStaysPending() throws InterruptedException {
+    void explainsAPendingPvc() throws InterruptedException {
         explains("claim unknown", "default/unknown: there is no storage class none, only broken", "ProvisioningFailed");
         explains(
                 "claim stuck",

@@ -31,13 +31,13 @@ import picocli.CommandLine;
 
 class HpaCommandTest {
 
-    private StringWriter said = new StringWriter();
+    private StringWriter output = new StringWriter();
 
     @TempDir
     Path temp;
 
     @Test
-    void explainsAnAutoscalerAndTriesChangesOfIt() throws IOException {
+    void explainsAnAutoscalerAndSimulatesChanges() throws IOException {
         try (EmbeddedStore store = EmbeddedStore.open(temp.resolve("store"))) {
             put(store, "/registry/namespaces/shop", """
                     {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop","uid":"0"}}""");
@@ -222,14 +222,14 @@ class HpaCommandTest {
     }
 
     private String run(String kubeconfig, String... words) {
-        said = new StringWriter();
+        output = new StringWriter();
         CommandLine davit = Davit.commandLine("hpa");
-        davit.setOut(new PrintWriter(said, true));
-        davit.setErr(new PrintWriter(said, true));
+        davit.setOut(new PrintWriter(output, true));
+        davit.setErr(new PrintWriter(output, true));
         List<String> arguments = new ArrayList<>(List.of("hpa"));
         arguments.addAll(List.of(words));
         arguments.addAll(List.of("--kubeconfig", kubeconfig));
         davit.execute(arguments.toArray(String[]::new));
-        return said.toString();
+        return output.toString();
     }
 }

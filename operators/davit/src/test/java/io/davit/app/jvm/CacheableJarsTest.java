@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CacheableJarsTest {
 
     @Test
-    void takesSignaturesAndDigestsOff(@TempDir Path directory) throws IOException {
+    void stripsSignaturesAndDigests(@TempDir Path directory) throws IOException {
         Path jar = directory.resolve("signed.jar");
         write(
                 jar,
@@ -53,7 +53,7 @@ class CacheableJarsTest {
 
     /** The JVM verifies such classes at each start, and the cache keeps none of them. */
     @Test
-    void givesOldClassesTheirStackMaps(@TempDir Path directory) throws Exception {
+    void addsStackMapsToOldClasses(@TempDir Path directory) throws Exception {
         Path jar = directory.resolve("old.jar");
         byte[] old = ClassFile.of(StackMapsOption.DROP_STACK_MAPS)
                 .build(

@@ -12,27 +12,27 @@ class GcOverheadMonitorTest {
     private final GcOverheadMonitor heap = new GcOverheadMonitor(ends::add);
 
     @Test
-    void endsWhenCleaningAFullHeapLeavesNoTimeForWork() {
+    void exitsWhenGcThrashesOnAFullHeap() {
         collections(100, 95, 100, 0.97);
         assertThat(ends).hasSize(1).first().asString().contains("for 10 s, garbage collection took 95 % of the time");
     }
 
     @Test
-    void goesOnWhileCleaningMakesRoom() {
+    void continuesWhileGcFreesMemory() {
         collections(100, 95, 100, 0.6);
         assertThat(ends).isEmpty();
     }
 
     @Test
-    void goesOnWhileThereIsTimeForWork() {
+    void continuesWhileGcOverheadIsLow() {
         collections(1000, 20, 100, 0.97);
         assertThat(ends).isEmpty();
     }
 
     @Test
-    void beginsAnewWhenThereWasRoomOnce() {
+    void resetsOnceMemoryIsFreed() {
         collections(90, 95, 100, 0.97);
-        heap.collected(9_000, 9_050, 0.5);
+        heap.onCollection(9_000, 9_050, 0.5);
         collections(90, 95, 100, 0.97);
         assertThat(ends).isEmpty();
     }
@@ -40,7 +40,7 @@ class GcOverheadMonitorTest {
     /** Collections that take {@code length} of each {@code period} milliseconds. */
     private void collections(int count, long length, long period, double used) {
         for (int i = 0; i <= count; i++) {
-            heap.collected(i * period, i * period + length, used);
+            heap.onCollection(i * period, i * period + length, used);
         }
     }
 }

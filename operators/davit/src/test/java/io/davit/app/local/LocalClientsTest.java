@@ -44,7 +44,7 @@ class LocalClientsTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
     /** Nothing listens here: a request that succeeds with this address has not used the network. */
-    private static final String NOWHERE = "https://127.0.0.1:1";
+    private static final String UNREACHABLE_URL = "https://127.0.0.1:1";
 
     private static final KubernetesJson JSON = new KubernetesJson();
 
@@ -67,11 +67,11 @@ class LocalClientsTest {
 
     @Test
     void writesAndReadsWithoutAConnection() {
-        try (KubernetesClient client = client(NOWHERE, "admin")) {
+        try (KubernetesClient client = client(UNREACHABLE_URL, "admin")) {
             client.resource(map("plain", "größe")).create();
             client.configMaps()
                     .withName("plain")
-                    .edit(found -> found.edit().addToData("b", "2").build());
+                    .edit(configMap -> configMap.edit().addToData("b", "2").build());
 
             assertThat(client.configMaps().withName("plain").get().getData()).isEqualTo(Map.of("a", "größe", "b", "2"));
             client.configMaps().withName("plain").delete();
@@ -80,8 +80,8 @@ class LocalClientsTest {
     }
 
     @Test
-    void readsAListOfManyPieces() {
-        try (KubernetesClient client = client(NOWHERE, "admin")) {
+    void readsAChunkedList() {
+        try (KubernetesClient client = client(UNREACHABLE_URL, "admin")) {
             String value = "x".repeat(200_000);
             for (int i = 0; i < 10; i++) {
                 client.resource(map("large-" + i, value)
@@ -100,16 +100,16 @@ class LocalClientsTest {
     }
 
     @Test
-    void isRefusedAsAnyOtherClient() {
-        assertThat(refusal("unknown", map("refused", ""))).isEqualTo(401);
-        assertThat(refusal("guest", map("refused", ""))).isEqualTo(403);
-        assertThat(refusal("admin", map("No Name", ""))).isEqualTo(422);
-        assertThat(refusal("admin", map("huge", "x".repeat(4 << 20)))).isEqualTo(413);
+    void isRejectedAsAnyOtherClient() {
+        assertThat(rejection("unknown", map("refused", ""))).isEqualTo(401);
+        assertThat(rejection("guest", map("refused", ""))).isEqualTo(403);
+        assertThat(rejection("admin", map("No Name", ""))).isEqualTo(422);
+        assertThat(rejection("admin", map("huge", "x".repeat(4 << 20)))).isEqualTo(413);
     }
 
     @Test
     void watchesUntilItIsClosed() throws IOException {
-        KubernetesClient client = client(NOWHERE, "admin");
+        KubernetesClient client = client(UNREACHABLE_URL, "admin");
         ApiClient api = new ApiClient(client, JSON, Duration.ofSeconds(30));
         String path = MAPS + "?fieldSelector=metadata.name%3Dwatched";
         String now = api.list(path, ConfigMap.class).revision();
@@ -145,8 +145,8 @@ class LocalClientsTest {
             client.resource(map("informed", "1")).create();
             var changed = client.configMaps()
                     .withName("informed")
-                    .informOnCondition(found ->
-                            found.stream().anyMatch(each -> each.getData().containsValue("2")));
+                    .informOnCondition(configMaps ->
+                            configMaps.stream().anyMatch(each -> each.getData().containsValue("2")));
 
             client.resource(map("informed", "2")).update();
 
@@ -155,9 +155,9 @@ class LocalClientsTest {
     }
 
     @Test
-    void usesTheNetworkForWhatTheServerPassesOn() {
+    void usesTheNetworkForProxiedRequests() {
         try (KubernetesClient connected = client(server.url().toString(), "admin");
-                KubernetesClient cutOff = client(NOWHERE, "admin")) {
+                KubernetesClient cutOff = client(UNREACHABLE_URL, "admin")) {
             String log = "/api/v1/namespaces/default/pods/none/log";
 
             assertThat(connected.raw(log)).as("not found").isNull();
@@ -166,11 +166,11 @@ class LocalClientsTest {
     }
 
     private static ConfigMap next(WatchStream<ConfigMap> events) throws IOException {
-        return ((WatchStream.Present<ConfigMap>) Objects.requireNonNull(events.next())).object();
+        return ((WatchStream.Upserted<ConfigMap>) Objects.requireNonNull(events.next())).object();
     }
 
     private static int openWatches() {
-        try (KubernetesClient client = client(NOWHERE, "admin")) {
+        try (KubernetesClient client = client(UNREACHABLE_URL, "admin")) {
             return (int) client.raw("/metrics")
                     .lines()
                     .filter(line -> line.startsWith("apiserver_longrunning_requests") && line.contains("configmaps"))
@@ -180,8 +180,8 @@ class LocalClientsTest {
         }
     }
 
-    private static int refusal(String token, ConfigMap map) {
-        try (KubernetesClient client = client(NOWHERE, token)) {
+    private static int rejection(String token, ConfigMap map) {
+        try (KubernetesClient client = client(UNREACHABLE_URL, token)) {
             client.resource(map).create();
             return 0;
         } catch (KubernetesClientException e) {

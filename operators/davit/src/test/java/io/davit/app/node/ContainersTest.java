@@ -154,7 +154,7 @@ class ContainersTest {
     }
 
     @Test
-    void aServiceAnswersByNameAndFromOutside() {
+    void aServiceIsReachableByNameAndExternally() {
         machine.kubectl("rollout status deployment/web" + WAIT);
         eventually(() -> assertThat(inClient("for i in $(seq 30); do wget -qO- web:8080/name; done | sort -u")
                         .lines())
@@ -180,10 +180,10 @@ class ContainersTest {
     void podsReachTheApiServerWithTheirToken() {
         // busybox has no usable TLS, so the machine's curl joins the pod's network.
         String address = inClient("echo $KUBERNETES_SERVICE_HOST");
-        String answer = machine.sh("""
+        String response = machine.sh("""
                 pid=$(pgrep -f '^sleep 1000000$'); account=/proc/$pid/root/var/run/secrets/kubernetes.io/serviceaccount
                 nsenter -t $pid -n curl -s --cacert $account/ca.crt -H "Authorization: Bearer $(cat $account/token)" https://%s/api/v1/secrets""".formatted(address)).ok();
-        assertThat(answer).contains("system:serviceaccount:default:default").contains("cannot list");
+        assertThat(response).contains("system:serviceaccount:default:default").contains("cannot list");
         assertThat(field("endpointslice/kubernetes", "{.endpoints[*].addresses[*]}"))
                 .isEqualTo("10.244.0.1");
     }
@@ -236,7 +236,7 @@ class ContainersTest {
     }
 
     @Test
-    void aHostPortAnswersOnTheNode() {
+    void aHostPortIsReachableOnTheNode() {
         eventually(() ->
                 assertThat(machine.sh("curl -s 192.168.77.1:8181").output()).contains("it works"));
     }
@@ -361,7 +361,7 @@ class ContainersTest {
                         .hasSize(2));
         inClient("touch /shared/stop");
         loop.entering().onExit().join();
-        assertThat(loop.said().lines().distinct())
+        assertThat(loop.output().lines().distinct())
                 .allMatch(line -> line.startsWith("web-"))
                 .hasSizeGreaterThan(2);
     }

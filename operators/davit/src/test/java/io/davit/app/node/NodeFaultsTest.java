@@ -36,7 +36,7 @@ class NodeFaultsTest {
     }
 
     @Test
-    void podsEndAsSpecifiedAndNothingIsLeftWhileAgentAndRuntimeAreKilled() throws Exception {
+    void podsConvergeWithoutLeaksWhileAgentAndRuntimeAreKilled() throws Exception {
         long seed = Long.getLong("davit.seed", System.nanoTime());
         Random random = new Random(seed);
         try (TestMachine machine = new TestMachine(folder, "one")) {

@@ -41,12 +41,12 @@ class NodeRenewalTest {
             Kubeconfig first = identity.join(token.access(runningServer.address()), now);
             Instant end = first.user().certificate().getNotAfter().toInstant();
 
-            assertThat(identity.renewed(first, now)).isEqualTo(first);
-            Kubeconfig second = identity.renewed(first, end.minusSeconds(3600));
+            assertThat(identity.renewIfDue(first, now)).isEqualTo(first);
+            Kubeconfig second = identity.renewIfDue(first, end.minusSeconds(3600));
 
             assertThat(second.user().owner()).isEqualTo("system:node:one");
             assertThat(second.user().key()).isNotEqualTo(first.user().key());
-            assertThat(identity.saved(now).orElseThrow().user().certificate())
+            assertThat(identity.load(now).orElseThrow().user().certificate())
                     .isEqualTo(second.user().certificate());
 
             NodeIdentity local = new NodeIdentity(temp.resolve("local"), "local");
@@ -54,7 +54,7 @@ class NodeRenewalTest {
                     ClientConfig.read(runningServer.kubeconfig()),
                     runningServer.server().options().keyring().signer(),
                     now);
-            assertThat(local.renewed(signed, end).user()).isNotEqualTo(signed.user());
+            assertThat(local.renewIfDue(signed, end).user()).isNotEqualTo(signed.user());
         }
     }
 }

@@ -101,9 +101,9 @@ public final class PodStarts {
         return time;
     }
 
-    private static void await(BlockingQueue<Pod> changes, Predicate<Pod> wanted) throws InterruptedException {
+    private static void await(BlockingQueue<Pod> changes, Predicate<Pod> desired) throws InterruptedException {
         Pod next = changes.take();
-        while (!wanted.test(next)) {
+        while (!desired.test(next)) {
             next = changes.take();
         }
     }

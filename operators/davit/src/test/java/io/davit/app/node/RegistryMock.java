@@ -24,13 +24,13 @@ public final class RegistryMock {
     /** @param arguments the directory of the images */
     public static void main(String[] arguments) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 5000), 0);
-        server.createContext("/v2/", exchange -> answer(exchange, Path.of(arguments[0])));
+        server.createContext("/v2/", exchange -> respond(exchange, Path.of(arguments[0])));
         server.start();
         System.out.println("listening");
     }
 
     /** For {@code /v2/OWNER/IMAGE/manifests/TAG} and {@code /v2/OWNER/IMAGE/blobs/DIGEST}. */
-    private static void answer(HttpExchange exchange, Path images) throws IOException {
+    private static void respond(HttpExchange exchange, Path images) throws IOException {
         try (exchange) {
             String[] path = exchange.getRequestURI().getPath().split("/");
             if (path[2].equals("private")

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 final class TestMachine implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String CLOSED_PORT = "http://127.0.0.1:9";
 
     private final Path directory;
@@ -49,7 +49,7 @@ final class TestMachine implements AutoCloseable {
     /** A process that keeps running in the machine. */
     record Daemon(Process entering, Path log) {
 
-        String said() {
+        String output() {
             return read(log);
         }
 
@@ -57,12 +57,12 @@ final class TestMachine implements AutoCloseable {
         String awaitLine(String text) {
             eventually(() -> {
                 boolean alive = entering.isAlive();
-                if (!said().contains(text) && !alive) {
-                    throw new IllegalStateException("it has ended:\n" + said());
+                if (!output().contains(text) && !alive) {
+                    throw new IllegalStateException("it has ended:\n" + output());
                 }
-                assertThat(said()).contains(text);
+                assertThat(output()).contains(text);
             });
-            return said().lines()
+            return output().lines()
                     .filter(line -> line.contains(text))
                     .findFirst()
                     .orElseThrow();
@@ -277,7 +277,7 @@ final class TestMachine implements AutoCloseable {
 
     /** Repeats assertions until they hold. */
     static void eventually(Runnable assertions) {
-        Await.atMost(PATIENCE).pollInterval(Duration.ofMillis(300)).untilAsserted(assertions::run);
+        Await.atMost(TIMEOUT).pollInterval(Duration.ofMillis(300)).untilAsserted(assertions::run);
     }
 
     static List<String> java(String... arguments) {
@@ -342,7 +342,7 @@ final class TestMachine implements AutoCloseable {
                 to.write(input);
             }
             int code = process.onExit()
-                    .orTimeout(PATIENCE.toSeconds() + 10, TimeUnit.SECONDS)
+                    .orTimeout(TIMEOUT.toSeconds() + 10, TimeUnit.SECONDS)
                     .join()
                     .exitValue();
             Result result = new Result(code, read(output));

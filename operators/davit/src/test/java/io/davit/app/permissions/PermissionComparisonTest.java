@@ -3,7 +3,7 @@ package io.davit.app.permissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.app.permissions.PermissionComparison.Form;
+import io.davit.app.permissions.PermissionComparison.Format;
 import io.davit.model.json.Json;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -72,11 +72,11 @@ class PermissionComparisonTest {
     }
 
     private String compare(Path... logs) {
-        return PermissionComparison.ofFiles(ACCOUNT, chart, List.of()).with(List.of(logs), Form.TEXT);
+        return PermissionComparison.ofFiles(ACCOUNT, chart, List.of()).with(List.of(logs), Format.TEXT);
     }
 
     @Test
-    void tellsWhatIsMissingAndWhatIsNotUsed() throws IOException {
+    void reportsMissingAndUnusedPermissions() throws IOException {
         Path log = write(
                 "audit.log",
                 String.join(
@@ -101,7 +101,7 @@ class PermissionComparisonTest {
     }
 
     @Test
-    void readsLogsAsPeopleHaveThem() throws IOException {
+    void readsCommonLogVariants() throws IOException {
         String list = event("list", "", "configmaps", 200, "allow");
         Path compressed = folder.resolve("audit-1.log.gz");
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(compressed))) {
@@ -121,7 +121,7 @@ class PermissionComparisonTest {
     }
 
     @Test
-    void readsWhatHelmWrites() throws IOException {
+    void readsHelmTemplateOutput() throws IOException {
         Path manifest = write("rendered.yaml", """
                 apiVersion: v1
                 kind: ServiceAccount
@@ -144,7 +144,7 @@ class PermissionComparisonTest {
         Path log = write("audit.log", event("get", "", "pods", 200, "allow"));
 
         JsonNode report = Json.parse(
-                PermissionComparison.ofFiles(ACCOUNT, manifest, List.of()).with(List.of(log), Form.JSON));
+                PermissionComparison.ofFiles(ACCOUNT, manifest, List.of()).with(List.of(log), Format.JSON));
         assertThat(report.path("missing")).isEmpty();
         assertThat(report.path("unused").path(0).path("resources").path(0).asString())
                 .isEqualTo("pods/log");
@@ -155,13 +155,13 @@ class PermissionComparisonTest {
     }
 
     @Test
-    void saysWhatIsWrong() throws IOException {
+    void reportsInvalidInput() throws IOException {
         Path log = write("audit.log", event("get", "", "pods", 200, "allow"));
 
         assertThatThrownBy(() -> PermissionComparison.ofFiles("web-pages", chart, List.of()))
                 .hasMessage("the service account must be NAMESPACE/NAME, such as shop/web-pages, not 'web-pages'");
         assertThatThrownBy(() -> PermissionComparison.ofFiles("shop/other", chart, List.of())
-                        .with(List.of(log), Form.TEXT))
+                        .with(List.of(log), Format.TEXT))
                 .hasMessage("none of the log's 1 events is a request by shop/other");
         assertThatThrownBy(() -> compare(write("empty.log", ""))).hasMessage("there are no audit events in the log");
         assertThatThrownBy(() -> compare(write("other.log", "GET / 200\n".repeat(10_000))))

@@ -22,7 +22,7 @@ class PolicyCommandTest {
             spec: {containers: [{name: web, image: "nginx:latest"}]}
             """;
 
-    private final StringWriter said = new StringWriter();
+    private final StringWriter output = new StringWriter();
 
     @TempDir
     private Path files;
@@ -31,37 +31,37 @@ class PolicyCommandTest {
     void checkNamesFileLineAndPolicy() throws IOException {
         write("web.yaml", "# ours\n" + POD);
         assertThat(run("check", "--policy", "image-tags", files.toString())).isEqualTo(1);
-        assertThat(said.toString()).isEqualTo("""
+        assertThat(output.toString()).isEqualTo("""
                 %s:2: Pod web: each image must have a tag other than latest: violated by container web with image nginx:latest (image-tags)
                 1 object, 1 refused
                 """.formatted(files.resolve("web.yaml")));
     }
 
     @Test
-    void reportsAreNamedInSmallLetters() throws IOException {
+    void reportFormatsHaveLowercaseNames() throws IOException {
         write("web.yaml", POD);
         assertThat(run("check", "--policy", "image-tags", "-o", "sarif", files.toString()))
                 .isEqualTo(1);
-        assertThat(said.toString()).contains("\"ruleId\" : \"image-tags\"");
+        assertThat(output.toString()).contains("\"ruleId\" : \"image-tags\"");
     }
 
     @Test
-    void whatCannotBeCheckedIsNotCalledRefused() throws IOException {
+    void uncheckedDocumentsAreNotReportedAsRejected() throws IOException {
         write("web.yaml", POD);
         write("other/notes.yaml", "a: b\n");
         assertThat(run("check", "--policy", files.resolve("other").toString(), files.toString()))
                 .isEqualTo(2);
-        assertThat(said.toString()).contains("contains no ValidatingAdmissionPolicy");
+        assertThat(output.toString()).contains("contains no ValidatingAdmissionPolicy");
         assertThat(run("check", "--policy", "image-registries", files.toString()))
                 .isEqualTo(2);
-        assertThat(said.toString()).contains("add the ConfigMap image-registries in namespace default");
+        assertThat(output.toString()).contains("add the ConfigMap image-registries in namespace default");
     }
 
     @Test
     void exitsWith2ForAnInvalidExceptionOrAnnotation() throws IOException {
         write("policy.yaml", "{apiVersion: davit.io/v1, kind: PolicyException, metadata: {name: a}, spec: {}}");
         assertThat(run("check", "-p", "none", files.toString())).isEqualTo(2);
-        assertThat(said.toString()).contains("policy.yaml", "spec.until");
+        assertThat(output.toString()).contains("policy.yaml", "spec.until");
 
         for (String annotation : List.of("davit.io/pod-templates", "davit.io/lookups")) {
             write("policy.yaml", """
@@ -74,7 +74,7 @@ class PolicyCommandTest {
                       validations: [{expression: "true"}]
                     """.formatted(annotation));
             assertThat(run("check", "-p", "none", files.toString())).isEqualTo(2);
-            assertThat(said.toString()).contains(annotation);
+            assertThat(output.toString()).contains(annotation);
         }
     }
 
@@ -83,7 +83,7 @@ class PolicyCommandTest {
         write("web.yaml", POD);
         write(".github/workflows/build.yml", "jobs: {}\n");
         assertThat(run("check", "-p", "none", files.toString())).isZero();
-        assertThat(said.toString()).endsWith("2 objects, none refused, 1 not checked\n");
+        assertThat(output.toString()).endsWith("2 objects, none refused, 1 not checked\n");
         assertThat(run("check", "-p", "none", "--strict", files.toString())).isEqualTo(1);
         assertThat(run("check", "-p", "none", "--strict", "--exclude", ".github", files.toString()))
                 .isZero();
@@ -93,29 +93,29 @@ class PolicyCommandTest {
     void exportedPoliciesAreUsedWithTheirOwnBinding() throws IOException {
         assertThat(run("export", "image-registries", "--param", "registries=ghcr.io/acme"))
                 .isZero();
-        write("policy.yaml", said.toString());
+        write("policy.yaml", output.toString());
         write("web.yaml", POD);
-        said.getBuffer().setLength(0);
+        output.getBuffer().setLength(0);
         assertThat(run("check", "--policy", "none", files.toString())).isZero();
-        assertThat(said.toString())
+        assertThat(output.toString())
                 .contains(
                         "warning: Pod web: each image must come from ghcr.io/acme: violated by container web with image nginx:latest (image-registries)");
     }
 
     @Test
-    void testTellsWhichExampleIsNotAsExpected() throws IOException {
+    void testReportsTheFailingExample() throws IOException {
         assertThat(run("export", "image-tags", "--action", "deny")).isZero();
-        write("tags/policy.yaml", said.toString());
+        write("tags/policy.yaml", output.toString());
         write("tags/good.yaml", POD);
-        said.getBuffer().setLength(0);
+        output.getBuffer().setLength(0);
         assertThat(run("test", files.toString())).isEqualTo(1);
-        assertThat(said.toString())
+        assertThat(output.toString())
                 .contains("FAIL good.yaml:1 Pod web should pass: each image must have a tag")
                 .endsWith("1 not as expected\n");
     }
 
     @Test
-    void exportTakesOwnFilesAndTurnsExceptionsIntoConditions() throws IOException {
+    void exportReadsCustomFilesAndConvertsExceptionsToConditions() throws IOException {
         write("own/exception.yaml", """
                 apiVersion: davit.io/v1
                 kind: PolicyException
@@ -124,7 +124,7 @@ class PolicyCommandTest {
                 """);
         write("own/bad.yaml", POD);
         assertThat(run("export", "image-tags", files.resolve("own").toString())).isZero();
-        assertThat(said.toString())
+        assertThat(output.toString())
                 .contains("name: exception.davit.io/legacy")
                 .doesNotContain("kind: Pod\n", "PolicyException");
 
@@ -135,7 +135,7 @@ class PolicyCommandTest {
                         files.resolve("own/bad.yaml").toString()))
                 .isZero();
         assertThat(run("export", "ingress-hosts")).isNotZero();
-        assertThat(said.toString()).contains("ingress-hosts is written in Java");
+        assertThat(output.toString()).contains("ingress-hosts is written in Java");
     }
 
     @Test
@@ -154,12 +154,12 @@ class PolicyCommandTest {
                     verifyImages: [{imageReferences: ["*"]}]
                 """);
         assertThat(run("import", files.toString())).isEqualTo(1);
-        assertThat(said.toString())
+        assertThat(output.toString())
                 .contains("kind: ValidatingPolicy", "name: pods-has-labels", "- Audit", "davit.io/pod-templates")
                 .contains("kyverno.yaml:1: ClusterPolicy pods, rule signed: not converted: verifyImages")
                 .endsWith("1 of 2 converted\n");
         assertThat(run("import", "--native", files.toString())).isEqualTo(1);
-        assertThat(said.toString()).contains("kind: ValidatingAdmissionPolicyBinding", "policyName: pods-has-labels");
+        assertThat(output.toString()).contains("kind: ValidatingAdmissionPolicyBinding", "policyName: pods-has-labels");
     }
 
     @Test
@@ -172,7 +172,7 @@ class PolicyCommandTest {
         write("audit.log", event + event + "{\"cut");
         String log = files.resolve("audit.log").toString();
         assertThat(run("replay", "-p", "image-tags", log)).isEqualTo(1);
-        assertThat(said.toString()).isEqualTo("""
+        assertThat(output.toString()).isEqualTo("""
                 image-tags would have denied 2 of 2 writes
                   2 x Pod shop/web-* by jane: each image must have a tag other than latest: violated by container web with image nginx
                 Lines that are not valid JSON: 1
@@ -182,7 +182,7 @@ class PolicyCommandTest {
 
     private int run(String... arguments) {
         CommandLine davit = Davit.commandLine("policy");
-        PrintWriter out = new PrintWriter(said, true);
+        PrintWriter out = new PrintWriter(output, true);
         davit.setOut(out).setErr(out);
         String[] all = new String[arguments.length + 1];
         all[0] = "policy";

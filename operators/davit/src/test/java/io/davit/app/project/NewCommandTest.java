@@ -61,7 +61,7 @@ class NewCommandTest {
     }
 
     @Test
-    void writesAProjectUnderItsOwnNames() throws IOException {
+    void generatesAProjectWithTheGivenNames() throws IOException {
         Path shop = temp.resolve("shop-pages");
 
         assertThat(run(shop.toString(), "--group", "shop.acme.org")).isEqualTo(ExitCode.OK);
@@ -93,7 +93,7 @@ class NewCommandTest {
     }
 
     @Test
-    void leavesADirectoryWithFilesAlone() throws IOException {
+    void rejectsANonEmptyDirectory() throws IOException {
         Files.createDirectory(temp.resolve(".git"));
         Files.writeString(temp.resolve("notes.txt"), "mine");
 
@@ -106,7 +106,7 @@ class NewCommandTest {
     }
 
     @Test
-    void aNewRepositoryOfGitIsEmptyEnough() throws IOException {
+    void acceptsAnEmptyGitRepository() throws IOException {
         Path project = Files.createDirectory(temp.resolve("pages"));
         Files.createDirectory(project.resolve(".git"));
 
@@ -114,7 +114,7 @@ class NewCommandTest {
     }
 
     @Test
-    void refusesNamesBeforeItWritesAnything() {
+    void rejectsNamesBeforeItWritesAnything() {
         Path project = temp.resolve("pages");
 
         assertThat(run(project.toString(), "--group", "nodots")).isEqualTo(ExitCode.USAGE);

@@ -10,13 +10,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ProjectNamesTest {
 
     @Test
-    void thePackageIsTheGroupBackwardsAndTheProject() {
+    void thePackageIsTheReversedGroupPlusTheProject() {
         assertThat(ProjectNames.of("web-pages", "my-shop.example.com", null))
                 .isEqualTo(new ProjectNames("web-pages", "my-shop.example.com", "com.example.myshop.webpages"));
     }
 
     @Test
-    void theMavenGroupIsThePackageAbove() {
+    void theMavenGroupIsTheParentPackage() {
         assertThat(ProjectNames.of("web-pages", "example.com", "org.acme.pages").groupId())
                 .isEqualTo("org.acme");
     }
@@ -32,7 +32,7 @@ class ProjectNamesTest {
         "x,          example.com,         x,             such as com.example.webpages",
         "x,          123.example,         ,              such as com.example.webpages"
     })
-    void namesThatCannotBeUsedAreToldWithWhatWould(String project, String group, String packageName, String remedy) {
+    void rejectsInvalidNamesWithASuggestion(String project, String group, String packageName, String remedy) {
         assertThatThrownBy(() -> ProjectNames.of(project, group, packageName))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(remedy);

@@ -9,48 +9,48 @@ import org.junit.jupiter.api.Test;
 
 class BackgroundStarterTest {
 
-    private final AtomicInteger tries = new AtomicInteger();
-    private final CountDownLatch begun = new CountDownLatch(1);
+    private final AtomicInteger attempts = new AtomicInteger();
+    private final CountDownLatch started = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final CountDownLatch failed = new CountDownLatch(1);
     private final BackgroundStarter late = new BackgroundStarter("parts");
 
     @Test
-    void triesAgainUntilThePartStarts() throws InterruptedException {
+    void retriesUntilTheComponentStarts() throws InterruptedException {
         late.start(
                 () -> {
-                    if (tries.incrementAndGet() < 3) {
+                    if (attempts.incrementAndGet() < 3) {
                         throw new IllegalStateException("too busy");
                     }
-                    begun.countDown();
+                    started.countDown();
                     return stopped::countDown;
                 },
                 failed::countDown);
-        await(begun);
+        await(started);
         late.close();
         await(stopped);
-        assertThat(tries).hasValue(3);
+        assertThat(attempts).hasValue(3);
         assertThat(failed.getCount()).isOne();
     }
 
     @Test
-    void saysWhenThePartNeverStarts() throws InterruptedException {
+    void reportsAComponentThatNeverStarts() throws InterruptedException {
         late.start(
                 () -> {
-                    tries.incrementAndGet();
+                    attempts.incrementAndGet();
                     throw new IllegalStateException("too busy");
                 },
                 failed::countDown);
         await(failed);
         late.close();
-        assertThat(tries).hasValue(10);
+        assertThat(attempts).hasValue(10);
     }
 
     @Test
-    void stopsAPartThatStartsAfterTheEnd() throws InterruptedException {
+    void stopsAComponentThatStartsAfterClose() throws InterruptedException {
         late.start(
                 () -> {
-                    begun.countDown();
+                    started.countDown();
                     try {
                         new CountDownLatch(1).await();
                     } catch (InterruptedException e) {
@@ -59,7 +59,7 @@ class BackgroundStarterTest {
                     return stopped::countDown;
                 },
                 failed::countDown);
-        await(begun);
+        await(started);
         late.close();
         await(stopped);
         assertThat(failed.getCount()).isOne();

@@ -35,7 +35,7 @@ public class RunningServerTest {
     }
 
     @Test
-    void aSecondOneOnTheSameDataIsRefused() {
+    void rejectsASecondServerOnTheSameData() {
         try (RunningServer first = RunningServer.of(inData())) {
             assertThat(first.address().getPort()).isPositive();
             assertThatThrownBy(() -> RunningServer.of(inData()))
@@ -46,7 +46,7 @@ public class RunningServerTest {
     }
 
     @Test
-    void aPortInUseIsOneLineAndReleasesTheData() {
+    void reportsAPortInUseAndReleasesTheDataDirectory() {
         try (RunningServer first = RunningServer.of(inMemory(0, "first"))) {
             int port = first.address().getPort();
             RunningServer.Plan second = plan(temp.resolve("data"), port, null);
@@ -61,7 +61,7 @@ public class RunningServerTest {
     }
 
     @Test
-    void inMemoryOnesRunSideBySideAndLeaveOnlyTheirKubeconfig() throws IOException {
+    void inMemoryServersCoexistAndLeaveOnlyTheirKubeconfig() throws IOException {
         try (RunningServer first = RunningServer.of(inMemory(0, "first"));
                 RunningServer second = RunningServer.of(inMemory(0, "second"))) {
             assertThat(first.address()).isNotEqualTo(second.address());
@@ -72,7 +72,7 @@ public class RunningServerTest {
     }
 
     @Test
-    void somebodyElsesKubeconfigStopsTheStart() throws IOException {
+    void aForeignKubeconfigFailsStartup() throws IOException {
         Path theirs = Files.writeString(temp.resolve("config"), "kind: Config\ncontexts:\n- name: production\n");
 
         assertThatThrownBy(() -> RunningServer.of(inMemory(0, "config")))
@@ -109,13 +109,13 @@ public class RunningServerTest {
                 null);
         try (RunningServer runningServer = RunningServer.of(plan)) {
             assertThat(runningServer.server().health().results())
-                    .filteredOn(result -> !result.well())
+                    .filteredOn(result -> !result.healthy())
                     .containsExactly(new Health.Result("poststarthook/start-controllers", "readyz", false));
 
             created.set(true);
 
             assertThat(runningServer.awaitReady()).isEmpty();
-            assertThat(runningServer.server().health().results()).allMatch(Health.Result::well);
+            assertThat(runningServer.server().health().results()).allMatch(Health.Result::healthy);
         }
     }
 

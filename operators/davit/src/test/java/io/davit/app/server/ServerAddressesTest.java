@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ServerAddressesTest {
 
     @Test
-    void theCertificateNamesWhatIsInFront() {
+    void theCertificateIncludesLoadBalancerNames() {
         ServerAddresses serverAddresses =
                 ServerAddresses.of("0.0.0.0", "192.0.2.8").behind(List.of("api.example.com", "192.0.2.9"));
         assertThat(serverAddresses.hosts().names()).contains("api.example.com");
@@ -19,13 +19,13 @@ class ServerAddressesTest {
     }
 
     @Test
-    void nobodyElseReachesALoopbackAddress() {
+    void doesNotAdvertiseALoopbackAddress() {
         assertThat(ServerAddresses.of("127.0.0.1", null)).isEqualTo(ServerAddresses.THIS_MACHINE);
         assertThat(ServerAddresses.of("::1", null).advertised()).isEmpty();
     }
 
     @Test
-    void othersUseTheAddressToListenOnUnlessTheyAreToldAnother() {
+    void theAdvertisedAddressDefaultsToTheBindAddress() {
         assertThat(ServerAddresses.of("192.0.2.7", null).advertised()).isEqualTo("192.0.2.7");
         assertThat(ServerAddresses.of("0.0.0.0", "192.0.2.8")).isEqualTo(new ServerAddresses("0.0.0.0", "192.0.2.8"));
         assertThat(ServerAddresses.of("0.0.0.0", "192.0.2.8").hosts().addresses())
@@ -36,7 +36,7 @@ class ServerAddressesTest {
     }
 
     @Test
-    void whatIsNoAddressIsNamed() {
+    void reportsAnInvalidAddress() {
         assertThatThrownBy(() -> ServerAddresses.of("localhost", null))
                 .hasMessage("--bind-address must be an IP address, not \"localhost\"; use 0.0.0.0 for all interfaces");
         assertThatThrownBy(() -> ServerAddresses.of("0.0.0.0", "127.0.0.1"))

@@ -28,7 +28,7 @@ class SnapshotCommandTest {
             "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"kept\"}}"
                     .getBytes(StandardCharsets.UTF_8);
 
-    private final StringWriter said = new StringWriter();
+    private final StringWriter output = new StringWriter();
 
     @TempDir
     Path temp;
@@ -41,21 +41,21 @@ class SnapshotCommandTest {
         try (RunningServer runningServer = RunningServer.of(plan(data, false))) {
             String kubeconfig = runningServer.kubeconfig().toString();
             assertThat(run("snapshot", "save", snapshot.toString(), "--kubeconfig", kubeconfig))
-                    .as(said.toString())
+                    .as(output.toString())
                     .isZero();
-            assertThat(said.toString()).startsWith("Saved revision ").contains(" into " + snapshot);
+            assertThat(output.toString()).startsWith("Saved revision ").contains(" into " + snapshot);
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(snapshot)))
                     .isEqualTo("rwx------");
             assertThat(run("snapshot", "save", snapshot.toString(), "--kubeconfig", kubeconfig))
                     .isEqualTo(1);
             assertThat(run("snapshot", "restore", snapshot.toString(), "--data", data.toString()))
                     .isEqualTo(1);
-            assertThat(said.toString())
+            assertThat(output.toString())
                     .contains("already exists: specify a new directory", "is in use by another Davit");
         }
         Path fresh = temp.resolve("fresh");
         assertThat(run("snapshot", "restore", snapshot.toString(), "--data", fresh.toString()))
-                .as(said.toString())
+                .as(output.toString())
                 .isZero();
         try (EmbeddedStore store = EmbeddedStore.open(fresh.resolve("store"))) {
             assertThat(store.get(KEY)).isPresent();
@@ -63,7 +63,7 @@ class SnapshotCommandTest {
     }
 
     @Test
-    void aServerWithoutADiskHasNothingToSave() {
+    void anInMemoryServerHasNothingToSave() {
         Path snapshot = temp.resolve("snapshot");
         try (RunningServer runningServer = RunningServer.of(plan(temp.resolve("data"), true))) {
             assertThat(run(
@@ -74,7 +74,7 @@ class SnapshotCommandTest {
                             runningServer.kubeconfig().toString()))
                     .isEqualTo(1);
         }
-        assertThat(said.toString()).contains("keeps its objects in memory only");
+        assertThat(output.toString()).contains("keeps its objects in memory only");
         assertThat(snapshot).doesNotExist();
     }
 
@@ -101,8 +101,8 @@ class SnapshotCommandTest {
 
     private int run(String... arguments) {
         CommandLine davit = Davit.commandLine(arguments);
-        davit.setOut(new PrintWriter(said, true));
-        davit.setErr(new PrintWriter(said, true));
+        davit.setOut(new PrintWriter(output, true));
+        davit.setErr(new PrintWriter(output, true));
         return davit.execute(arguments);
     }
 }

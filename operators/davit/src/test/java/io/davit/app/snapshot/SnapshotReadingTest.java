@@ -21,7 +21,7 @@ import picocli.CommandLine;
 /** {@code davit snapshot verify|list|get|diff}, on what {@code record.sh} recorded and on copies of Davit. */
 class SnapshotReadingTest {
 
-    private final StringWriter said = new StringWriter();
+    private final StringWriter output = new StringWriter();
 
     @TempDir
     Path temp;
@@ -29,7 +29,7 @@ class SnapshotReadingTest {
     @Test
     void countsTheObjectsOfEachResource() throws IOException {
         assertThat(run("list", recorded("before"))).isZero();
-        assertThat(said.toString().lines().map(line -> line.replaceAll(" {2,}", " ")))
+        assertThat(output.toString().lines().map(line -> line.replaceAll(" {2,}", " ")))
                 .startsWith("RESOURCE OBJECTS SIZE")
                 .contains("secrets 2 149 B", "(no objects) 1 9 B", "widgets.example.com 1 123 B")
                 .anyMatch(line -> line.startsWith("services 1 "))
@@ -40,7 +40,7 @@ class SnapshotReadingTest {
     @Test
     void listsTheObjectsOfOneResource() throws IOException {
         assertThat(run("list", recorded("before"), "wg")).isZero();
-        assertThat(said.toString()).isEqualToNormalizingNewlines("""
+        assertThat(output.toString()).isEqualToNormalizingNewlines("""
                         NAMESPACE   NAME   REVISION   SIZE
                         default     one    11         123 B
                         """);
@@ -50,7 +50,7 @@ class SnapshotReadingTest {
     void printsAnObjectThatCanBeApplied() throws IOException {
         assertThat(run("get", recorded("before"), "svc", "small", "-n", "golden-suouojs"))
                 .isZero();
-        assertThat(said.toString()).isEqualToNormalizingNewlines("""
+        assertThat(output.toString()).isEqualToNormalizingNewlines("""
                         apiVersion: v1
                         kind: Service
                         metadata:
@@ -67,22 +67,22 @@ class SnapshotReadingTest {
     void hidesValuesOfSecretsUnlessAsked() throws IOException {
         String file = recorded("before");
         assertThat(run("get", file, "secret", "login")).isZero();
-        assertThat(said.toString())
+        assertThat(output.toString())
                 .contains("password: (hidden)", "--show-secrets prints them")
                 .doesNotContain("c2VzYW1l");
         assertThat(run("get", file, "secret", "login", "--show-secrets")).isZero();
-        assertThat(said.toString()).contains("password: c2VzYW1l");
+        assertThat(output.toString()).contains("password: c2VzYW1l");
     }
 
     @Test
-    void saysWhyAnObjectCannotBePrinted() throws IOException {
+    void reportsWhyAnObjectCannotBePrinted() throws IOException {
         String file = recorded("before");
         assertThat(run("get", file, "secret", "locked")).isEqualTo(1);
         assertThat(run("get", file, "service", "small")).isEqualTo(1);
         assertThat(run("get", file, "gadget", "small")).isEqualTo(1);
         assertThat(run("get", file, "node", "hijtvafm", "--at", "99")).isEqualTo(1);
         assertThat(run("get", temp.resolve("nothing").toString(), "pod", "web")).isEqualTo(1);
-        assertThat(said.toString()).isEqualToNormalizingNewlines("""
+        assertThat(output.toString()).isEqualToNormalizingNewlines("""
                         davit snapshot get: secrets/default/locked is encrypted at rest by aesgcm:v1:key1: only an API server with that key can read it
                         davit snapshot get: services/default/small is not in FILE; an object with that name exists in namespace golden-suouojs
                         davit snapshot get: FILE has no resource type "gadget"
@@ -93,12 +93,12 @@ class SnapshotReadingTest {
     }
 
     @Test
-    void tellsWhatHasChanged() throws IOException {
+    void diffsTwoSnapshots() throws IOException {
         String before = recorded("before");
         String after = recorded("after");
         assertThat(run("diff", before, after)).isZero();
         assertThat(run("diff", before, after, "widget", "one")).isZero();
-        assertThat(said.toString().replace("→", "->")).isEqualToNormalizingNewlines("""
+        assertThat(output.toString().replace("→", "->")).isEqualToNormalizingNewlines("""
                         + configmaps/golden-yysnsoe/small
                         - endpoints/golden-tiusulq/small
                         ~ widgets.example.com/default/one: .spec.size
@@ -112,16 +112,16 @@ class SnapshotReadingTest {
     void verifiesASnapshotOfEtcd() throws IOException {
         String file = recorded("before");
         assertThat(run("verify", file)).isZero();
-        assertThat(said.toString().strip()).isEqualTo(file + " is intact, up to revision 11");
+        assertThat(output.toString().strip()).isEqualTo(file + " is intact, up to revision 11");
         byte[] bytes = Files.readAllBytes(Path.of(file));
         bytes[bytes.length / 2] ^= 1;
         Files.write(Path.of(file), bytes);
         assertThat(run("verify", file)).isEqualTo(1);
-        assertThat(said.toString()).contains(file + " has changed since it was saved");
+        assertThat(output.toString()).contains(file + " has changed since it was saved");
     }
 
     @Test
-    void readsCopiesOfDavit() throws IOException {
+    void readsEmbeddedStoreSnapshots() throws IOException {
         Path copy = temp.resolve("copy");
         Path archive = temp.resolve("copy.zip");
         try (EmbeddedStore store = EmbeddedStore.open(temp.resolve("store"))) {
@@ -136,16 +136,16 @@ class SnapshotReadingTest {
             }
         }
         for (Path each : new Path[] {copy, archive, temp}) {
-            said.getBuffer().setLength(0);
-            assertThat(run("verify", each.toString())).as(said.toString()).isZero();
+            output.getBuffer().setLength(0);
+            assertThat(run("verify", each.toString())).as(output.toString()).isZero();
             assertThat(run("get", each.toString(), "cm", "kept")).isZero();
-            assertThat(said.toString())
+            assertThat(output.toString())
                     .startsWith(each + " is intact, up to revision ")
                     .contains("kind: ConfigMap");
         }
         assertThat(run("list", Files.createDirectory(temp.resolve("empty")).toString()))
                 .isEqualTo(1);
-        assertThat(said.toString()).contains("empty is neither a Davit snapshot nor a Davit data directory");
+        assertThat(output.toString()).contains("empty is neither a Davit snapshot nor a Davit data directory");
     }
 
     private String recorded(String name) throws IOException {
@@ -159,8 +159,8 @@ class SnapshotReadingTest {
 
     private int run(String... arguments) {
         CommandLine davit = Davit.commandLine("snapshot");
-        davit.setOut(new PrintWriter(said, true));
-        davit.setErr(new PrintWriter(said, true));
+        davit.setOut(new PrintWriter(output, true));
+        davit.setErr(new PrintWriter(output, true));
         String[] all = new String[arguments.length + 1];
         all[0] = "snapshot";
         System.arraycopy(arguments, 0, all, 1, arguments.length);

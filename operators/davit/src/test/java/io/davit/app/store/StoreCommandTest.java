@@ -45,7 +45,7 @@ class StoreCommandTest {
             assertThat(run("store", "copy", "--from", data.toString(), "--to", url))
                     .contains("Copied 2 objects");
             try (EtcdStore store = EtcdStore.open(EtcdOptions.at(etcd.url()))) {
-                known = goesOnAfter(known, store);
+                known = assertContinuesAfter(known, store);
             }
             assertThat(run("store", "copy", "--from", data.toString(), "--to", url))
                     .contains("has objects");
@@ -54,13 +54,13 @@ class StoreCommandTest {
             assertThat(run("store", "copy", "--from", url, "--to", back.toString()))
                     .contains("Copied 2 objects");
             try (EmbeddedStore store = EmbeddedStore.open(back.resolve("store"))) {
-                goesOnAfter(known, store);
+                assertContinuesAfter(known, store);
             }
         }
     }
 
     @Test
-    void refusesToCopyFromNowhere() {
+    void rejectsAMissingSource() {
         Path mistyped = scratch.resolve("mistyped");
         assertThat(run("store", "copy", "--from", mistyped.toString(), "--to", "http://127.0.0.1:1"))
                 .contains("contains no Davit store");
@@ -68,7 +68,7 @@ class StoreCommandTest {
     }
 
     /** Who watches from a known revision has to list again, and finds a newer one. */
-    private static long goesOnAfter(long known, Store store) {
+    private static long assertContinuesAfter(long known, Store store) {
         Entry copied = store.get(KEY).orElseThrow();
         assertThat(copied.value()).isEqualTo("1".getBytes(UTF_8));
         assertThat(copied.modRevision()).isGreaterThan(known);
@@ -78,9 +78,9 @@ class StoreCommandTest {
     }
 
     private static String run(String... arguments) {
-        StringWriter said = new StringWriter();
+        StringWriter output = new StringWriter();
         CommandLine davit = Davit.commandLine(arguments);
-        davit.setOut(new PrintWriter(said)).setErr(new PrintWriter(said)).execute(arguments);
-        return said.toString();
+        davit.setOut(new PrintWriter(output)).setErr(new PrintWriter(output)).execute(arguments);
+        return output.toString();
     }
 }

@@ -77,14 +77,14 @@ class RestartTest {
                             .withName("kubernetes")
                             .delete();
                     client.rbac().clusterRoles().withName("system:node-proxier").delete();
-                    List<HasMetadata> obstacles = client.resourceList(OBSTACLES).items();
-                    client.resource(obstacles.getFirst()).create();
-                    client.resource(obstacles.getFirst())
+                    List<HasMetadata> blockers = client.resourceList(OBSTACLES).items();
+                    client.resource(blockers.getFirst()).create();
+                    client.resource(blockers.getFirst())
                             .subresource("status")
                             .patch(
                                     PatchContext.of(PatchType.JSON_MERGE),
                                     "{\"status\": {\"hard\": {\"services\": \"0\"}, \"used\": {\"services\": \"0\"}}}");
-                    obstacles.stream()
+                    blockers.stream()
                             .skip(1)
                             .forEach(object -> client.resource(object).create());
                 },

@@ -12,7 +12,7 @@ final class BuildDirectory {
     /** Maven's directory, with classes one level below, and Gradle's, with classes three levels below. */
     private static final Set<String> NAMES = Set.of("target", "build");
 
-    private static final int LEVELS = 3;
+    private static final int MAX_DEPTH = 3;
 
     private BuildDirectory() {}
 
@@ -23,7 +23,7 @@ final class BuildDirectory {
         if (source != null && source.getLocation().getProtocol().equals("file")) {
             Path directory =
                     Path.of(URI.create(source.getLocation().toString())).getParent();
-            for (int level = 0; level < LEVELS && directory != null; level++) {
+            for (int level = 0; level < MAX_DEPTH && directory != null; level++) {
                 if (NAMES.stream().anyMatch(directory::endsWith)) {
                     return directory;
                 }

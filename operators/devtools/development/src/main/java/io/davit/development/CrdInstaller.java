@@ -55,7 +55,7 @@ final class CrdInstaller implements SmartInitializingSingleton {
         } catch (CrdGenerationException e) {
             throw new StartFailure(
                     "Cannot generate CRDs from these custom resource classes:\n\n    "
-                            + String.join("\n    ", e.mistakes()),
+                            + String.join("\n    ", e.errors()),
                     "Fix the classes as each line describes.");
         }
     }

@@ -70,7 +70,7 @@ final class DevelopmentConsole implements AutoCloseable {
             case "claim" -> Diagnosis.ofClaim(cluster, namespace, name);
             case "schedule" ->
                 SchedulingExplanation.of(
-                        namespace, name, SchedulerConfiguration.usual(Scheduler.DEFAULT), server::read);
+                        namespace, name, SchedulerConfiguration.defaults(Scheduler.DEFAULT), server::read);
             default ->
                 throw ApiException.badRequest(
                         "not available in development mode: run davit console --kubeconfig " + kubeconfigFile);

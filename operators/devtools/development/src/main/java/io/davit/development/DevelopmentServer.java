@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 final class DevelopmentServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(DevelopmentServer.class);
-    private static final int PATIENCE = 60_000;
+    private static final int TIMEOUT = 60_000;
     private static final Map<Path, DevelopmentServer> RUNNING = new HashMap<>();
 
     private final Path directory;
@@ -62,7 +62,7 @@ final class DevelopmentServer {
         kubeconfig.writeTo(file());
         this.console = properties.console() ? new DevelopmentConsole(kubeconfig, file(), config()) : null;
         this.controllers = CompletableFuture.supplyAsync(
-                        () -> ControlPlane.start(config(), CsrSigningController.by(keyring.signer(), selected)),
+                        () -> ControlPlane.start(config(), CsrSigningController.withSigner(keyring.signer(), selected)),
                         task -> Thread.ofPlatform().name("start-controllers").start(task))
                 .whenComplete((running, failed) -> {
                     if (failed != null) {
@@ -78,7 +78,7 @@ final class DevelopmentServer {
         if (nodes > 0) {
             all.addAll(ControlPlane.workloads());
             all.add(new Scheduler(Scheduler.DEFAULT));
-            all.add(KubeletController.impersonated(KubeletController.alike(nodes), new SimulatedRuntime()));
+            all.add(KubeletController.impersonated(KubeletController.defaultNodes(nodes), new SimulatedRuntime()));
             all.add(new LocalVolumeProvisioner());
         }
         return all;
@@ -100,8 +100,8 @@ final class DevelopmentServer {
     /** Returns a client configuration that tolerates a machine busy with building and starting. */
     Config config() {
         return new ConfigBuilder(Config.fromKubeconfig(kubeconfig.text()))
-                .withConnectionTimeout(PATIENCE)
-                .withRequestTimeout(PATIENCE)
+                .withConnectionTimeout(TIMEOUT)
+                .withRequestTimeout(TIMEOUT)
                 .build();
     }
 

@@ -46,7 +46,7 @@ final class OnNoClusterConfiguredCondition extends SpringBootCondition {
                 .findFirst()
                 .or(() -> clusters(environment))
                 .or(OnNoClusterConfiguredCondition::serviceAccount)
-                .or(() -> kubectlsOwn(environment))
+                .or(() -> defaultKubeconfig(environment))
                 .map(each -> ConditionOutcome.noMatch(each + " configures a cluster"))
                 .orElseGet(() -> ConditionOutcome.match("no cluster is configured"));
     }
@@ -68,7 +68,7 @@ final class OnNoClusterConfiguredCondition extends SpringBootCondition {
     }
 
     /** Returns kubectl's default kubeconfig if it exists, unless the embedded server is explicitly enabled. */
-    private static Optional<String> kubectlsOwn(Environment environment) {
+    private static Optional<String> defaultKubeconfig(Environment environment) {
         Path file = Path.of(environment.getProperty("user.home", ""), ".kube", "config");
         return environment.getProperty(DevelopmentProperties.ENABLED, Boolean.class, false) || !Files.exists(file)
                 ? Optional.empty()

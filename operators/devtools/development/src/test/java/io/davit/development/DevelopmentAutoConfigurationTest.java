@@ -45,7 +45,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 class DevelopmentAutoConfigurationTest {
 
     /** As on a machine without any cluster. */
-    private static final String[] NOTHING_ELSE = {"kubeconfig=", "kubernetes.service.host=", "user.home=/nowhere"};
+    private static final String[] NO_CLUSTER = {"kubeconfig=", "kubernetes.service.host=", "user.home=/nowhere"};
 
     @TempDir
     Path temp;
@@ -60,7 +60,7 @@ class DevelopmentAutoConfigurationTest {
                 .withConfiguration(
                         AutoConfigurations.of(DevelopmentAutoConfiguration.class, OperatorAutoConfiguration.class))
                 .withPropertyValues("davit.development.directory=" + kubeconfig.getParent())
-                .withPropertyValues(NOTHING_ELSE);
+                .withPropertyValues(NO_CLUSTER);
     }
 
     @Test
@@ -99,13 +99,13 @@ class DevelopmentAutoConfigurationTest {
             String pod =
                     client.pods().list().getItems().getFirst().getMetadata().getName();
 
-            assertThat(askConsole(output.getOut(), "ask/pod?namespace=default&name=" + pod))
+            assertThat(queryConsole(output.getOut(), "ask/pod?namespace=default&name=" + pod))
                     .contains("\"text\"", pod);
         });
     }
 
     /** Signs in as the output describes, and sends a request. */
-    private static String askConsole(String output, String path) throws IOException, InterruptedException {
+    private static String queryConsole(String output, String path) throws IOException, InterruptedException {
         Matcher line = Pattern.compile("console is at (\\S+) \\(sign in with the code (\\S+)\\)")
                 .matcher(output);
         assertThat(line.find()).isTrue();
@@ -128,7 +128,7 @@ class DevelopmentAutoConfigurationTest {
     }
 
     @Test
-    void runsWithoutNodesAndConsoleIfToldTo(CapturedOutput output) {
+    void nodesAndConsoleCanBeDisabled(CapturedOutput output) {
         application
                 .withPropertyValues("davit.development.nodes=0", "davit.development.console=false")
                 .run(context -> {
@@ -163,7 +163,7 @@ class DevelopmentAutoConfigurationTest {
     }
 
     @Test
-    void endsWithTheApplication() {
+    void stopsWithTheApplication() {
         List<String> address = new ArrayList<>();
         application.run(context -> address.add(context.getBean(Config.class).getMasterUrl()));
 
@@ -181,7 +181,7 @@ class DevelopmentAutoConfigurationTest {
     }
 
     @Test
-    void aChangeThatTheServerRefusesIsToldInOneLine(CapturedOutput output) {
+    void aChangeThatTheServerRejectsIsReportedInOneLine(CapturedOutput output) {
         reloaded().withBean(Boats.class).run(context -> {});
 
         reloaded().withBean(ClusterBoats.class).run(context -> {
@@ -208,12 +208,12 @@ class DevelopmentAutoConfigurationTest {
                 "davit.development.enabled=false",
                 "org.springframework.boot.test.context.SpringBootTestContextBootstrapper=true"
             })
-    void startsNoServerWith(String property) {
+    void startsNoServerWithTheseProperties(String property) {
         assertNoServer(only().withPropertyValues(property));
     }
 
     @Test
-    void startsNoServerBesideTheKubeconfigOfTheUserUnlessToldTo() throws IOException {
+    void startsNoServerIfTheUserHasAKubeconfigUnlessEnabled() throws IOException {
         Files.createDirectory(temp.resolve(".kube"));
         Files.createFile(temp.resolve(".kube/config"));
         ApplicationContextRunner atHome =
@@ -243,7 +243,7 @@ class DevelopmentAutoConfigurationTest {
     private static ApplicationContextRunner only() {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(DevelopmentAutoConfiguration.class))
-                .withPropertyValues(NOTHING_ELSE);
+                .withPropertyValues(NO_CLUSTER);
     }
 
     private static void assertNoServer(ApplicationContextRunner application) {
@@ -262,7 +262,7 @@ class DevelopmentAutoConfigurationTest {
     }
 
     @Test
-    void keepsTheKubeconfigWithWhatTheProjectsBuildMakes() throws IOException {
+    void writesTheKubeconfigToTheBuildDirectory() throws IOException {
         assertThat(BuildDirectory.of(Boats.class).resolve("test-classes")).isDirectory();
         assertThat(BuildDirectory.of(null)).isEqualTo(Path.of(".davit").toAbsolutePath());
     }

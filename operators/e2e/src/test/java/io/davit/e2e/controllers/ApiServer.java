@@ -18,15 +18,15 @@ import tools.jackson.databind.node.ObjectNode;
 /** A client of one API server, with informers for everything that workload controllers read or write. */
 final class ApiServer implements AutoCloseable {
 
-    private static final int MOST_CONCURRENT_REQUESTS = 256;
+    private static final int MAX_CONCURRENT_REQUESTS = 256;
 
     private final KubernetesClient client;
     private final Map<String, Namespace> namespaces = new ConcurrentHashMap<>();
 
     ApiServer(Path kubeconfig) {
         Config config = Config.fromKubeconfig(kubeconfig.toFile());
-        config.setMaxConcurrentRequests(MOST_CONCURRENT_REQUESTS);
-        config.setMaxConcurrentRequestsPerHost(MOST_CONCURRENT_REQUESTS);
+        config.setMaxConcurrentRequests(MAX_CONCURRENT_REQUESTS);
+        config.setMaxConcurrentRequestsPerHost(MAX_CONCURRENT_REQUESTS);
         client = new KubernetesClientBuilder().withConfig(config).build();
         for (Kind kind : Kind.values()) {
             inform(kind);

@@ -17,10 +17,10 @@ import tools.jackson.databind.node.ObjectNode;
  * Runs a sequence in one namespace of each control plane, in lockstep, and compares the settled state after every step.
  *
  * @param clock the time up to which both control planes have shown that they react, on the scale of {@link System#nanoTime}
- * @param quiet how long equal states must stay unchanged to count as settled
- * @param patience how long different states must stay unchanged to count as a difference
+ * @param stablePeriod how long equal states must stay unchanged to count as settled
+ * @param timeout how long different states must stay unchanged to count as a difference
  */
-record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Duration quiet, Duration patience) {
+record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Duration stablePeriod, Duration timeout) {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration RESYNC_AFTER = Duration.ofSeconds(1);
@@ -32,8 +32,8 @@ record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Dur
         for (Step step : steps) {
             report.append("  ").append(step).append('\n');
             if (!apply(step, report)) {
-                report.append(isQuietFor(patience, davit) ? "" : "Davit has not settled\n");
-                report.append(isQuietFor(patience, kubernetes) ? "" : "Kubernetes has not settled\n");
+                report.append(isStableFor(timeout, davit) ? "" : "Davit has not settled\n");
+                report.append(isStableFor(timeout, kubernetes) ? "" : "Kubernetes has not settled\n");
                 return Optional.of(report + davit.snapshot().differences(kubernetes.snapshot()));
             }
         }
@@ -125,7 +125,7 @@ record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Dur
         }
         resync(Kind.StatefulSet);
         resync(Kind.Service);
-        return settle(patience);
+        return settle(timeout);
     }
 
     private boolean settle(Duration limit) {
@@ -135,7 +135,7 @@ record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Dur
                     .pollDelay(Duration.ZERO)
                     .pollInterval(POLL_INTERVAL)
                     .atMost(TIMEOUT)
-                    .until(() -> isQuietFor(quiet) && (isEqual() ? !hasNewObject() : isQuietFor(limit)));
+                    .until(() -> isStableFor(stablePeriod) && (isEqual() ? !hasNewObject() : isStableFor(limit)));
             return isEqual();
         } catch (ConditionTimeoutException e) {
             return false;
@@ -153,11 +153,11 @@ record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Dur
         }
     }
 
-    private boolean isQuietFor(Duration period) {
-        return isQuietFor(period, davit) && isQuietFor(period, kubernetes);
+    private boolean isStableFor(Duration period) {
+        return isStableFor(period, davit) && isStableFor(period, kubernetes);
     }
 
-    private boolean isQuietFor(Duration period, Namespace namespace) {
+    private boolean isStableFor(Duration period, Namespace namespace) {
         return clock.getAsLong() - namespace.lastChange() >= period.toNanos();
     }
 

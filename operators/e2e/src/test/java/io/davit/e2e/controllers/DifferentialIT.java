@@ -50,7 +50,7 @@ class DifferentialIT {
     private static Map<Long, String> differences(ApiServer davit, ApiServer kubernetes, LongSupplier clock) {
         List<Long> seeds = seeds(System.getProperty("davit.seeds", "1-8"));
         Map<Long, String> differences = new TreeMap<>();
-        for (Pace pace : Pace.values()) {
+        for (Timing pace : Timing.values()) {
             differences.clear();
             Instant start = Instant.now();
             seeds.stream()
@@ -60,7 +60,7 @@ class DifferentialIT {
             System.out.printf(
                     "%s: %d sequences in %d s, of which these differ: %s%n",
                     pace, seeds.size(), Duration.between(start, Instant.now()).toSeconds(), differences.keySet());
-            if (pace == Pace.FAST) {
+            if (pace == Timing.FAST) {
                 differences.values().forEach(System.out::print);
             }
             seeds = List.copyOf(differences.keySet());
@@ -68,24 +68,28 @@ class DifferentialIT {
         return differences;
     }
 
-    enum Pace {
+    enum Timing {
         FAST(50, 3),
         SLOW(700, 8);
 
-        final Duration quiet;
-        final Duration patience;
+        final Duration stablePeriod;
+        final Duration timeout;
 
-        Pace(int quietMillis, int patienceSeconds) {
-            quiet = Duration.ofMillis(quietMillis);
-            patience = Duration.ofSeconds(patienceSeconds);
+        Timing(int quietMillis, int timeoutSeconds) {
+            stablePeriod = Duration.ofMillis(quietMillis);
+            timeout = Duration.ofSeconds(timeoutSeconds);
         }
     }
 
     private static Optional<String> compare(
-            ApiServer davit, ApiServer kubernetes, LongSupplier clock, long seed, Pace pace) {
+            ApiServer davit, ApiServer kubernetes, LongSupplier clock, long seed, Timing pace) {
         String name = "seed-" + seed + "-" + pace.ordinal();
         return new Comparison(
-                        davit.createNamespace(name), kubernetes.createNamespace(name), clock, pace.quiet, pace.patience)
+                        davit.createNamespace(name),
+                        kubernetes.createNamespace(name),
+                        clock,
+                        pace.stablePeriod,
+                        pace.timeout)
                 .run(Sequence.of(seed))
                 .map(difference -> "%nseed %d%n%s%n".formatted(seed, difference));
     }

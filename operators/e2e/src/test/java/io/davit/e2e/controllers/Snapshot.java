@@ -44,7 +44,7 @@ final class Snapshot {
             Set.of("NewReplicaSetCreated", "FoundNewReplicaSet", "ReplicaSetUpdated", "DeploymentResumed");
 
     private static final String IMAGE = "/spec/containers/0/image";
-    private static final int MOST_DIFFERENCES = 20;
+    private static final int MAX_DIFFERENCES = 20;
 
     private final List<ObjectNode> objects;
     private final Map<String, String> aliases =
@@ -126,7 +126,7 @@ final class Snapshot {
                         paths.stream()
                                 .filter(key -> common.contains(key.substring(0, key.indexOf(" /"))))
                                 .filter(key -> !Objects.equals(fields.get(key), kubernetes.fields.get(key)))
-                                .limit(MOST_DIFFERENCES)
+                                .limit(MAX_DIFFERENCES)
                                 .map(key -> "%s: Davit %s, Kubernetes %s"
                                         .formatted(key, fields.get(key), kubernetes.fields.get(key))))
                 .collect(joining("\n"));

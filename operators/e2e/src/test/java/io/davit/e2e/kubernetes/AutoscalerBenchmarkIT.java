@@ -66,7 +66,7 @@ class AutoscalerBenchmarkIT {
                 awaitRounds(operator, WARM_UP_ROUNDS);
                 long writes = statusWrites(cluster);
                 Duration cpu = cpu(operator);
-                long began = System.nanoTime();
+                long startTime = System.nanoTime();
                 for (int round = 2; round <= ROUNDS; round += 2) {
                     assertThat(cluster.countSeries("davit_autoscaler_ready")).isEqualTo(COUNT);
                     awaitRounds(operator, WARM_UP_ROUNDS + round);
@@ -77,7 +77,7 @@ class AutoscalerBenchmarkIT {
                         COUNT * ROUNDS,
                         writes,
                         Files.readString(Path.of("/proc/loadavg")));
-                print(operator, cpu(operator).minus(cpu).toNanos() / (double) (System.nanoTime() - began));
+                print(operator, cpu(operator).minus(cpu).toNanos() / (double) (System.nanoTime() - startTime));
             }
             assertThat(cluster.run("kubectl get deployments -o jsonpath={..spec.replicas}")
                             .split(" "))

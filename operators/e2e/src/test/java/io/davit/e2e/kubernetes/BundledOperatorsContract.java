@@ -83,7 +83,7 @@ abstract class BundledOperatorsContract {
     }
 
     @AfterEach
-    void raisedNoAlarm() throws Exception {
+    void assertNoAlarms() throws Exception {
         assertThat(incidents.collect()).isEmpty();
     }
 

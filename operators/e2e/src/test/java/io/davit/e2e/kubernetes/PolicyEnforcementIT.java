@@ -115,7 +115,7 @@ class PolicyEnforcementIT {
 
     @Test
     @Order(5)
-    void staysClosedWithoutReplicasUntilTheGlassIsBroken() throws Exception {
+    void failsClosedWithoutReplicasUntilBreakGlass() throws Exception {
         node.run(SCALE + 0);
         eventually(() -> assertThat(node.get("pods " + PODS).path("items")).isEmpty());
         awaitRejection("failed calling webhook");

@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 @EnabledIfSystemProperty(named = "davit.volumes", matches = ".+", disabledReason = "a benchmark")
 class VolumeBenchmarkIT {
 
-    private static final String ALONE = """
+    private static final String STANDALONE_POD = """
             apiVersion: v1
             kind: Pod
             metadata: {name: restic}
@@ -80,7 +80,7 @@ class VolumeBenchmarkIT {
         Path files = cluster.createClaim(name, "data");
         Path copy = cluster.reserveVolume(name + "-copy", "data");
         volume.create(files);
-        node.apply(ALONE.formatted(files, Checkout.VERSION));
+        node.apply(STANDALONE_POD.formatted(files, Checkout.VERSION));
         node.awaitCondition("pod/restic", "Ready");
         restic(name, "restic init");
 

@@ -58,7 +58,7 @@ class ProjectsIT {
         int run = commands.indexOf(RUN);
         runAll(commands.subList(0, run));
         try (Started application = terminal.start(RUN)) {
-            Terminal second = terminal.another();
+            Terminal second = terminal.duplicate();
             second.run(application.awaitLine("export KUBECONFIG="));
             try (Cluster cluster = new Cluster(second)) {
                 cluster.apply(PAGE);
@@ -168,7 +168,7 @@ class ProjectsIT {
     /** ExistingApplicationIT tests the oldest and the newest supported version. */
     @Test
     @Order(5)
-    void anotherSpringBootWillDo() throws Exception {
+    void worksWithAnotherSpringBootVersion() throws Exception {
         edit(
                 "pom.xml",
                 "<version>" + System.getProperty("spring-boot.version") + "</version>",

@@ -42,20 +42,20 @@ public final class ChangeLog {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLog.class);
 
     /** The number of the record that closes the log. It is higher than any revision. */
-    private static final long CLOSED = Long.MAX_VALUE;
+    private static final long CLOSE_RECORD = Long.MAX_VALUE;
 
     /** The target size of merged segments, in bytes. */
-    private static final int LARGE = 8 << 20;
+    private static final int MERGED_SEGMENT_BYTES = 8 << 20;
 
     /** The number of segments that are read concurrently, and thus held in memory. Merged segments are larger. */
     private static final int READ_AHEAD = 8;
 
     private static final int MERGED_READ_AHEAD = 2;
 
-    private static final int TRIES = 5;
+    private static final int MAX_ATTEMPTS = 5;
 
     /** After concurrent writes, the segment that continues from a revision is among this many that start before it. */
-    private static final int BACK = 16;
+    private static final int LOOKBACK_SEGMENTS = 16;
 
     private final Journal journal;
     private final Journal merged;
@@ -71,17 +71,17 @@ public final class ChangeLog {
     }
 
     /** The location of a segment. */
-    private record Place(Journal journal, long number) {}
+    private record SegmentLocation(Journal journal, long number) {}
 
     private NavigableSet<Long> numbers() {
-        return journal.numbers().headSet(CLOSED, false);
+        return journal.numbers().headSet(CLOSE_RECORD, false);
     }
 
     /**
      * Returns the last revision written; empty if there is none. A corrupt last segment is deleted, because etcd may
      * still have its changes.
      */
-    public Optional<Long> end() {
+    public Optional<Long> lastRevision() {
         NavigableSet<Long> numbers = numbers();
         if (numbers.isEmpty()) {
             return Optional.empty();
@@ -94,16 +94,16 @@ public final class ChangeLog {
             journal.delete(List.of(number));
         }
         return Optional.of(
-                link.map(bytes -> ChangeLogSegment.read(bytes).last()).orElse(number));
+                link.map(bytes -> ChangeLogSegment.read(bytes).lastRevision()).orElse(number));
     }
 
     /** Closes the log permanently, because etcd now has a different history, which starts with later snapshots. */
     public void close() {
-        journal.add(CLOSED, new byte[0]);
+        journal.add(CLOSE_RECORD, new byte[0]);
     }
 
     public boolean isClosed() {
-        return journal.numbers().contains(CLOSED);
+        return journal.numbers().contains(CLOSE_RECORD);
     }
 
     /** Deletes all segments, including the record that closes the log. */
@@ -119,7 +119,7 @@ public final class ChangeLog {
     boolean add(ChangeLogSegment changeLogSegment) {
         boolean added = journal.add(changeLogSegment.after(), changeLogSegment.bytes());
         if (added) {
-            mark(changeLogSegment.last());
+            mark(changeLogSegment.lastRevision());
         }
         return added;
     }
@@ -129,24 +129,24 @@ public final class ChangeLog {
     }
 
     /** Reads segments with prefetching, because there may be thousands on high-latency storage. */
-    private Iterable<Optional<ChangeLogSegment>> read(List<Place> places) {
+    private Iterable<Optional<ChangeLogSegment>> read(List<SegmentLocation> locations) {
         return () -> new Iterator<>() {
             private int next;
             private Iterator<Optional<byte[]>> ofOneJournal = Collections.emptyIterator();
 
             @Override
             public boolean hasNext() {
-                return next < places.size();
+                return next < locations.size();
             }
 
             @Override
             public Optional<ChangeLogSegment> next() {
                 if (!ofOneJournal.hasNext()) {
-                    Journal journal = places.get(next).journal();
-                    ofOneJournal = journal.read(places.subList(next, places.size()).stream()
-                                    .takeWhile(place -> place.journal() == journal)
+                    Journal journal = locations.get(next).journal();
+                    ofOneJournal = journal.read(locations.subList(next, locations.size()).stream()
+                                    .takeWhile(location -> location.journal() == journal)
                                     .limit(journal == merged ? MERGED_READ_AHEAD : READ_AHEAD)
-                                    .map(Place::number)
+                                    .map(SegmentLocation::number)
                                     .toList())
                             .iterator();
                 }
@@ -160,27 +160,27 @@ public final class ChangeLog {
      * Returns the segments that may contain changes after a revision. Of two with the same start, the merged one comes
      * first.
      */
-    private List<Place> places(long revision) {
+    private List<SegmentLocation> segmentsAfter(long revision) {
         NavigableSet<Long> numbers = numbers();
-        NavigableSet<Long> many =
+        NavigableSet<Long> mergedNumbers =
                 merged.numbers(); // Listed second, so that a concurrently merged segment appears in both listings
         // rather than
         // in neither.
         Long first = numbers.headSet(revision, true).descendingSet().stream()
-                .limit(BACK)
-                .reduce((_, earlier) -> earlier)
+                .limit(LOOKBACK_SEGMENTS)
+                .reduce((_, previous) -> previous)
                 .orElse(null);
-        return Stream.concat(from(merged, many, many.floor(revision)), from(journal, numbers, first))
-                .sorted(Comparator.comparing(Place::number))
+        return Stream.concat(from(merged, mergedNumbers, mergedNumbers.floor(revision)), from(journal, numbers, first))
+                .sorted(Comparator.comparing(SegmentLocation::number))
                 .toList();
     }
 
     /**
      * @param first null for all segments
      */
-    private static Stream<Place> from(Journal journal, NavigableSet<Long> numbers, @Nullable Long first) {
+    private static Stream<SegmentLocation> from(Journal journal, NavigableSet<Long> numbers, @Nullable Long first) {
         return (first == null ? numbers : numbers.tailSet(first, true))
-                .stream().map(number -> new Place(journal, number));
+                .stream().map(number -> new SegmentLocation(journal, number));
     }
 
     /**
@@ -193,77 +193,78 @@ public final class ChangeLog {
         // List the markers first, so that the segment of every listed marker already exists.
         NavigableSet<Long> marked = markers.numbers();
         long recorded = marked.isEmpty() ? 0 : marked.last();
-        List<Place> places = places(revision);
-        for (int i = 0; i < TRIES; i++) {
-            Found found = find(places, revision, until, recorded);
+        List<SegmentLocation> locations = segmentsAfter(revision);
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
+            StoredChangeSet found = find(locations, revision, until, recorded);
             if (found.damage().isEmpty()) {
                 return found;
             }
-            List<Place> now = places(revision);
-            if (upTo(found.last(), now).equals(upTo(found.last(), places))) {
+            List<SegmentLocation> now = segmentsAfter(revision);
+            if (segmentsUpTo(found.lastRevision(), now).equals(segmentsUpTo(found.lastRevision(), locations))) {
                 return found;
             }
-            places = now; // Segments were merged while they were being read.
+            locations = now; // Segments were merged while they were being read.
         }
         throw damaged();
     }
 
-    private static Set<Place> upTo(long revision, List<Place> places) {
-        Set<Place> found = new HashSet<>(places);
-        found.removeIf(place -> place.number() > revision);
+    private static Set<SegmentLocation> segmentsUpTo(long revision, List<SegmentLocation> locations) {
+        Set<SegmentLocation> found = new HashSet<>(locations);
+        found.removeIf(location -> location.number() > revision);
         return found;
     }
 
     /**
      * @param recorded the highest marker; 0 if there is none
      */
-    private Found find(List<Place> places, long revision, long until, long recorded) {
+    private StoredChangeSet find(List<SegmentLocation> locations, long revision, long until, long recorded) {
         List<Part> parts = new ArrayList<>();
         Map<Long, Long> leases = new TreeMap<>();
         long last = revision;
         Instant received = null;
-        Place unreadable = null;
+        SegmentLocation unreadable = null;
         int next = 0;
-        for (Optional<ChangeLogSegment> found : read(places)) {
-            Place place = places.get(next++);
-            if (place.number() > last || last >= until) {
+        for (Optional<ChangeLogSegment> segment : read(locations)) {
+            SegmentLocation location = locations.get(next++);
+            if (location.number() > last || last >= until) {
                 break;
             }
-            unreadable = found.isEmpty() ? place : null;
-            if (found.isPresent() && found.get().last() > last) {
-                ChangeLogSegment changeLogSegment = found.get();
-                parts.add(new Part(place, last));
+            unreadable = segment.isEmpty() ? location : null;
+            if (segment.isPresent() && segment.get().lastRevision() > last) {
+                ChangeLogSegment changeLogSegment = segment.get();
+                parts.add(new Part(location, last));
                 leases.putAll(changeLogSegment.leases());
-                last = Math.min(changeLogSegment.last(), until);
-                received = changeLogSegment.received(last);
+                last = Math.min(changeLogSegment.lastRevision(), until);
+                received = changeLogSegment.receivedAt(last);
             }
         }
         last = Math.min(last, until);
-        return new Found(
-                parts, last, leases, received, last == until ? null : damage(places, last, unreadable, recorded));
+        return new StoredChangeSet(
+                parts, last, leases, received, last == until ? null : damage(locations, last, unreadable, recorded));
     }
 
     /** Describes the lost changes; null if there is no evidence of a revision after the last one read. */
-    private static @Nullable String damage(List<Place> places, long last, @Nullable Place unreadable, long recorded) {
+    private static @Nullable String damage(
+            List<SegmentLocation> locations, long last, @Nullable SegmentLocation unreadable, long recorded) {
         long highest =
-                Math.max(recorded, places.isEmpty() ? 0 : places.getLast().number());
+                Math.max(recorded, locations.isEmpty() ? 0 : locations.getLast().number());
         if (unreadable != null && (highest > last || highest == unreadable.number())) {
             return "the changes after revision %d are damaged (%s)".formatted(last, cause(unreadable));
         }
         if (highest <= last) {
             return null;
         }
-        long end = places.stream()
-                .mapToLong(Place::number)
+        long end = locations.stream()
+                .mapToLong(SegmentLocation::number)
                 .filter(number -> number > last)
                 .findFirst()
                 .orElse(highest);
         return "the changes of revisions %d to %d are missing".formatted(last + 1, end);
     }
 
-    private static String cause(Place place) {
+    private static String cause(SegmentLocation location) {
         try {
-            place.journal().read(place.number());
+            location.journal().read(location.number());
             return "their file changed while it was read";
         } catch (RepositoryException e) {
             return String.valueOf(e.getMessage());
@@ -273,10 +274,10 @@ public final class ChangeLog {
     /**
      * @param after the revision up to which earlier segments contain all changes
      */
-    private record Part(Place place, long after) {}
+    private record Part(SegmentLocation location, long after) {}
 
     /** Reads its segments again when the changes are requested, because holding them all would take too much memory. */
-    private final class Found implements ChangeSet {
+    private final class StoredChangeSet implements ChangeSet {
 
         private final List<Part> parts;
         private final long last;
@@ -284,7 +285,7 @@ public final class ChangeLog {
         private final @Nullable Instant received;
         private final @Nullable String damage;
 
-        Found(
+        StoredChangeSet(
                 List<Part> parts,
                 long last,
                 Map<Long, Long> leases,
@@ -308,7 +309,7 @@ public final class ChangeLog {
         }
 
         @Override
-        public long last() {
+        public long lastRevision() {
             return last;
         }
 
@@ -316,7 +317,7 @@ public final class ChangeLog {
         public void each(Reader reader) throws IOException {
             int next = 0;
             for (Optional<ChangeLogSegment> link :
-                    read(parts.stream().map(Part::place).toList())) {
+                    read(parts.stream().map(Part::location).toList())) {
                 long after = parts.get(next++).after();
                 for (KeyChange change : link.orElseThrow(ChangeLog::damaged).changes()) {
                     if (change.revision() > after && change.revision() <= last) {
@@ -345,27 +346,27 @@ public final class ChangeLog {
         if (numbers.size() < 3) {
             return;
         }
-        List<Place> places = numbers.headSet(numbers.last(), false).stream()
-                .map(number -> new Place(journal, number))
+        List<SegmentLocation> locations = numbers.headSet(numbers.last(), false).stream()
+                .map(number -> new SegmentLocation(journal, number))
                 .toList();
-        List<ChangeLogSegment> together = new ArrayList<>();
+        List<ChangeLogSegment> batch = new ArrayList<>();
         int size = 0;
-        for (Optional<ChangeLogSegment> found : read(places)) {
-            boolean fits = found.isPresent()
-                    && !together.isEmpty()
-                    && found.get().after() == together.getLast().last()
-                    && size < LARGE;
+        for (Optional<ChangeLogSegment> segment : read(locations)) {
+            boolean fits = segment.isPresent()
+                    && !batch.isEmpty()
+                    && segment.get().after() == batch.getLast().lastRevision()
+                    && size < MERGED_SEGMENT_BYTES;
             if (!fits) {
-                replace(together);
-                together.clear();
+                replace(batch);
+                batch.clear();
                 size = 0;
             }
-            if (found.isPresent()) {
-                together.add(found.get());
-                size += found.get().size();
+            if (segment.isPresent()) {
+                batch.add(segment.get());
+                size += segment.get().size();
             }
         }
-        replace(together);
+        replace(batch);
     }
 
     private void replace(List<ChangeLogSegment> links) {
@@ -386,7 +387,8 @@ public final class ChangeLog {
         return before != null
                 && merged.read(List.of(before))
                         .flatMap(Optional::stream)
-                        .anyMatch(bytes -> ChangeLogSegment.read(bytes).last() >= changeLogSegment.last());
+                        .anyMatch(bytes ->
+                                ChangeLogSegment.read(bytes).lastRevision() >= changeLogSegment.lastRevision());
     }
 
     /** Deletes the segments that no snapshot at or after the revision needs. */
@@ -396,9 +398,9 @@ public final class ChangeLog {
     }
 
     private static void deleteBefore(long revision, Journal journal, NavigableSet<Long> numbers) {
-        Long needed = numbers.floor(revision);
-        if (needed != null) {
-            journal.delete(numbers.headSet(needed, false));
+        Long required = numbers.floor(revision);
+        if (required != null) {
+            journal.delete(numbers.headSet(required, false));
         }
     }
 }

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * A contiguous range of changes.
  *
  * @param after the revision before the first change
- * @param last the revision of the last change
+ * @param lastRevision the revision of the last change
  * @param leases the granted TTL in seconds of each lease that keys were written with
  */
-record ChangeLogSegment(long after, long last, List<KeyChange> changes, Map<Long, Long> leases) {
+record ChangeLogSegment(long after, long lastRevision, List<KeyChange> changes, Map<Long, Long> leases) {
 
     /** Merges consecutive segments into one. */
     static ChangeLogSegment of(List<ChangeLogSegment> links) {
@@ -34,7 +34,7 @@ record ChangeLogSegment(long after, long last, List<KeyChange> changes, Map<Long
             changes.addAll(changeLogSegment.changes());
             leases.putAll(changeLogSegment.leases());
         }
-        return new ChangeLogSegment(links.getFirst().after(), links.getLast().last(), changes, leases);
+        return new ChangeLogSegment(links.getFirst().after(), links.getLast().lastRevision(), changes, leases);
     }
 
     /** Returns the approximate heap size in bytes. */
@@ -44,7 +44,7 @@ record ChangeLogSegment(long after, long last, List<KeyChange> changes, Map<Long
 
     /** Returns when a revision was received; null if that was not recorded. */
     @Nullable
-    Instant received(long revision) {
+    Instant receivedAt(long revision) {
         return changes.reversed().stream()
                 .filter(change -> change.revision() == revision)
                 .findFirst()
@@ -53,8 +53,9 @@ record ChangeLogSegment(long after, long last, List<KeyChange> changes, Map<Long
     }
 
     byte[] bytes() {
-        var stored = StoredLink.newBuilder().setAfter(after).setLast(last).putAllLeaseTtls(leases);
-        changes.forEach(change -> stored.addChanges(stored(change)));
+        var stored =
+                StoredLink.newBuilder().setAfter(after).setLast(lastRevision).putAllLeaseTtls(leases);
+        changes.forEach(change -> stored.addChanges(toStored(change)));
         return stored.build().toByteArray();
     }
 
@@ -75,7 +76,7 @@ record ChangeLogSegment(long after, long last, List<KeyChange> changes, Map<Long
         }
     }
 
-    private static StoredChange stored(KeyChange change) {
+    private static StoredChange toStored(KeyChange change) {
         Instant received = change.received();
         return StoredChange.newBuilder()
                 .setRevisionKey(ByteString.copyFrom(change.at().bytes()))

@@ -21,19 +21,19 @@ public final class ChangeRecorder implements AutoCloseable {
     /**
      * The flush interval. Including the time to write a segment, at most the last five seconds of changes can be lost.
      */
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration FLUSH_INTERVAL = Duration.ofSeconds(2);
 
     /**
      * A member that sends nothing for this long, not even a requested progress notification, may be down, so another
      * must take over.
      */
-    private static final Duration SILENCE = Duration.ofSeconds(6);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(6);
 
     /** How long a member may lag behind the revision that another has reported. */
-    private static final Duration BEHIND = Duration.ofSeconds(5);
+    private static final Duration MAX_LAG = Duration.ofSeconds(5);
 
     /** A segment ends with the revision that makes it reach this size. */
-    private static final int LARGE = 2 << 20;
+    private static final int SEGMENT_BYTES = 2 << 20;
 
     /**
      * The maximum size of a segment. A revision cannot span segments, but only a range deletion of very many keys can
@@ -48,17 +48,17 @@ public final class ChangeRecorder implements AutoCloseable {
 
     private final MemberClient member;
     private final ChangeLog changeLog;
-    private final long pause;
+    private final long flushInterval;
     private final InstantSource clock;
     private final EtcdWatch watch;
-    private final Map<Long, Long> known = new HashMap<>();
+    private final Map<Long, Long> leaseTtls = new HashMap<>();
 
-    private long written;
-    private long seen;
-    private long place;
+    private long writtenRevision;
+    private long observedRevision;
+    private long subRevision;
     private int size;
 
-    /** Whether more changes of the revision {@code seen} may follow in the next fragment. */
+    /** Whether more changes of the revision {@code observedRevision} may follow in the next fragment. */
     private boolean fragmented;
 
     /**
@@ -68,7 +68,7 @@ public final class ChangeRecorder implements AutoCloseable {
     private long backlog;
 
     private long since;
-    private long heard = System.nanoTime();
+    private long lastResponseTime = System.nanoTime();
 
     /** When the member was last known to have every recorded revision. */
     private long level = System.nanoTime();
@@ -87,29 +87,30 @@ public final class ChangeRecorder implements AutoCloseable {
      * @param clock timestamps the changes
      */
     public ChangeRecorder(MemberClient member, ChangeLog changeLog, long after, InstantSource clock) {
-        this(member, changeLog, after, PAUSE, clock);
+        this(member, changeLog, after, FLUSH_INTERVAL, clock);
     }
 
     /**
-     * @param pause the flush interval
+     * @param delay the flush interval
      */
-    ChangeRecorder(MemberClient member, ChangeLog changeLog, long after, Duration pause) {
-        this(member, changeLog, after, pause, InstantSource.system());
+    ChangeRecorder(MemberClient member, ChangeLog changeLog, long after, Duration delay) {
+        this(member, changeLog, after, delay, InstantSource.system());
     }
 
-    private ChangeRecorder(MemberClient member, ChangeLog changeLog, long after, Duration pause, InstantSource clock) {
+    private ChangeRecorder(
+            MemberClient member, ChangeLog changeLog, long after, Duration flushInterval, InstantSource clock) {
         this.clock = clock;
         this.member = member;
         this.changeLog = changeLog;
-        this.pause = pause.toNanos();
-        this.written = after;
-        this.seen = after;
+        this.flushInterval = flushInterval.toNanos();
+        this.writtenRevision = after;
+        this.observedRevision = after;
         this.watch = member.watch(after + 1);
     }
 
     /** Returns the last revision in the change log. */
-    public long written() {
-        return written;
+    public long writtenRevision() {
+        return writtenRevision;
     }
 
     /**
@@ -129,38 +130,38 @@ public final class ChangeRecorder implements AutoCloseable {
             }
             throw e;
         }
-        if (!changes.isEmpty() && (size > LARGE || System.nanoTime() - since >= pause)) {
+        if (!changes.isEmpty() && (size > SEGMENT_BYTES || System.nanoTime() - since >= flushInterval)) {
             write();
         }
     }
 
     private void receive() throws InterruptedException {
-        long left = changes.isEmpty() || fragmented ? pause : pause - (System.nanoTime() - since);
-        Optional<WatchResponse> answer = left > 0 ? watch.next(Duration.ofNanos(left)) : Optional.empty();
-        if (answer.isPresent()) {
-            heard = System.nanoTime();
-            long revision = answer.get().getHeader().getRevision();
+        long left = changes.isEmpty() || fragmented ? flushInterval : flushInterval - (System.nanoTime() - since);
+        Optional<WatchResponse> response = left > 0 ? watch.next(Duration.ofNanos(left)) : Optional.empty();
+        if (response.isPresent()) {
+            lastResponseTime = System.nanoTime();
+            long revision = response.get().getHeader().getRevision();
             backlog = backlog == 0 ? revision : backlog;
-            refuseThePast(revision);
-        } else if (System.nanoTime() - heard > SILENCE.toNanos()) {
+            rejectThePast(revision);
+        } else if (System.nanoTime() - lastResponseTime > IDLE_TIMEOUT.toNanos()) {
             throw new EtcdException(Reason.Unavailable, "etcd at %s stopped responding".formatted(member.endpoint()));
         } else {
             watch.requestProgress();
         }
-        List<Event> events = answer.map(WatchResponse::getEventsList).orElse(List.of());
-        if (known.size() > MAX_KNOWN_LEASES) {
-            known.clear();
+        List<Event> events = response.map(WatchResponse::getEventsList).orElse(List.of());
+        if (leaseTtls.size() > MAX_KNOWN_LEASES) {
+            leaseTtls.clear();
         }
         // This comes first because it can fail.
         for (Event event : events) {
             long lease = event.getKv().getLease();
-            if (lease != 0 && !known.containsKey(lease)) {
-                known.put(lease, ttl(lease));
+            if (lease != 0 && !leaseTtls.containsKey(lease)) {
+                leaseTtls.put(lease, ttl(lease));
             }
         }
-        events.forEach(this::take);
+        events.forEach(this::onEvent);
         if (!events.isEmpty()) {
-            fragmented = EtcdWatch.isFragment(answer.orElseThrow());
+            fragmented = EtcdWatch.isFragment(response.orElseThrow());
         }
     }
 
@@ -168,39 +169,39 @@ public final class ChangeRecorder implements AutoCloseable {
      * Fails if etcd's revision has gone backward. An etcd that was restored from an old snapshot would send nothing
      * until it reached this revision again, with different changes.
      */
-    private void refuseThePast(long revision) {
-        if (revision >= written) {
+    private void rejectThePast(long revision) {
+        if (revision >= writtenRevision) {
             level = System.nanoTime();
-        } else if (System.nanoTime() - level > BEHIND.toNanos()) {
+        } else if (System.nanoTime() - level > MAX_LAG.toNanos()) {
             throw new EtcdException(
                     Reason.WentBack,
                     "etcd at %s is at revision %d, but changes up to %d are recorded: it was restored to an earlier state"
-                            .formatted(member.endpoint(), revision, written));
+                            .formatted(member.endpoint(), revision, writtenRevision));
         }
     }
 
-    private void take(Event event) {
+    private void onEvent(Event event) {
         KeyValue keyValue = event.getKv();
         long revision = keyValue.getModRevision();
-        if (revision != seen && revision != seen + 1) {
+        if (revision != observedRevision && revision != observedRevision + 1) {
             throw new EtcdException(
                     Reason.Gap,
                     "etcd at %s sent revision %d after %d: the changes in between are missing"
-                            .formatted(member.endpoint(), revision, seen));
+                            .formatted(member.endpoint(), revision, observedRevision));
         }
-        if (revision != seen && size > LARGE) {
+        if (revision != observedRevision && size > SEGMENT_BYTES) {
             fragmented = false;
             write();
         }
         fragmented = true;
-        place = revision == seen ? place + 1 : 0;
-        seen = revision;
+        subRevision = revision == observedRevision ? subRevision + 1 : 0;
+        observedRevision = revision;
         if (changes.isEmpty()) {
             since = System.nanoTime();
         }
         KeyChange change = event.getType() == Event.EventType.DELETE
-                ? KeyChange.deleted(revision, place, keyValue.getKey())
-                : KeyChange.written(revision, place, keyValue.toByteString());
+                ? KeyChange.deleted(revision, subRevision, keyValue.getKey())
+                : KeyChange.written(revision, subRevision, keyValue.toByteString());
         changes.add(change.receivedAt(clock.instant(), revision > backlog));
         size += changes.getLast().size();
         if (size > MAX_LINK) {
@@ -211,7 +212,7 @@ public final class ChangeRecorder implements AutoCloseable {
         }
         long lease = keyValue.getLease();
         if (lease != 0) {
-            leases.put(lease, known.getOrDefault(lease, SHORT_LEASE));
+            leases.put(lease, leaseTtls.getOrDefault(lease, SHORT_LEASE));
         }
     }
 
@@ -222,18 +223,18 @@ public final class ChangeRecorder implements AutoCloseable {
 
     /** Writes the revisions that have been received completely. */
     private void write() {
-        long last = fragmented ? seen - 1 : seen;
-        if (last <= written) {
+        long last = fragmented ? observedRevision - 1 : observedRevision;
+        if (last <= writtenRevision) {
             return;
         }
         List<KeyChange> complete =
                 changes.stream().takeWhile(change -> change.revision() <= last).toList();
-        if (!changeLog.add(new ChangeLogSegment(written, last, complete, leases))) {
+        if (!changeLog.add(new ChangeLogSegment(writtenRevision, last, complete, leases))) {
             throw new EtcdException(
                     Reason.Overtaken,
-                    "another writer has already recorded the changes after revision %d".formatted(written));
+                    "another writer has already recorded the changes after revision %d".formatted(writtenRevision));
         }
-        written = last;
+        writtenRevision = last;
         changes = new ArrayList<>(changes.subList(complete.size(), changes.size()));
         leases = changes.isEmpty() ? new HashMap<>() : leases;
         size = changes.stream().mapToInt(KeyChange::size).sum();

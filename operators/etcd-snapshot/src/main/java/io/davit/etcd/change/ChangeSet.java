@@ -11,7 +11,7 @@ public interface ChangeSet {
     /** The empty change set. */
     ChangeSet NONE = new ChangeSet() {
         @Override
-        public long last() {
+        public long lastRevision() {
             return 0;
         }
 
@@ -30,7 +30,7 @@ public interface ChangeSet {
     }
 
     /** Returns the last revision; 0 if there are no changes. */
-    long last();
+    long lastRevision();
 
     /** Visits the changes in revision order. The snapshot may already contain the first ones. */
     void each(Reader reader) throws IOException;

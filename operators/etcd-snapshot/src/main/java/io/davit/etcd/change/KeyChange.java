@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
 public record KeyChange(
         RevisionKey at, ByteString keyValue, @Nullable Instant received, boolean live) {
 
-    private static final int OVERHEAD = 200;
+    private static final int OVERHEAD_BYTES = 200;
 
     /**
-     * @param place the index within the transaction, from 0
+     * @param subRevision the index within the transaction, from 0
      */
-    static KeyChange written(long revision, long place, ByteString keyValue) {
-        return new KeyChange(new RevisionKey(revision, place, false), keyValue, null, false);
+    static KeyChange written(long revision, long subRevision, ByteString keyValue) {
+        return new KeyChange(new RevisionKey(revision, subRevision, false), keyValue, null, false);
     }
 
-    static KeyChange deleted(long revision, long place, ByteString key) {
+    static KeyChange deleted(long revision, long subRevision, ByteString key) {
         return new KeyChange(
-                new RevisionKey(revision, place, true),
+                new RevisionKey(revision, subRevision, true),
                 KeyValue.newBuilder().setKey(key).build().toByteString(),
                 null,
                 false);
@@ -41,7 +41,7 @@ public record KeyChange(
 
     /** Returns the approximate heap size in bytes. */
     int size() {
-        return keyValue.size() + OVERHEAD;
+        return keyValue.size() + OVERHEAD_BYTES;
     }
 
     public long revision() {

@@ -70,7 +70,7 @@ public final class EmbeddedSnapshotRepository {
                 RunReader reader = repository.read(run.id());
                 InputStream saved = open(reader)) {
             boolean same = store.read(saved, folder.file("store"))
-                    .equals(SnapshotMetadata.of(run).hashed());
+                    .equals(SnapshotMetadata.of(run).reportedHash());
             return result(
                     same,
                     "the restored data %s the store at revision %d"

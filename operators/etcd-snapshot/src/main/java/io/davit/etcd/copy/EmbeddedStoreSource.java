@@ -15,7 +15,7 @@ public interface EmbeddedStoreSource {
     /**
      * Opens a snapshot as a server would, and reads all of it.
      *
-     * @param place a temporary directory that does not exist yet
+     * @param directory a temporary directory that does not exist yet
      */
-    KeyValueHash read(InputStream saved, Path place) throws IOException;
+    KeyValueHash read(InputStream saved, Path directory) throws IOException;
 }

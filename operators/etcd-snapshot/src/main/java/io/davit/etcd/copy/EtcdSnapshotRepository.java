@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 public final class EtcdSnapshotRepository {
 
     private static final String SNAPSHOT = "snapshot.db";
-    private static final InitialCluster ALONE = InitialCluster.of("test=http://127.0.0.1:2380", "test");
+    private static final InitialCluster SINGLE_MEMBER = InitialCluster.of("test=http://127.0.0.1:2380", "test");
     private static final String MEMBER = "test";
 
     private final Repository repository;
@@ -57,7 +57,7 @@ public final class EtcdSnapshotRepository {
             Optional<String> history = history(id, member, status.clusterId());
             member.saveSnapshot(file, bytes -> progress.accept("taking the snapshot: %d MB".formatted(bytes >> 20)));
             progress.accept("comparing the snapshot with etcd");
-            KeyValueHash keyValueHash = compared(member, file);
+            KeyValueHash keyValueHash = compare(member, file);
             progress.accept("storing the snapshot");
             try (RunWriter run = repository.begin(id);
                     InputStream content = Files.newInputStream(file)) {
@@ -88,10 +88,11 @@ public final class EtcdSnapshotRepository {
             return Optional.empty();
         }
         ChangeLog changeLog = chain(repository, before.get());
-        long kept = Math.max(
-                SnapshotMetadata.of(before.get()).revision(), changeLog.end().orElse(0L));
+        long retained = Math.max(
+                SnapshotMetadata.of(before.get()).revision(),
+                changeLog.lastRevision().orElse(0L));
         member.catchUp();
-        if (member.status().revision() < kept) {
+        if (member.status().revision() < retained) {
             changeLog.close();
         }
         return changeLog.isClosed()
@@ -99,7 +100,7 @@ public final class EtcdSnapshotRepository {
                 : Optional.of(SnapshotMetadata.of(before.get()).history());
     }
 
-    private static KeyValueHash compared(MemberClient member, Path file) throws IOException {
+    private static KeyValueHash compare(MemberClient member, Path file) throws IOException {
         try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
             KeyValueHash keyValueHash = member.hash(snapshot.revision());
             if (RevisionHash.of(snapshot, keyValueHash).hash() != keyValueHash.hash()) {
@@ -114,31 +115,31 @@ public final class EtcdSnapshotRepository {
 
     /** Restores the snapshot into a data directory, and compares it with the hash that etcd reported. */
     public Verification verify(Run run) throws IOException {
-        return verify(run, SnapshotMetadata.of(run).hashed(), ChangeSet.NONE);
+        return verify(run, SnapshotMetadata.of(run).reportedHash(), ChangeSet.NONE);
     }
 
     /**
      * Restores an earlier snapshot with all changes up to a later one, and compares the result with the later one's
      * hash.
      */
-    public Verification verifyChanges(Run earlier, Run later) throws IOException {
-        KeyValueHash keyValueHash = SnapshotMetadata.of(later).hashed();
+    public Verification verifyChanges(Run previous, Run later) throws IOException {
+        KeyValueHash keyValueHash = SnapshotMetadata.of(later).reportedHash();
         return verify(
-                earlier,
+                previous,
                 keyValueHash,
-                chain(repository, earlier).after(SnapshotMetadata.of(earlier).revision(), keyValueHash.revision()));
+                chain(repository, previous).after(SnapshotMetadata.of(previous).revision(), keyValueHash.revision()));
     }
 
     private Verification verify(Run run, KeyValueHash expected, ChangeSet changes) throws IOException {
         try (ScratchDirectory folder = ScratchDirectory.in(scratch)) {
             Path data = folder.file("data");
             try (EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT))) {
-                long reached = Math.max(snapshot.revision(), changes.last());
+                long reached = Math.max(snapshot.revision(), changes.lastRevision());
                 if (reached != expected.revision()) {
                     return result(
                             false, 0, "it ends at revision %d instead of %d".formatted(reached, expected.revision()));
                 }
-                new DataDirectoryWriter(snapshot, changes, ALONE, 0).write(MEMBER, data);
+                new DataDirectoryWriter(snapshot, changes, SINGLE_MEMBER, 0).write(MEMBER, data);
             }
             try (EtcdDatabase restored = EtcdDatabase.open(data.resolve("member/snap/db"))) {
                 RevisionHash hash = RevisionHash.of(restored, expected);
@@ -202,11 +203,11 @@ public final class EtcdSnapshotRepository {
         long first = SnapshotMetadata.of(run).revision();
         ChangeSet changes = chain(repository, run).after(first, until.orElse(Long.MAX_VALUE));
         if (changes.damage().isPresent()) {
-            throw RecoveryPoint.damaged(changes.damage().get(), run, changes.last());
+            throw RecoveryPoint.damaged(changes.damage().get(), run, changes.lastRevision());
         }
         try (ScratchDirectory folder = ScratchDirectory.in(scratch);
                 EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT))) {
-            long revision = Math.max(snapshot.revision(), changes.last());
+            long revision = Math.max(snapshot.revision(), changes.lastRevision());
             if (until.isPresent() && until.get() != revision) {
                 throw new EtcdException(
                         Reason.NoRevision,

@@ -14,8 +14,9 @@ import tools.jackson.databind.JsonNode;
 record LatestSnapshot(String name, Instant started, String history, long revision, Optional<String> cluster) {
 
     static LatestSnapshot of(Run run) {
-        SnapshotMetadata facts = SnapshotMetadata.of(run);
-        return new LatestSnapshot(run.id().name(), run.started(), facts.history(), facts.revision(), run.cluster());
+        SnapshotMetadata metadata = SnapshotMetadata.of(run);
+        return new LatestSnapshot(
+                run.id().name(), run.started(), metadata.history(), metadata.revision(), run.cluster());
     }
 
     /** Replaces the record of the run's cluster, and returns the run. */

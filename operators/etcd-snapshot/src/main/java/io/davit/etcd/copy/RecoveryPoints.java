@@ -51,7 +51,7 @@ public final class RecoveryPoints {
     public Range range(Run run) {
         ChangeSet changes = changes(run, Long.MAX_VALUE);
         return new Range(
-                changes.last(),
+                changes.lastRevision(),
                 changes.lastReceived().filter(run.started()::isBefore).orElse(run.started()),
                 changes.damage().filter(_ -> !haveExpired(run, changes)));
     }
@@ -65,12 +65,12 @@ public final class RecoveryPoints {
         if (target.snapshot() != null) {
             return findAmongRuns(target, now);
         }
-        Optional<String> own = repository.cluster(runs);
-        ClusterChoice choice = ClusterChoice.of(runs, own);
+        Optional<String> ownCluster = repository.cluster(runs);
+        ClusterChoice choice = ClusterChoice.of(runs, ownCluster);
         // The user may mean another cluster, whose only snapshot is lost.
         Optional<LatestSnapshot> lost = latest.stream()
                 .filter(each ->
-                        !choice.includes(each.cluster()) && !choice.cluster().equals(own))
+                        !choice.includes(each.cluster()) && !choice.cluster().equals(ownCluster))
                 .findFirst();
         if (lost.isPresent()) {
             throw new EtcdException(
@@ -108,7 +108,7 @@ public final class RecoveryPoints {
 
     private long atRevision(Run run, long revision) {
         ChangeSet changes = changes(run, revision);
-        if (changes.last() < revision) {
+        if (changes.lastRevision() < revision) {
             throw new EtcdException(
                     Reason.NoRevision,
                     "revision %d cannot be restored from %s, which covers revisions %d to %d"
@@ -120,9 +120,9 @@ public final class RecoveryPoints {
 
     private long atEnd(Run run, ChangeSet changes) {
         if (changes.damage().isPresent() && !haveExpired(run, changes)) {
-            throw RecoveryPoint.damaged(changes.damage().get(), run, changes.last());
+            throw RecoveryPoint.damaged(changes.damage().get(), run, changes.lastRevision());
         }
-        return changes.last();
+        return changes.lastRevision();
     }
 
     /**
@@ -130,13 +130,13 @@ public final class RecoveryPoints {
      * snapshot.
      */
     private boolean haveExpired(Run run, ChangeSet changes) {
-        SnapshotMetadata facts = SnapshotMetadata.of(run);
-        return changes.last() == facts.revision()
+        SnapshotMetadata metadata = SnapshotMetadata.of(run);
+        return changes.lastRevision() == metadata.revision()
                 && runs.stream()
                                 .filter(Run::isVerified)
                                 .map(SnapshotMetadata::of)
-                                .filter(other ->
-                                        other.history().equals(facts.history()) && other.revision() > facts.revision())
+                                .filter(other -> other.history().equals(metadata.history())
+                                        && other.revision() > metadata.revision())
                                 .count()
                         >= 2;
     }
@@ -144,21 +144,21 @@ public final class RecoveryPoints {
     private long atTime(Run run, ChangeSet changes, Instant time) throws IOException {
         Cutoff cutoff = new Cutoff(SnapshotMetadata.of(run).revision(), time);
         changes.each(cutoff);
-        if (cutoff.passed && cutoff.exact) {
+        if (cutoff.pastCutoff && cutoff.exact) {
             return cutoff.revision;
         }
-        boolean unknown = cutoff.revision < changes.last()
+        boolean unknown = cutoff.revision < changes.lastRevision()
                 || atEnd(run, changes)
                         < lastSnapshotRevision(SnapshotMetadata.of(run).history());
         // The time that davit etcd list shows for a snapshot is rounded up to the second.
-        if (unknown && time.isAfter(cutoff.known(run).plusSeconds(1))) {
+        if (unknown && time.isAfter(cutoff.lastKnownTime(run).plusSeconds(1))) {
             throw new EtcdException(
                     Reason.NoRevision,
                     "the state at %s cannot be restored: it was not recorded when the changes after revision %d (%s) were made. %s"
                             .formatted(
                                     time,
                                     cutoff.revision,
-                                    cutoff.known(run),
+                                    cutoff.lastKnownTime(run),
                                     RecoveryPoint.advice(run, cutoff.revision)));
         }
         return cutoff.revision;
@@ -238,7 +238,7 @@ public final class RecoveryPoints {
         private Instant received = Instant.MIN;
 
         /** Whether a change was received after the cutoff time. */
-        private boolean passed;
+        private boolean pastCutoff;
 
         /** Whether the change that follows the revision is known to have been made after the cutoff time. */
         private boolean exact;
@@ -251,11 +251,11 @@ public final class RecoveryPoints {
         @Override
         public void read(KeyChange change) {
             Instant at = change.received();
-            if (passed || at == null || change.revision() <= revision) {
+            if (pastCutoff || at == null || change.revision() <= revision) {
                 return;
             }
             if (at.isAfter(time)) {
-                passed = true;
+                pastCutoff = true;
                 exact = change.live() && change.revision() == revision + 1;
             } else {
                 revision = change.revision();
@@ -264,7 +264,7 @@ public final class RecoveryPoints {
         }
 
         /** Returns the last time at which etcd is known to have been at the revision. */
-        Instant known(Run snapshot) {
+        Instant lastKnownTime(Run snapshot) {
             return received.isAfter(snapshot.started()) ? received : snapshot.started();
         }
     }

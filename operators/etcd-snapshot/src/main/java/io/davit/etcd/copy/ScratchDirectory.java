@@ -24,7 +24,7 @@ final class ScratchDirectory implements AutoCloseable {
     private static final String LOCK = "lock";
 
     /** This process's directories. Even probing their lock files would release the locks. */
-    private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> ACTIVE_DIRECTORIES = ConcurrentHashMap.newKeySet();
 
     private final Path path;
 
@@ -43,7 +43,7 @@ final class ScratchDirectory implements AutoCloseable {
         Files.createDirectories(parent);
         deleteLeftovers(parent);
         Path path = Files.createTempDirectory(parent, PREFIX);
-        OURS.add(path);
+        ACTIVE_DIRECTORIES.add(path);
         Path unlocked = path.resolve("new");
         FileChannel lock = FileChannel.open(unlocked, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         lock.lock();
@@ -54,7 +54,7 @@ final class ScratchDirectory implements AutoCloseable {
     private static void deleteLeftovers(Path parent) throws IOException {
         try (DirectoryStream<Path> found = Files.newDirectoryStream(parent, PREFIX + "*")) {
             for (Path directory : found) {
-                if (!OURS.contains(directory) && isLeft(directory.resolve(LOCK))) {
+                if (!ACTIVE_DIRECTORIES.contains(directory) && isAbandoned(directory.resolve(LOCK))) {
                     LOG.info("Deleting {}, which a killed process left behind", directory);
                     Archive.delete(directory);
                 }
@@ -62,7 +62,7 @@ final class ScratchDirectory implements AutoCloseable {
         }
     }
 
-    private static boolean isLeft(Path lock) {
+    private static boolean isAbandoned(Path lock) {
         if (!Files.isWritable(lock)) {
             return false;
         }
@@ -83,7 +83,7 @@ final class ScratchDirectory implements AutoCloseable {
         try (lock) {
             Archive.delete(path);
         } finally {
-            OURS.remove(path);
+            ACTIVE_DIRECTORIES.remove(path);
         }
     }
 }

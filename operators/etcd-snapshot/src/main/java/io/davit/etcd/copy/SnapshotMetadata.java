@@ -14,10 +14,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param version the etcd version
  * @param cluster the etcd cluster ID
  * @param history the name of the change log that follows the snapshot; a restored etcd starts a new history
- * @param hashed the hash that etcd reported at the snapshot's revision
+ * @param reportedHash the hash that etcd reported at the snapshot's revision
  */
 public record SnapshotMetadata(
-        String objectUid, String endpoint, String version, long cluster, String history, KeyValueHash hashed) {
+        String objectUid, String endpoint, String version, long cluster, String history, KeyValueHash reportedHash) {
 
     private static final String ETCD = "etcd";
 
@@ -25,8 +25,8 @@ public record SnapshotMetadata(
     private static final String DAVIT = "davit";
 
     /** Returns the metadata for a snapshot of an {@linkplain EmbeddedStoreSource embedded store}. */
-    static SnapshotMetadata ofStore(String objectUid, String history, KeyValueHash hashed) {
-        return new SnapshotMetadata(objectUid, "", DAVIT, 0, history, hashed);
+    static SnapshotMetadata ofStore(String objectUid, String history, KeyValueHash reportedHash) {
+        return new SnapshotMetadata(objectUid, "", DAVIT, 0, history, reportedHash);
     }
 
     /** Returns whether the snapshot is of an {@linkplain EmbeddedStoreSource embedded store} rather than of etcd. */
@@ -35,39 +35,39 @@ public record SnapshotMetadata(
     }
 
     public long revision() {
-        return hashed.revision();
+        return reportedHash.revision();
     }
 
     ObjectNode toJson() {
-        ObjectNode facts = Json.object();
-        facts.putObject(ETCD)
+        ObjectNode metadata = Json.object();
+        metadata.putObject(ETCD)
                 .put("about", objectUid)
                 .put("endpoint", endpoint)
                 .put("version", version)
                 .put("cluster", cluster)
                 .put("history", history)
-                .put("revision", hashed.revision())
-                .put("compactedRevision", hashed.compactedRevision())
-                .put("hash", hashed.hash());
-        return facts;
+                .put("revision", reportedHash.revision())
+                .put("compactedRevision", reportedHash.compactedRevision())
+                .put("hash", reportedHash.hash());
+        return metadata;
     }
 
     public static SnapshotMetadata of(Run run) {
-        JsonNode facts = run.facts().path(ETCD);
+        JsonNode metadata = run.metadata().path(ETCD);
         return new SnapshotMetadata(
-                facts.path("about").asString(""),
-                facts.path("endpoint").asString(""),
-                facts.path("version").asString(""),
-                facts.path("cluster").asLong(0),
-                facts.path("history").asString(""),
+                metadata.path("about").asString(""),
+                metadata.path("endpoint").asString(""),
+                metadata.path("version").asString(""),
+                metadata.path("cluster").asLong(0),
+                metadata.path("history").asString(""),
                 new KeyValueHash(
-                        facts.path("revision").asLong(0),
-                        facts.path("compactedRevision").asLong(0),
-                        facts.path("hash").asInt(0)));
+                        metadata.path("revision").asLong(0),
+                        metadata.path("compactedRevision").asLong(0),
+                        metadata.path("hash").asInt(0)));
     }
 
     /** Returns whether a run is a snapshot. The other runs in a repository are backups of objects. */
     public static boolean isSnapshot(Run run) {
-        return run.facts().path(ETCD).isObject();
+        return run.metadata().path(ETCD).isObject();
     }
 }

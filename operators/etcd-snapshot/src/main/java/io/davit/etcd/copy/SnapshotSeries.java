@@ -6,7 +6,7 @@ public final class SnapshotSeries {
     private static final String ETCD = "/etcd/";
 
     /** The prefix for unscheduled snapshots. No schedule has a slash in its name. */
-    private static final String ALONE = "snapshot/";
+    private static final String UNSCHEDULED_PREFIX = "snapshot/";
 
     private SnapshotSeries() {}
 
@@ -16,7 +16,7 @@ public final class SnapshotSeries {
 
     /** Returns the series of a manually created EtcdSnapshot, which no schedule manages. */
     public static String unscheduled(String namespace, String name) {
-        return namespace + ETCD + ALONE + name;
+        return namespace + ETCD + UNSCHEDULED_PREFIX + name;
     }
 
     /** Returns the display name: {@code NAMESPACE/NAME}, or {@code NAMESPACE/snapshot/NAME} without a schedule. */

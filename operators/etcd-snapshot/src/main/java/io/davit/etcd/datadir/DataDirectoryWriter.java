@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class DataDirectoryWriter {
 
     /** The default revision bump, as etcd's documentation recommends. It is more than a cluster writes in days. */
-    public static final long USUAL_RAISE = 1_000_000_000;
+    public static final long DEFAULT_RAISE = 1_000_000_000;
 
     private static final String MEMBER = "member";
 
@@ -68,12 +68,12 @@ public final class DataDirectoryWriter {
                                 .formatted(
                                         name, String.join(", ", cluster.peers().keySet()))));
         requireEmpty(directory);
-        Path whole = directory.resolve(MEMBER);
+        Path memberDirectory = directory.resolve(MEMBER);
         Files.createDirectories(directory);
         Path part = Files.createTempDirectory(directory, MEMBER + ".part", PortableFiles.ownerOnlyDirectory(directory));
         try {
             long revision = writeAll(self, part);
-            Files.move(part, whole, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(part, memberDirectory, StandardCopyOption.ATOMIC_MOVE);
             PortableFiles.syncDirectory(directory);
             return revision;
         } finally {
@@ -97,7 +97,7 @@ public final class DataDirectoryWriter {
         RaftFiles raft = new RaftFiles(cluster);
         raft.writeLog(wal, self);
         raft.writeSnapshot(snap);
-        long revision = Math.max(snapshot.revision(), changes.last()) + raise;
+        long revision = Math.max(snapshot.revision(), changes.lastRevision()) + raise;
         try (BoltWriter database = new BoltWriter(snap.resolve("db"))) {
             for (String bucket : snapshot.buckets()) {
                 try (BoltWriter.Bucket copy = database.bucket(bucket)) {

@@ -39,8 +39,8 @@ public record InitialCluster(Map<String, List<String>> peers, String token) {
                         Reason.InvalidCluster,
                         "'%s' is not a valid member: use NAME=URL, such as m1=https://10.0.0.1:2380".formatted(part));
             }
-            peers.merge(part.substring(0, equals), List.of(part.substring(equals + 1)), (some, more) -> {
-                TreeSet<String> all = new TreeSet<>(some);
+            peers.merge(part.substring(0, equals), List.of(part.substring(equals + 1)), (urls, more) -> {
+                TreeSet<String> all = new TreeSet<>(urls);
                 all.addAll(more);
                 return List.copyOf(all);
             });

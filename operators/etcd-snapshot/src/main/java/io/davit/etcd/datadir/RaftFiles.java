@@ -134,9 +134,9 @@ final class RaftFiles {
             member.urls().forEach(urls.putArray("peerURLs")::add);
             ObjectNode attributes = node(path + "/raftAttributes", index, Json.text(urls));
             attributes.putNull("Children");
-            ObjectNode own = folder(path, index);
-            children(own).set("raftAttributes", attributes);
-            children(folder).set(Long.toHexString(member.id()), own);
+            ObjectNode memberNode = folder(path, index);
+            children(memberNode).set("raftAttributes", attributes);
+            children(folder).set(Long.toHexString(member.id()), memberNode);
         }
         children(cluster).set("members", folder);
         children(root).set("0", cluster);
@@ -178,7 +178,7 @@ final class RaftFiles {
     /** Writes WAL records in frames, each with a cumulative checksum and padded to a multiple of eight bytes. */
     private static final class Log {
 
-        private static final int FRAME = 8;
+        private static final int FRAME_SIZE = 8;
 
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final CRC32C checksum = new CRC32C();
@@ -192,10 +192,10 @@ final class RaftFiles {
             var header = WalRecord.newBuilder().setType(type).setCrc((int) checksum.getValue());
             byte[] record =
                     (data.isEmpty() ? header : header.setData(data)).build().toByteArray();
-            int filling = (FRAME - record.length % FRAME) % FRAME;
+            int filling = (FRAME_SIZE - record.length % FRAME_SIZE) % FRAME_SIZE;
             // The highest byte holds the padding length.
             long frame = record.length | (filling == 0 ? 0 : (0x80L | filling) << 56);
-            bytes.writeBytes(ByteBuffer.allocate(FRAME)
+            bytes.writeBytes(ByteBuffer.allocate(FRAME_SIZE)
                     .order(ByteOrder.LITTLE_ENDIAN)
                     .putLong(frame)
                     .array());

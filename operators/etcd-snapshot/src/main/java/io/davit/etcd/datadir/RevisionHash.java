@@ -23,15 +23,15 @@ public record RevisionHash(int hash, long writes) {
      * @param like etcd's hash, whose revisions determine the range to hash
      */
     public static RevisionHash of(EtcdDatabase database, KeyValueHash like) throws IOException {
-        BitSet kept = like.compactedRevision() > 0 ? database.currentWrites(like.revision()) : new BitSet();
+        BitSet retained = like.compactedRevision() > 0 ? database.currentWrites(like.revision()) : new BitSet();
         CRC32C hash = new CRC32C();
         long[] writes = {0};
         int[] position = {0};
         hash.update(KEYS.getBytes(StandardCharsets.US_ASCII));
         database.each(KEYS, (name, value) -> {
             RevisionKey at = RevisionKey.read(name);
-            boolean current = value.length > 0 && kept.get(position[0]++);
-            boolean counts = at.revision() > like.compactedRevision() || kept.isEmpty() || current;
+            boolean current = value.length > 0 && retained.get(position[0]++);
+            boolean counts = at.revision() > like.compactedRevision() || retained.isEmpty() || current;
             if (at.revision() <= like.revision() && counts) {
                 hash.update(name);
                 hash.update(value);

@@ -14,23 +14,27 @@ import java.util.function.Consumer;
 public final class MaintenanceTask {
 
     /** Reclaiming less than a tenth of a database does not justify pausing its member, and the space is soon reused. */
-    private static final int SHARE = 10;
+    private static final int MIN_RECLAIM_DIVISOR = 10;
 
     private final List<MemberClient> members;
-    private final long floor;
+    private final long defragmentThreshold;
     private final boolean endNoSpace;
     private final boolean wasFull;
     private final Consumer<String> progress;
 
     /**
-     * @param floor the minimum number of bytes that a defragmentation must reclaim
+     * @param defragmentThreshold the minimum number of bytes that a defragmentation must reclaim
      * @param endNoSpace whether the key history may be compacted to clear a {@code NOSPACE} alarm
      * @param wasFull whether the previous {@link Result} reported a full database
      */
     public MaintenanceTask(
-            List<MemberClient> members, long floor, boolean endNoSpace, boolean wasFull, Consumer<String> progress) {
+            List<MemberClient> members,
+            long defragmentThreshold,
+            boolean endNoSpace,
+            boolean wasFull,
+            Consumer<String> progress) {
         this.members = members;
-        this.floor = floor;
+        this.defragmentThreshold = defragmentThreshold;
         this.endNoSpace = endNoSpace;
         this.wasFull = wasFull;
         this.progress = progress;
@@ -54,36 +58,36 @@ public final class MaintenanceTask {
      */
     public Result run() {
         List<Alarm> alarms = members.getFirst().alarms();
-        refuseCorruption(alarms);
-        List<ObservedMember> seen = look();
+        rejectCorruption(alarms);
+        List<ObservedMember> observed = observeMembers();
         List<Alarm> noSpace = alarms.stream()
                 .filter(alarm -> alarm.type() == Alarm.Type.NOSPACE)
                 .toList();
         if (noSpace.isEmpty()) {
-            return new Result(seen, defragment(seen, floor), false);
+            return new Result(observed, defragment(observed, defragmentThreshold), false);
         }
         if (!endNoSpace) {
             throw new EtcdException(Reason.NoSpace, "etcd rejects writes, because a database has reached its quota");
         }
-        return makeRoom(seen, noSpace);
+        return reclaimSpace(observed, noSpace);
     }
 
-    private Result makeRoom(List<ObservedMember> seen, List<Alarm> noSpace) {
-        long before = largest(seen);
+    private Result reclaimSpace(List<ObservedMember> observed, List<Alarm> noSpace) {
+        long before = maxDatabaseSize(observed);
         progress.accept("compacting, because of a NOSPACE alarm");
-        compact(seen);
-        int defragmented = defragment(seen, wasFull ? before / SHARE : 0);
+        compact(observed);
+        int defragmented = defragment(observed, wasFull ? before / MIN_RECLAIM_DIVISOR : 0);
         // Disarm even if the database is still full, because the quota may have been raised.
         noSpace.forEach(members.getFirst()::disarm);
-        List<ObservedMember> now = look();
-        return new Result(now, defragmented, before - largest(now) < before / SHARE);
+        List<ObservedMember> now = observeMembers();
+        return new Result(now, defragmented, before - maxDatabaseSize(now) < before / MIN_RECLAIM_DIVISOR);
     }
 
-    private static long largest(List<ObservedMember> seen) {
-        return seen.stream().mapToLong(each -> each.status().size()).max().orElseThrow();
+    private static long maxDatabaseSize(List<ObservedMember> observed) {
+        return observed.stream().mapToLong(each -> each.status().size()).max().orElseThrow();
     }
 
-    private static void refuseCorruption(List<Alarm> alarms) {
+    private static void rejectCorruption(List<Alarm> alarms) {
         List<String> corrupt = alarms.stream()
                 .filter(alarm -> alarm.type() == Alarm.Type.CORRUPT)
                 .map(alarm -> Long.toHexString(alarm.memberId()))
@@ -100,11 +104,11 @@ public final class MaintenanceTask {
      * Reads the status of all members. If one is unavailable, none is defragmented, because quorum may depend on all
      * the others.
      */
-    private List<ObservedMember> look() {
-        return members.stream().map(MaintenanceTask::look).toList();
+    private List<ObservedMember> observeMembers() {
+        return members.stream().map(MaintenanceTask::observeMembers).toList();
     }
 
-    private static ObservedMember look(MemberClient member) {
+    private static ObservedMember observeMembers(MemberClient member) {
         MemberStatus status = member.status();
         if (status.leaderId() == 0) {
             throw new EtcdException(
@@ -114,9 +118,11 @@ public final class MaintenanceTask {
     }
 
     /** Compacts the history, tolerating a concurrent compaction of the same revision. */
-    private void compact(List<ObservedMember> seen) {
-        long revision =
-                seen.stream().mapToLong(each -> each.status().revision()).max().orElseThrow();
+    private void compact(List<ObservedMember> observed) {
+        long revision = observed.stream()
+                .mapToLong(each -> each.status().revision())
+                .max()
+                .orElseThrow();
         try {
             members.getFirst().compact(revision);
         } catch (EtcdException e) {
@@ -126,12 +132,12 @@ public final class MaintenanceTask {
         }
     }
 
-    private int defragment(List<ObservedMember> seen, long least) {
-        List<ObservedMember> order = new ArrayList<>(seen);
+    private int defragment(List<ObservedMember> observed, long min) {
+        List<ObservedMember> order = new ArrayList<>(observed);
         order.sort(Comparator.comparing(each -> each.status().isLeader()));
         int count = 0;
         for (ObservedMember each : order) {
-            if (each.member().status().reclaimable() >= Math.max(1, least)) {
+            if (each.member().status().reclaimable() >= Math.max(1, min)) {
                 progress.accept("defragmenting " + each.member().endpoint());
                 each.member().defragment();
                 each.member().status(); // The member must respond again before the next one is paused.

@@ -14,21 +14,21 @@ import java.util.Optional;
 /**
  * The TLS settings of an etcd client.
  *
- * @param authority the CA that issued the members' certificates
+ * @param caData the CA that issued the members' certificates
  * @param user the client certificate, if etcd requests one
  */
-public record EtcdTls(byte[] authority, Optional<Credential> user) {
+public record EtcdTls(byte[] caData, Optional<Credential> user) {
 
     /**
      * Parses the PEM files that etcd's tools accept.
      *
      * @param certificate empty for no client certificate
      */
-    public static EtcdTls of(byte[] authority, byte[] certificate, byte[] key) {
+    public static EtcdTls of(byte[] caData, byte[] certificate, byte[] key) {
         try {
-            Pem.certificates(authority);
+            Pem.certificates(caData);
             return new EtcdTls(
-                    authority,
+                    caData,
                     certificate.length == 0 ? Optional.empty() : Optional.of(Credential.fromPem(certificate, key)));
         } catch (GeneralSecurityException | RuntimeException e) {
             throw new EtcdException(Reason.InvalidCertificate, "invalid etcd certificates: " + e.getMessage(), e);
@@ -38,7 +38,7 @@ public record EtcdTls(byte[] authority, Optional<Credential> user) {
     ChannelCredentials credentials() {
         TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder();
         try {
-            tls.trustManager(new ByteArrayInputStream(authority));
+            tls.trustManager(new ByteArrayInputStream(caData));
             if (user.isPresent()) {
                 tls.keyManager(
                         new ByteArrayInputStream(user.get().certificatePem().getBytes(StandardCharsets.US_ASCII)),

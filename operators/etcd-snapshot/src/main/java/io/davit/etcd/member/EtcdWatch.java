@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 /** A watch on all keys of one etcd member, from a given revision. Only one thread may read it. */
 public final class EtcdWatch implements AutoCloseable {
 
-    private static final ByteString EVERYTHING = ByteString.copyFrom(new byte[1]);
+    private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
 
     /**
      * Requests responses no larger than etcd's {@code --max-request-bytes}. Otherwise a response holds up to 1,000
@@ -37,12 +37,12 @@ public final class EtcdWatch implements AutoCloseable {
     private final ClientCall<WatchRequest, WatchResponse> call;
 
     /** At most one response is in flight, which applies backpressure when the reader is slow. */
-    private final BlockingQueue<Heard> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Signal> queue = new LinkedBlockingQueue<>();
 
-    private sealed interface Heard {
-        record Answer(WatchResponse response) implements Heard {}
+    private sealed interface Signal {
+        record Received(WatchResponse response) implements Signal {}
 
-        record End(Status status) implements Heard {}
+        record End(Status status) implements Signal {}
     }
 
     EtcdWatch(MemberClient member, Channel channel, long revision) {
@@ -53,22 +53,23 @@ public final class EtcdWatch implements AutoCloseable {
                 new ClientCall.Listener<>() {
                     @Override
                     public void onMessage(WatchResponse message) {
-                        heard.add(new Heard.Answer(message));
+                        queue.add(new Signal.Received(message));
                     }
 
                     @Override
                     public void onClose(Status status, Metadata trailers) {
-                        heard.add(new Heard.End(status));
+                        queue.add(new Signal.End(status));
                     }
                 },
                 new Metadata());
         call.request(1);
-        var everything = WatchCreateRequest.newBuilder()
-                .setKey(EVERYTHING)
-                .setRangeEnd(EVERYTHING)
+        var createRequest = WatchCreateRequest.newBuilder()
+                .setKey(ALL_KEYS)
+                .setRangeEnd(ALL_KEYS)
                 .setStartRevision(revision)
                 .setUnknownFields(MemberClient.flag(REQUEST_FRAGMENT));
-        call.sendMessage(WatchRequest.newBuilder().setCreateRequest(everything).build());
+        call.sendMessage(
+                WatchRequest.newBuilder().setCreateRequest(createRequest).build());
     }
 
     /** Returns whether the next response continues this one, possibly within the same revision. */
@@ -95,30 +96,30 @@ public final class EtcdWatch implements AutoCloseable {
      * @throws EtcdException if the watch has ended; the reason {@code Compacted} means that changes are permanently
      *     lost
      */
-    public Optional<WatchResponse> next(Duration patience) throws InterruptedException {
-        return switch (heard.poll(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+    public Optional<WatchResponse> next(Duration timeout) throws InterruptedException {
+        return switch (queue.poll(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             case null -> Optional.empty();
-            case Heard.End end -> throw member.failure(end.status());
-            case Heard.Answer answer -> {
+            case Signal.End end -> throw member.failure(end.status());
+            case Signal.Received response -> {
                 call.request(1);
-                yield Optional.of(checked(answer.response()));
+                yield Optional.of(validate(response.response()));
             }
         };
     }
 
-    private WatchResponse checked(WatchResponse answer) {
-        if (answer.getCompactRevision() != 0) {
+    private WatchResponse validate(WatchResponse response) {
+        if (response.getCompactRevision() != 0) {
             throw new EtcdException(
                     Reason.Compacted,
                     "etcd at %s has compacted revision %d, so earlier changes are no longer available"
-                            .formatted(member.endpoint(), answer.getCompactRevision()));
+                            .formatted(member.endpoint(), response.getCompactRevision()));
         }
-        if (answer.getCanceled()) {
+        if (response.getCanceled()) {
             throw new EtcdException(
                     Reason.Refused,
-                    "etcd at %s canceled the watch: %s".formatted(member.endpoint(), answer.getCancelReason()));
+                    "etcd at %s canceled the watch: %s".formatted(member.endpoint(), response.getCancelReason()));
         }
-        return answer;
+        return response;
     }
 
     @Override

@@ -56,17 +56,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberClient implements AutoCloseable {
 
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(10);
 
     /** The timeout of calls that read or write the entire database. */
-    private static final Duration LONG = Duration.ofMinutes(15);
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(15);
 
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(20);
 
     private static final ByteString ANY_KEY = ByteString.copyFrom(new byte[1]);
 
     /** {@code MemberListRequest.linearizable}, which jetcd's message lacks. */
-    private static final int LINEARIZABLE = 1;
+    private static final int LINEARIZABLE_FIELD = 1;
 
     private final String endpoint;
     private final io.davit.storage.etcd.connection.Member connection;
@@ -119,12 +119,13 @@ public final class MemberClient implements AutoCloseable {
     public void catchUp() {
         // A linearizable read of any key does that, even if the key does not exist.
         RangeRequest request = RangeRequest.newBuilder().setKey(ANY_KEY).build();
-        call(connection.requiringLeader(), KVGrpc.getRangeMethod(), request, SOON);
+        call(connection.requiringLeader(), KVGrpc.getRangeMethod(), request, SHORT_TIMEOUT);
     }
 
     /** Returns the member's local status, even if it is partitioned from the others. */
     public MemberStatus status() {
-        StatusResponse status = call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), SOON);
+        StatusResponse status =
+                call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), SHORT_TIMEOUT);
         return new MemberStatus(
                 status.getHeader().getClusterId(),
                 status.getHeader().getMemberId(),
@@ -143,20 +144,20 @@ public final class MemberClient implements AutoCloseable {
      */
     public KeyValueHash hash(long revision) {
         try {
-            return askForHash(revision);
+            return requestHash(revision);
         } catch (EtcdException e) {
             // The current revision can be hashed even if it is compacted, but only by requesting revision 0.
-            KeyValueHash present = e.reason() == Reason.Compacted ? askForHash(0) : null;
-            if (present == null || present.revision() != revision) {
+            KeyValueHash existing = e.reason() == Reason.Compacted ? requestHash(0) : null;
+            if (existing == null || existing.revision() != revision) {
                 throw e;
             }
-            return present;
+            return existing;
         }
     }
 
-    private KeyValueHash askForHash(long revision) {
+    private KeyValueHash requestHash(long revision) {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
-        HashKVResponse hash = call(MaintenanceGrpc.getHashKVMethod(), request, LONG);
+        HashKVResponse hash = call(MaintenanceGrpc.getHashKVMethod(), request, LONG_TIMEOUT);
         return new KeyValueHash(
                 revision == 0 ? hash.getHeader().getRevision() : revision, hash.getCompactRevision(), hash.getHash());
     }
@@ -186,17 +187,19 @@ public final class MemberClient implements AutoCloseable {
         return connection.stream(
                 MaintenanceGrpc.getSnapshotMethod(),
                 SnapshotRequest.getDefaultInstance(),
-                options().withDeadlineAfter(LONG.toMinutes() * 8, TimeUnit.MINUTES),
+                options().withDeadlineAfter(LONG_TIMEOUT.toMinutes() * 8, TimeUnit.MINUTES),
                 e -> failure(e.getStatus()));
     }
 
     /** Reclaims the space left by deleted keys. The member serves no other request in the meantime. */
     public void defragment() {
-        call(MaintenanceGrpc.getDefragmentMethod(), DefragmentRequest.getDefaultInstance(), LONG);
+        call(MaintenanceGrpc.getDefragmentMethod(), DefragmentRequest.getDefaultInstance(), LONG_TIMEOUT);
     }
 
     public List<Alarm> alarms() {
-        return call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance(), SOON).getAlarmsList().stream()
+        return call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance(), SHORT_TIMEOUT)
+                .getAlarmsList()
+                .stream()
                 .map(alarm -> new Alarm(alarm.getMemberID(), type(alarm.getAlarmValue())))
                 .toList();
     }
@@ -211,19 +214,19 @@ public final class MemberClient implements AutoCloseable {
                 .setMemberID(alarm.memberId())
                 .setAlarmValue(alarm.type().ordinal())
                 .build();
-        call(MaintenanceGrpc.getAlarmMethod(), request, SOON);
+        call(MaintenanceGrpc.getAlarmMethod(), request, SHORT_TIMEOUT);
     }
 
     /** Compacts the history before a revision, and returns once the space has been freed. */
     public void compact(long revision) {
         var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true);
-        call(KVGrpc.getCompactMethod(), request.build(), LONG);
+        call(KVGrpc.getCompactMethod(), request.build(), LONG_TIMEOUT);
     }
 
     /** Lists all members of the cluster, including lost ones. */
     public List<MemberInfo> members() {
-        var request = MemberListRequest.newBuilder().setUnknownFields(flag(LINEARIZABLE));
-        return call(ClusterGrpc.getMemberListMethod(), request.build(), SOON).getMembersList().stream()
+        var request = MemberListRequest.newBuilder().setUnknownFields(flag(LINEARIZABLE_FIELD));
+        return call(ClusterGrpc.getMemberListMethod(), request.build(), SHORT_TIMEOUT).getMembersList().stream()
                 .map(member -> new MemberInfo(
                         member.getID(),
                         member.getName(),
@@ -236,7 +239,7 @@ public final class MemberClient implements AutoCloseable {
     /** Removes a member from the cluster permanently. */
     public void remove(MemberInfo member) {
         var request = MemberRemoveRequest.newBuilder().setID(member.id());
-        call(ClusterGrpc.getMemberRemoveMethod(), request.build(), SOON);
+        call(ClusterGrpc.getMemberRemoveMethod(), request.build(), SHORT_TIMEOUT);
     }
 
     /**
@@ -247,7 +250,7 @@ public final class MemberClient implements AutoCloseable {
     public boolean addLearner(List<String> peerUrls) {
         var request = MemberAddRequest.newBuilder().addAllPeerURLs(peerUrls).setIsLearner(true);
         try {
-            call(ClusterGrpc.getMemberAddMethod(), request.build(), SOON);
+            call(ClusterGrpc.getMemberAddMethod(), request.build(), SHORT_TIMEOUT);
             return true;
         } catch (EtcdException e) {
             if (String.valueOf(e.getMessage()).contains("too many learner members")) {
@@ -265,11 +268,11 @@ public final class MemberClient implements AutoCloseable {
     public boolean promote(MemberInfo learner) {
         try {
             var request = MemberPromoteRequest.newBuilder().setID(learner.id());
-            call(ClusterGrpc.getMemberPromoteMethod(), request.build(), SOON);
+            call(ClusterGrpc.getMemberPromoteMethod(), request.build(), SHORT_TIMEOUT);
             return true;
         } catch (EtcdException e) {
-            if (e.getCause() instanceof StatusRuntimeException refused
-                    && refused.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
+            if (e.getCause() instanceof StatusRuntimeException rejection
+                    && rejection.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
                 return false;
             }
             throw e;
@@ -279,7 +282,8 @@ public final class MemberClient implements AutoCloseable {
     /** Returns a lease's granted TTL in seconds; 0 if the lease no longer exists. */
     public long grantedTtl(long lease) {
         var request = LeaseTimeToLiveRequest.newBuilder().setID(lease);
-        return call(LeaseGrpc.getLeaseTimeToLiveMethod(), request.build(), SOON).getGrantedTTL();
+        return call(LeaseGrpc.getLeaseTimeToLiveMethod(), request.build(), SHORT_TIMEOUT)
+                .getGrantedTTL();
     }
 
     /** Starts a watch of all keys from a revision. It ends if the member is partitioned from the others. */
@@ -308,8 +312,9 @@ public final class MemberClient implements AutoCloseable {
         var request = AuthenticateRequest.newBuilder().setName(user.name()).setPassword(user.password());
         try {
             Channel channel = connection.requiringLeader();
-            token.set(send(channel, AuthGrpc.getAuthenticateMethod(), request.build(), CallOptions.DEFAULT, SOON)
-                    .getToken());
+            token.set(
+                    send(channel, AuthGrpc.getAuthenticateMethod(), request.build(), CallOptions.DEFAULT, SHORT_TIMEOUT)
+                            .getToken());
         } catch (EtcdException e) {
             if (!String.valueOf(e.getMessage()).contains("authentication is not enabled")) {
                 throw e;
@@ -318,34 +323,34 @@ public final class MemberClient implements AutoCloseable {
         }
     }
 
-    private <Q, R> R call(MethodDescriptor<Q, R> method, Q request, Duration patience) {
-        return call(connection.channel(), method, request, patience);
+    private <Q, R> R call(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
+        return call(connection.channel(), method, request, timeout);
     }
 
-    private <Q, R> R call(Channel through, MethodDescriptor<Q, R> method, Q request, Duration patience) {
+    private <Q, R> R call(Channel through, MethodDescriptor<Q, R> method, Q request, Duration timeout) {
         try {
-            return send(through, method, request, options(), patience);
+            return send(through, method, request, options(), timeout);
         } catch (EtcdException e) {
             if (user == null || e.reason() != Reason.Denied) {
                 throw e;
             }
             // The token is missing or has expired, so etcd has not applied the request.
             authenticate();
-            return send(through, method, request, options(), patience);
+            return send(through, method, request, options(), timeout);
         }
     }
 
     private <Q, R> R send(
-            Channel through, MethodDescriptor<Q, R> method, Q request, CallOptions options, Duration patience) {
+            Channel through, MethodDescriptor<Q, R> method, Q request, CallOptions options, Duration timeout) {
         try {
-            return GrpcCalls.call(through, method, request, options, patience);
+            return GrpcCalls.call(through, method, request, options, timeout);
         } catch (StatusRuntimeException e) {
             throw failure(e.getStatus());
         }
     }
 
     EtcdException failure(Status status) {
-        String said = io.davit.storage.etcd.connection.Member.describe(status);
+        String message = io.davit.storage.etcd.connection.Member.describe(status);
         boolean malformed = status.getCause() instanceof InvalidProtocolBufferException;
         Reason reason = switch (status.getCode()) {
             case UNAVAILABLE, DEADLINE_EXCEEDED -> Reason.Unavailable;
@@ -356,11 +361,11 @@ public final class MemberClient implements AutoCloseable {
                 TokenCredentials.isRejected(status) ? Reason.Denied : malformed ? Reason.InvalidAnswer : Reason.Refused;
         };
         if (reason == Reason.Denied) {
-            said += user == null
+            message += user == null
                     ? "; specify a Secret with the username and password of a user with the root role"
                     : "; check that user %s has the right password and the root role".formatted(user);
         }
-        return new EtcdException(reason, "etcd at %s: %s".formatted(endpoint, said), status.asRuntimeException());
+        return new EtcdException(reason, "etcd at %s: %s".formatted(endpoint, message), status.asRuntimeException());
     }
 
     @Override

@@ -35,7 +35,7 @@ class EtcdMaintenanceTest {
     }
 
     @Test
-    void tellsOfAnEndpointThatIsNone(TestCluster cluster) {
+    void reportsAnInvalidEndpoint(TestCluster cluster) {
         EtcdMaintenance wrong = cluster.apply(maintenance("wrong", "etcd.example.com"));
         assertThat(cluster.awaitReason(wrong, "InvalidEndpoint").getMessage())
                 .contains("'etcd.example.com' is not a client URL");
@@ -43,7 +43,7 @@ class EtcdMaintenanceTest {
 
     /** As it is when the objects of this very cluster are in the etcd that is full. */
     @Test
-    void endsNoSpaceWhileItCannotTellOfIt(TestCluster cluster) throws Exception {
+    void clearsTheNoSpaceAlarmWhileStatusWritesFail(TestCluster cluster) throws Exception {
         try (EtcdServer etcd = EtcdServer.start(folder, "--quota-backend-bytes=2000000");
                 MemberClient member = MemberClient.at(etcd.url(), null)) {
             assertThatThrownBy(() -> {

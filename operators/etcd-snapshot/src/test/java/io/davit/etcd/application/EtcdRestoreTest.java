@@ -76,7 +76,7 @@ class EtcdRestoreTest {
     }
 
     @Test
-    void aLostClusterStartsFromItsClaims(TestCluster cluster, KubernetesClient client) throws Exception {
+    void restoresALostClusterIntoItsPvcs(TestCluster cluster, KubernetesClient client) throws Exception {
         try (EtcdServer lost = EtcdServer.start(Files.createDirectory(folder.resolve("lost")))) {
             lost.run("put", "ship", "sound");
             cluster.awaitReady(cluster.<EtcdSnapshot>apply("""
@@ -184,7 +184,7 @@ class EtcdRestoreTest {
     }
 
     @Test
-    void aLostMemberIsReplacedWhileTheOthersGoOn(TestCluster cluster) throws Exception {
+    void replacesALostMemberWithoutDowntime(TestCluster cluster) throws Exception {
         List<LocalEtcd> members = LocalEtcd.startCluster(3, folder.resolve("three"));
         try (MemberClient first = MemberClient.at(members.getFirst().url().toString(), null);
                 ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -248,7 +248,7 @@ class EtcdRestoreTest {
     }
 
     @Test
-    void saysWhatAnEtcdRestoreNeeds(TestCluster cluster) {
+    void reportsMissingRestoreFields(TestCluster cluster) {
         assertThatThrownBy(() -> cluster.apply(restore("wrong", "members: [{name: a, peerURLs: [x]}]")))
                 .hasMessageContaining("specify either schedule or snapshot");
         assertThatThrownBy(() -> cluster.apply(restore("wrong", "schedule: main, members: [{name: a, peerURLs: [x]}]")))

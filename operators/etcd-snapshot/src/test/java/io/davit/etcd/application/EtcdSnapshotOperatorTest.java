@@ -96,7 +96,7 @@ class EtcdSnapshotOperatorTest {
     }
 
     @Test
-    void takesASnapshotAndProvesIt(TestCluster cluster) throws Exception {
+    void takesAndVerifiesASnapshot(TestCluster cluster) throws Exception {
         etcd.run("put", "ship", "sound");
         EtcdSnapshot taken = cluster.awaitReady(cluster.apply(snapshot("now", etcd.url())));
         assertThat(taken.getStatus().progress()).isEqualTo("verified");
@@ -108,7 +108,7 @@ class EtcdSnapshotOperatorTest {
     }
 
     @Test
-    void tellsWhatIsWrongWithAConnection(TestCluster cluster) throws Exception {
+    void reportsConnectionErrors(TestCluster cluster) throws Exception {
         try (Socket silent = new Socket()) { // has the port, and does not listen
             silent.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             EtcdSnapshot away = cluster.apply(snapshot("away", "http://127.0.0.1:" + silent.getLocalPort()));
@@ -131,14 +131,14 @@ class EtcdSnapshotOperatorTest {
         operators.stop();
         EtcdSnapshot crashed = cluster.apply(snapshot("crashed", etcd.url()));
         EtcdRestore crashedRestore = cluster.apply(restore("crashed"));
-        EtcdRestore earlier = cluster.apply(restore("of-an-earlier-release"));
+        EtcdRestore previous = cluster.apply(restore("of-an-earlier-release"));
         String running = """
                 {"conditions": [{"type": "%s", "status": "Unknown", "reason": "Running",
                   "message": "[failed attempts: 2] ", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}
                 """;
         setStatus(client, crashed, running.formatted("TakeSucceeded"));
         setStatus(client, crashedRestore, running.formatted("RestoreSucceeded"));
-        setStatus(client, earlier, "{\"completionTime\": \"2026-01-01T00:00:00Z\"}");
+        setStatus(client, previous, "{\"completionTime\": \"2026-01-01T00:00:00Z\"}");
         operators.start();
 
         cluster.awaitReason(crashed, "OperatorRestarted");
@@ -149,7 +149,7 @@ class EtcdSnapshotOperatorTest {
                 .allSatisfy(status -> assertThat(status)
                         .extracting("failure.reason", "restarts")
                         .containsExactly("OperatorRestarted", 3));
-        cluster.awaitReady(earlier);
+        cluster.awaitReady(previous);
         cluster.awaitQuiet();
         assertThat(cluster.awaitReady(finished).getMetadata().getResourceVersion())
                 .isEqualTo(version);
@@ -171,7 +171,7 @@ class EtcdSnapshotOperatorTest {
     }
 
     @Test
-    void keepsEachChangeAfterTheFirstSnapshot(TestCluster cluster) throws Exception {
+    void recordsEachChangeAfterTheFirstSnapshot(TestCluster cluster) throws Exception {
         EtcdSnapshotSchedule schedule = cluster.apply("""
                 apiVersion: davit.io/v1
                 kind: EtcdSnapshotSchedule
@@ -194,12 +194,12 @@ class EtcdSnapshotOperatorTest {
             Await.atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(100))
                     .alias("a change is recorded")
-                    .until(() -> changeLog.end().isPresent());
-            assertThat(changeLog.after(snapshot, Long.MAX_VALUE).last()).isEqualTo(snapshot + 1);
+                    .until(() -> changeLog.lastRevision().isPresent());
+            assertThat(changeLog.after(snapshot, Long.MAX_VALUE).lastRevision()).isEqualTo(snapshot + 1);
 
             cluster.advance(Duration.ofMinutes(1)); // past the periodic checks of a running recording
             etcd.run("put", "ship", "changed again");
-            await().until(() -> changeLog.end().orElseThrow() == snapshot + 2);
+            await().until(() -> changeLog.lastRevision().orElseThrow() == snapshot + 2);
         }
         cluster.delete(schedule);
     }
@@ -236,7 +236,7 @@ class EtcdSnapshotOperatorTest {
     }
 
     @Test
-    void getsInWithTheCertificatesOfASecret(TestCluster cluster) throws Exception {
+    void authenticatesWithCertificatesFromASecret(TestCluster cluster) throws Exception {
         Path certificates = folder.resolve("pki");
         var _ = Keyring.in(certificates, HostNames.ofThisMachine(), Clock.systemUTC());
         CertificateDirectory.open(certificates, Clock.systemUTC()).makeForEtcd(HostNames.ofThisMachine());
@@ -267,7 +267,7 @@ class EtcdSnapshotOperatorTest {
     }
 
     @Test
-    void keepsTheLastProvenSnapshot(TestCluster cluster) throws Exception {
+    void keepsTheLastVerifiedSnapshot(TestCluster cluster) throws Exception {
         List<EtcdSnapshot> taken = new ArrayList<>();
         for (String name : List.of("first", "second", "third")) {
             taken.add(cluster.awaitReady(cluster.apply("""
@@ -299,7 +299,7 @@ class EtcdSnapshotOperatorTest {
     }
 
     @Test
-    void looksAfterMembers(TestCluster cluster) {
+    void maintainsMembers(TestCluster cluster) {
         EtcdMaintenance well = cluster.awaitReady(cluster.apply("""
                 apiVersion: davit.io/v1
                 kind: EtcdMaintenance

@@ -52,7 +52,7 @@ class LocationStatusTest {
     }
 
     @Test
-    void theStatusIsTheBackupOperatorsWhileThatReportsIt(TestCluster cluster, KubernetesClient client) {
+    void leavesTheStatusToARunningBackupOperator(TestCluster cluster, KubernetesClient client) {
         cluster.awaitReason(apply(cluster, "both", ".."), "InvalidPath");
         Resource<GenericKubernetesResource> location = client.genericKubernetesResources(
                         "davit.io/v1", "BackupLocation")

@@ -34,7 +34,7 @@ class SharedCrdTest {
 
     @ParameterizedTest
     @CsvSource({"etcd-snapshot,backup", "backup,etcd-snapshot"})
-    void theFirstReleaseOwnsThemAndTheyOutliveIt(String first, String second) throws Exception {
+    void theFirstReleaseOwnsTheCrdsAndKeepsThemOnUninstall(String first, String second) throws Exception {
         Helm helm = new Helm(home);
         Config config = DAVIT.running().config("helm");
         Files.writeString(home.resolve("kubeconfig"), """

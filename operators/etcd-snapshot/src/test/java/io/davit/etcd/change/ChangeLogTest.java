@@ -26,14 +26,14 @@ class ChangeLogTest {
     @TempDir
     private Path folder;
 
-    private FileBlobStore place;
+    private FileBlobStore blobStore;
     private ChangeLog changeLog;
 
     @BeforeEach
     void open() {
-        place = new FileBlobStore(folder);
+        blobStore = new FileBlobStore(folder);
         Repository repository =
-                Repository.open(place, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
+                Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
         changeLog = new ChangeLog(repository, "shop/etcd");
         for (long after = 10; after < 10 + LINKS; after++) {
             assertThat(changeLog.add(link(after, after + 1))).isTrue();
@@ -51,7 +51,7 @@ class ChangeLogTest {
         List<Long> found = new ArrayList<>();
         ChangeSet changes = changeLog.after(after, until);
         changes.each(change -> found.add(change.revision()));
-        assertThat(changes.last()).isEqualTo(found.isEmpty() ? after : found.getLast());
+        assertThat(changes.lastRevision()).isEqualTo(found.isEmpty() ? after : found.getLast());
         return found;
     }
 
@@ -60,24 +60,24 @@ class ChangeLogTest {
     }
 
     private int files() {
-        return place.list("journals/").size();
+        return blobStore.list("journals/").size();
     }
 
     @Test
-    void mergedLinksHaveTheSameChanges() throws IOException {
+    void mergedSegmentsHaveTheSameChanges() throws IOException {
         changeLog.merge();
 
         assertThat(files()).as("two links and a marker").isEqualTo(3);
         assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
         assertThat(revisions(23, 30)).isEqualTo(range(24, 30));
         assertThat(changeLog.after(10, Long.MAX_VALUE).leases()).hasSize(LINKS);
-        assertThat(changeLog.end()).contains(50L);
+        assertThat(changeLog.lastRevision()).contains(50L);
         assertThat(changeLog.add(link(50, 51))).isTrue();
         assertThat(revisions(49, Long.MAX_VALUE)).isEqualTo(range(50, 51));
     }
 
     @Test
-    void theChainEndsWhereALinkIsMissingAlsoWhenMerged() throws IOException {
+    void theLogEndsAtAMissingSegmentEvenIfMerged() throws IOException {
         assertThat(changeLog.add(link(60, 70))).isTrue();
         assertThat(changeLog.add(link(70, 80))).isTrue();
         assertThat(changeLog.add(link(80, 81))).isTrue();
@@ -89,7 +89,7 @@ class ChangeLogTest {
 
     /** An old leader wakes up, and the numbers that would have stopped it are free again. */
     @Test
-    void whatIsWrittenAgainAfterMergingCountsOnce() throws IOException {
+    void deduplicatesSegmentsRewrittenAfterAMerge() throws IOException {
         changeLog.merge();
         assertThat(changeLog.add(link(20, 33))).isTrue();
         assertThat(changeLog.add(link(33, 34))).isTrue();
@@ -101,7 +101,7 @@ class ChangeLogTest {
     }
 
     @Test
-    void mergingGoesOnWhereItWasCutOff() throws IOException {
+    void resumesAnInterruptedMerge() throws IOException {
         changeLog.merge();
         for (long after = 10; after < 20; after++) {
             changeLog.add(link(after, after + 1));
@@ -113,10 +113,10 @@ class ChangeLogTest {
     }
 
     @Test
-    void namesTheRevisionsOfAMissingLink() {
-        place.delete(link(20));
+    void reportsTheRevisionsOfAMissingSegment() {
+        blobStore.delete(link(20));
 
-        assertThat(changeLog.after(10, Long.MAX_VALUE).last()).isEqualTo(20);
+        assertThat(changeLog.after(10, Long.MAX_VALUE).lastRevision()).isEqualTo(20);
         assertThat(changeLog.after(10, Long.MAX_VALUE).damage())
                 .contains("the changes of revisions 21 to 21 are missing");
         assertThat(changeLog.after(10, 20).damage()).isEmpty();
@@ -124,20 +124,20 @@ class ChangeLogTest {
     }
 
     @Test
-    void noticesThatTheLastLinkIsMissingAlsoWhenMerged() {
+    void detectsAMissingLastSegmentEvenIfMerged() {
         String last = link(49);
         changeLog.merge();
-        place.delete(last);
+        blobStore.delete(last);
 
         assertThat(changeLog.after(10, Long.MAX_VALUE).damage())
                 .contains("the changes of revisions 50 to 50 are missing");
     }
 
     @Test
-    void namesADamagedLinkOnlyIfItIsNeeded() {
+    void reportsACorruptSegmentOnlyIfNeeded() {
         String file = link(20);
-        place.delete(file);
-        place.create(file, new byte[100]);
+        blobStore.delete(file);
+        blobStore.create(file, new byte[100]);
 
         assertThat(changeLog.after(10, Long.MAX_VALUE).damage().orElseThrow())
                 .contains("the changes after revision 20 are damaged", file);
@@ -146,7 +146,7 @@ class ChangeLogTest {
 
     /** The file of the link after a revision, which is larger than the marker of that revision. */
     private String link(long after) {
-        return place.list("journals/").stream()
+        return blobStore.list("journals/").stream()
                 .filter(file -> file.name().endsWith("%016x".formatted(after)))
                 .max(Comparator.comparing(BlobStore.BlobInfo::size))
                 .orElseThrow()
@@ -154,7 +154,7 @@ class ChangeLogTest {
     }
 
     @Test
-    void whatNoSnapshotNeedsGoes() throws IOException {
+    void deletesSegmentsThatNoSnapshotNeeds() throws IOException {
         changeLog.merge();
         for (long after = 50; after < 60; after++) {
             changeLog.add(link(after, after + 1));

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeadersTest {
 
     private static final String SERIES = "shop/etcd/main";
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration INTERVAL = Duration.ofMillis(20);
 
     @TempDir
     private Path folder;
@@ -38,7 +38,7 @@ class LeadersTest {
     private final Queue<EtcdException> unexpected = new ConcurrentLinkedQueue<>();
 
     @Test
-    void noChangeIsLostOrThereTwice() throws Exception {
+    void noChangeIsLostOrDuplicated() throws Exception {
         long seed = Long.getLong("davit.etcd.seed", 1);
         Random random = new Random(seed);
         try (EtcdServer etcd = EtcdServer.start(folder);
@@ -47,9 +47,9 @@ class LeadersTest {
                         new FileBlobStore(folder.resolve("copies")),
                         KeyEncryptionKey.of(KeyEncryptionKey.random()),
                         InstantSource.system())) {
-            EtcdSnapshotRepository copies =
+            EtcdSnapshotRepository snapshotRepository =
                     new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
-            Run first = copies.take(member, new RunId(SERIES, "first"), "test", doing -> {});
+            Run first = snapshotRepository.take(member, new RunId(SERIES, "first"), "test", action -> {});
             ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
             long start = SnapshotMetadata.of(first).revision();
 
@@ -65,14 +65,14 @@ class LeadersTest {
                 successor.join();
             }
             assertThat(unexpected).isEmpty();
-            Run second = copies.take(member, new RunId(SERIES, "second"), "test", doing -> {});
-            try (ChangeRecorder last =
-                    new ChangeRecorder(member, changeLog, changeLog.end().orElse(start), PAUSE)) {
-                while (last.written() < SnapshotMetadata.of(second).revision()) {
+            Run second = snapshotRepository.take(member, new RunId(SERIES, "second"), "test", action -> {});
+            try (ChangeRecorder last = new ChangeRecorder(
+                    member, changeLog, changeLog.lastRevision().orElse(start), INTERVAL)) {
+                while (last.writtenRevision() < SnapshotMetadata.of(second).revision()) {
                     last.poll();
                 }
             }
-            assertThat(copies.verifyChanges(first, second))
+            assertThat(snapshotRepository.verifyChanges(first, second))
                     .as("seed %d", seed)
                     .matches(Verification::passed, "has everything once");
         }
@@ -92,21 +92,21 @@ class LeadersTest {
             try (ChangeRecorder recorder = new ChangeRecorder(member, changeLog, 1, Duration.ofMinutes(1))) {
                 recorder.poll(); // the watch is created
                 recorder.poll();
-                assertThat(changeLog.end()).isEmpty();
+                assertThat(changeLog.lastRevision()).isEmpty();
 
                 etcd.close();
 
                 assertThatThrownBy(recorder::poll).isInstanceOf(EtcdException.class);
             }
-            assertThat(changeLog.end()).contains(2L);
+            assertThat(changeLog.lastRevision()).contains(2L);
         }
     }
 
     private Thread lead(MemberClient member, ChangeLog changeLog, long start) {
         return Thread.ofVirtual().start(() -> {
             while (!Thread.currentThread().isInterrupted()) {
-                try (ChangeRecorder recorder =
-                        new ChangeRecorder(member, changeLog, changeLog.end().orElse(start), PAUSE)) {
+                try (ChangeRecorder recorder = new ChangeRecorder(
+                        member, changeLog, changeLog.lastRevision().orElse(start), INTERVAL)) {
                     while (true) {
                         recorder.poll();
                     }

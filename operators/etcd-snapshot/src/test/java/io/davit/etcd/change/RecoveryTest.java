@@ -81,7 +81,7 @@ class RecoveryTest {
         return new EtcdSnapshotRepository(of, folder.resolve("scratch"), InstantSource.system());
     }
 
-    private Run take(String name) throws IOException {
+    private Run takeSnapshot(String name) throws IOException {
         Run run = copies(repository).take(member, new RunId(SERIES, name), name, _ -> {});
         repository.add(run.id(), copies(repository).verify(run));
         return run;
@@ -92,7 +92,7 @@ class RecoveryTest {
         ChangeRecorder recorder = new ChangeRecorder(
                 member,
                 changeLog,
-                changeLog.end().orElse(SnapshotMetadata.of(run).revision()),
+                changeLog.lastRevision().orElse(SnapshotMetadata.of(run).revision()),
                 Duration.ofMillis(200));
         recorder.poll(); // the watch is created
         return recorder;
@@ -105,7 +105,7 @@ class RecoveryTest {
 
     private long record(ChangeRecorder recorder) throws Exception {
         long revision = put();
-        while (recorder.written() < revision) {
+        while (recorder.writtenRevision() < revision) {
             recorder.poll();
         }
         return revision;
@@ -117,11 +117,11 @@ class RecoveryTest {
     /** Opens the repository anew, as the command does. */
     private State restore(RecoveryTarget target) throws IOException {
         Path data = Files.createTempDirectory(folder, "restored");
-        try (Repository found =
+        try (Repository repository =
                 Repository.openExisting(new FileBlobStore(folder.resolve("copies")), key, InstantSource.system())) {
-            RecoveryPoint point = new RecoveryPoints(found, SERIES).find(target, Instant.now());
+            RecoveryPoint point = new RecoveryPoints(repository, SERIES).find(target, Instant.now());
             InitialCluster cluster = InitialCluster.of("m1=http://127.0.0.1:2380", "restored");
-            copies(found).restore(point.run(), Optional.of(point.revision()), cluster, "m1", 1000, data);
+            copies(repository).restore(point.run(), Optional.of(point.revision()), cluster, "m1", 1000, data);
             return state(data.resolve("member/snap/db"), point.revision());
         } finally {
             Archive.delete(data);
@@ -140,11 +140,11 @@ class RecoveryTest {
     @ValueSource(booleans = {true, false})
     void isExactOrNamesTheDamageWhicheverFileIsDamagedOrRemoved(boolean withChanges) throws Exception {
         put();
-        Run first = take("first");
+        Run first = takeSnapshot("first");
         if (withChanges) {
             try (ChangeRecorder recorder = recorder(first)) {
                 record(recorder);
-                take("second");
+                takeSnapshot("second");
                 record(recorder);
                 record(recorder);
                 EtcdSnapshotRepository.chain(repository, first).merge();
@@ -153,7 +153,7 @@ class RecoveryTest {
             }
         } else {
             put();
-            take("second");
+            takeSnapshot("second");
         }
         State expected = state(etcd.save("expected.db"), member.status().revision());
         assertThat(restore(LATEST)).isEqualTo(expected);
@@ -213,16 +213,16 @@ class RecoveryTest {
     }
 
     @Test
-    void restoresNoChangeThatWasMadeAfterTheTime() throws Exception {
+    void restoresNoChangeThatWasCreatedAfterTheTime() throws Exception {
         Instant before = Instant.now();
-        Run first = take("first");
+        Run first = takeSnapshot("first");
         List<Instant> times = new ArrayList<>();
         try (ChangeRecorder recorder = recorder(first)) {
             for (int i = 0; i < 4; i++) {
                 times.add(Instant.now());
                 record(recorder);
                 if (i == 2) {
-                    take("second");
+                    takeSnapshot("second");
                 }
             }
         }
@@ -240,12 +240,12 @@ class RecoveryTest {
 
     @Test
     void rejectsATimeAtWhichNothingWasRecording() throws Exception {
-        Run first = take("first");
+        Run first = takeSnapshot("first");
         long revision = put();
         Instant later = Instant.now().plusSeconds(3600);
         try (ChangeRecorder late = new ChangeRecorder(
                 member, EtcdSnapshotRepository.chain(repository, first), 1, InstantSource.fixed(later))) {
-            while (late.written() < revision) {
+            while (late.writtenRevision() < revision) {
                 late.poll();
             }
         }
@@ -259,12 +259,12 @@ class RecoveryTest {
 
     @Test
     void restoresANamedSnapshotWhoseChangesHaveExpired() throws Exception {
-        Run first = take("first");
+        Run first = takeSnapshot("first");
         try (ChangeRecorder recorder = recorder(first)) {
             record(recorder);
-            take("second");
+            takeSnapshot("second");
             record(recorder);
-            take("third");
+            takeSnapshot("third");
         }
         EtcdSnapshotRepository.chain(repository, first).deleteBefore(2);
 

@@ -73,8 +73,8 @@ final class SmallHeapTest {
                     .redirectOutput(log.toFile())
                     .start();
             try {
-                boolean ended = process.waitFor(5, TimeUnit.MINUTES);
-                assertThat(ended).as(Files.readString(log)).isTrue();
+                boolean finished = process.waitFor(5, TimeUnit.MINUTES);
+                assertThat(finished).as(Files.readString(log)).isTrue();
             } finally {
                 process.destroyForcibly();
             }
@@ -110,21 +110,21 @@ final class SmallHeapTest {
             Path folder = Path.of(arguments[1]);
             try (MemberClient member = MemberClient.at(arguments[0], null);
                     Repository repository = repository(folder)) {
-                EtcdSnapshotRepository copies = copies(repository, folder);
+                EtcdSnapshotRepository snapshotRepository = copies(repository, folder);
                 Run first = repository.runs(SERIES).getFirst();
                 ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
                 long end = member.status().revision();
                 try (ChangeRecorder recorder = new ChangeRecorder(
                         member, changeLog, SnapshotMetadata.of(first).revision())) {
-                    while (recorder.written() < end) {
+                    while (recorder.writtenRevision() < end) {
                         recorder.poll();
                     }
                 }
                 System.out.println("recorded");
                 changeLog.merge();
                 System.out.println("merged");
-                Run second = copies.take(member, new RunId(SERIES, "second"), "test", _ -> {});
-                var result = copies.verifyChanges(first, second);
+                Run second = snapshotRepository.take(member, new RunId(SERIES, "second"), "test", _ -> {});
+                var result = snapshotRepository.verifyChanges(first, second);
                 System.out.println("passed: " + result.passed() + ", writes: " + result.compared());
             }
             System.exit(0);

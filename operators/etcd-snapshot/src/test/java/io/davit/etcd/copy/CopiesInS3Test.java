@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsEtcd
 class CopiesInS3Test extends EtcdSnapshotRepositoryTest {
 
-    private static final AtomicInteger PLACES = new AtomicInteger();
+    private static final AtomicInteger STORE_COUNTER = new AtomicInteger();
 
     @TempDir
     private static Path directory;
@@ -33,7 +33,7 @@ class CopiesInS3Test extends EtcdSnapshotRepositoryTest {
     }
 
     @Override
-    BlobStore place() {
-        return new S3BlobStore(server.bucket().withPrefix("place-" + PLACES.incrementAndGet()));
+    BlobStore blobStore() {
+        return new S3BlobStore(server.bucket().withPrefix("place-" + STORE_COUNTER.incrementAndGet()));
     }
 }

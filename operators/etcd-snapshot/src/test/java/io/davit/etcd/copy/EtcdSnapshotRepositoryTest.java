@@ -43,16 +43,16 @@ class EtcdSnapshotRepositoryTest {
     private EtcdServer etcd;
     private MemberClient member;
     private Repository repository;
-    private EtcdSnapshotRepository copies;
+    private EtcdSnapshotRepository snapshotRepository;
     private BlobStore blobStore;
 
     @BeforeEach
     void start() throws Exception {
         etcd = EtcdServer.start(Files.createDirectory(folder.resolve("lost")));
         member = MemberClient.at(etcd.url(), null);
-        blobStore = place();
+        blobStore = blobStore();
         repository = Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
-        copies = new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
+        snapshotRepository = new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
     }
 
     @AfterEach
@@ -63,28 +63,28 @@ class EtcdSnapshotRepositoryTest {
     }
 
     /** Where copies are kept. */
-    BlobStore place() {
+    BlobStore blobStore() {
         return new FileBlobStore(folder.resolve("copies"));
     }
 
-    private Run take(String name) throws IOException {
-        return copies.take(member, new RunId(SERIES, name), "test", doing -> {});
+    private Run takeSnapshot(String name) throws IOException {
+        return snapshotRepository.take(member, new RunId(SERIES, name), "test", action -> {});
     }
 
     private static void follow(ChangeRecorder recorder, long revision) throws InterruptedException {
-        while (recorder.written() < revision) {
+        while (recorder.writtenRevision() < revision) {
             recorder.poll();
         }
     }
 
     private EtcdServer restored(Run run, Optional<Long> until, Path directory) throws Exception {
-        copies.restore(run, until, CLUSTER, "m1", 1000, directory.resolve("data"));
+        snapshotRepository.restore(run, until, CLUSTER, "m1", 1000, directory.resolve("data"));
         return EtcdServer.start(directory);
     }
 
     private long put(String key, String value) throws Exception {
-        String answer = etcd.run("put", key, value, "-w", "fields");
-        return answer.lines()
+        String response = etcd.run("put", key, value, "-w", "fields");
+        return response.lines()
                 .filter(line -> line.startsWith("\"Revision\""))
                 .mapToLong(line -> Long.parseLong(line.split(": ")[1]))
                 .findFirst()
@@ -92,12 +92,12 @@ class EtcdSnapshotRepositoryTest {
     }
 
     @Test
-    void whatHappenedAfterTheSnapshotIsNotLost() throws Exception {
+    void restoresChangesAfterTheSnapshot() throws Exception {
         put("kept", "1");
         put("gone", "1");
-        Run first = take("first");
+        Run first = takeSnapshot("first");
         ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
-        assertThat(copies.verify(first)).matches(Verification::passed, "is restored for a test");
+        assertThat(snapshotRepository.verify(first)).matches(Verification::passed, "is restored for a test");
 
         long middle;
         Run second;
@@ -110,37 +110,38 @@ class EtcdSnapshotRepositoryTest {
             etcd.run("put", "ends", "soon", "--lease=" + lease);
             etcd.run("lease", "revoke", lease);
             follow(recorder, put("last", "1"));
-            second = take("second");
+            second = takeSnapshot("second");
         }
-        assertThat(copies.verifyChanges(first, second)).matches(Verification::passed, "the chain leads there");
+        assertThat(snapshotRepository.verifyChanges(first, second))
+                .matches(Verification::passed, "the chain leads there");
         etcd.close();
 
-        try (EtcdServer found = restored(first, Optional.empty(), folder.resolve("all"))) {
-            assertThat(found.run("get", "", "--prefix", "--keys-only").split("\\s+"))
+        try (EtcdServer server = restored(first, Optional.empty(), folder.resolve("all"))) {
+            assertThat(server.run("get", "", "--prefix", "--keys-only").split("\\s+"))
                     .containsExactly("kept", "last");
-            assertThat(found.run("get", "kept", "--print-value-only")).isEqualTo("2\n");
+            assertThat(server.run("get", "kept", "--print-value-only")).isEqualTo("2\n");
         }
-        try (EtcdServer found = restored(first, Optional.of(middle), folder.resolve("earlier"))) {
-            assertThat(found.run("get", "", "--prefix", "--keys-only").split("\\s+"))
+        try (EtcdServer server = restored(first, Optional.of(middle), folder.resolve("earlier"))) {
+            assertThat(server.run("get", "", "--prefix", "--keys-only").split("\\s+"))
                     .containsExactly("gone", "kept", "leased");
-            assertThat(found.run("lease", "list"))
+            assertThat(server.run("lease", "list"))
                     .as("the lease was granted after the snapshot")
                     .contains("found 1");
         }
-        assertThatThrownBy(() -> copies.restore(
+        assertThatThrownBy(() -> snapshotRepository.restore(
                         first, Optional.of(middle + 1000), CLUSTER, "m1", 1000, folder.resolve("future")))
                 .hasMessageContaining("cannot be restored");
     }
 
     @Test
-    void severalMembersAreRestoredFromOneCopy() throws Exception {
+    void restoresSeveralMembersFromOneSnapshot() throws Exception {
         put("kept", "1");
-        Run copy = take("only");
+        Run run = takeSnapshot("only");
         etcd.close();
         String cluster = "m1=%s,m2=%s,m3=%s".formatted(freeUrl(), freeUrl(), freeUrl());
         for (String name : List.of("m1", "m2", "m3")) {
-            copies.restore(
-                    copy,
+            snapshotRepository.restore(
+                    run,
                     Optional.empty(),
                     InitialCluster.of(cluster, "restored"),
                     name,
@@ -163,12 +164,12 @@ class EtcdSnapshotRepositoryTest {
 
     /** What is sent to the leader that has just gone is lost: clients try again. */
     private static void putWithoutOne(EtcdServer member) throws Exception {
-        for (int tries = 1; true; tries++) {
+        for (int attempts = 1; true; attempts++) {
             try {
                 member.run("put", "new", "written by the other two");
                 return;
             } catch (IllegalStateException e) {
-                if (tries == 5) {
+                if (attempts == 5) {
                     throw e;
                 }
             }
@@ -180,8 +181,8 @@ class EtcdSnapshotRepositoryTest {
     }
 
     @Test
-    void ofTwoLeadersOneWritesTheChain() throws Exception {
-        Run first = take("first");
+    void onlyOneOfTwoLeadersWritesTheChangeLog() throws Exception {
+        Run first = takeSnapshot("first");
         ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
         long start = SnapshotMetadata.of(first).revision();
         try (ChangeRecorder old = new ChangeRecorder(member, changeLog, start);
@@ -193,15 +194,16 @@ class EtcdSnapshotRepositoryTest {
                             EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Overtaken));
         }
         try (ChangeRecorder next =
-                new ChangeRecorder(member, changeLog, changeLog.end().orElseThrow())) {
+                new ChangeRecorder(member, changeLog, changeLog.lastRevision().orElseThrow())) {
             follow(next, put("a", "3"));
         }
-        assertThat(copies.verifyChanges(first, take("second"))).matches(Verification::passed, "without a gap");
+        assertThat(snapshotRepository.verifyChanges(first, takeSnapshot("second")))
+                .matches(Verification::passed, "without a gap");
     }
 
     @Test
-    void aGapIsNeverPassedOver() throws Exception {
-        Run first = take("first");
+    void neverSkipsAGap() throws Exception {
+        Run first = takeSnapshot("first");
         ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
         long start = SnapshotMetadata.of(first).revision();
         put("a", "1");
@@ -212,22 +214,22 @@ class EtcdSnapshotRepositoryTest {
                     .isInstanceOfSatisfying(
                             EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Compacted));
         }
-        Run second = take("second");
+        Run second = takeSnapshot("second");
         try (ChangeRecorder anew = new ChangeRecorder(
                 member, changeLog, SnapshotMetadata.of(second).revision())) {
             follow(anew, put("a", "3"));
         }
-        assertThat(changeLog.after(start, Long.MAX_VALUE).last()).isEqualTo(start);
-        assertThat(copies.verifyChanges(first, second).passed()).isFalse();
+        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(start);
+        assertThat(snapshotRepository.verifyChanges(first, second).passed()).isFalse();
         assertThat(changeLog
                         .after(SnapshotMetadata.of(second).revision(), Long.MAX_VALUE)
-                        .last())
+                        .lastRevision())
                 .isEqualTo(last + 1);
     }
 
     @Test
-    void anEtcdThatWentBackHasAnotherHistory() throws Exception {
-        Run first = take("first");
+    void aRolledBackEtcdStartsANewHistory() throws Exception {
+        Run first = takeSnapshot("first");
         ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
         long start = SnapshotMetadata.of(first).revision();
         put("a", "1");
@@ -238,7 +240,7 @@ class EtcdSnapshotRepositoryTest {
         }
         etcd.close();
         Path old = folder.resolve("old");
-        copies.restore(first, Optional.of(start), CLUSTER, "m1", 1, old.resolve("data"));
+        snapshotRepository.restore(first, Optional.of(start), CLUSTER, "m1", 1, old.resolve("data"));
 
         try (EtcdServer restored = EtcdServer.start(old);
                 MemberClient back = MemberClient.at(restored.url(), null);
@@ -246,28 +248,28 @@ class EtcdSnapshotRepositoryTest {
             assertThatThrownBy(() -> follow(recorder, Long.MAX_VALUE))
                     .isInstanceOfSatisfying(
                             EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.WentBack));
-            Run second = copies.take(back, new RunId(SERIES, "second"), "test", doing -> {});
-            assertThat(EtcdSnapshotRepository.chain(repository, second).end())
+            Run second = snapshotRepository.take(back, new RunId(SERIES, "second"), "test", action -> {});
+            assertThat(EtcdSnapshotRepository.chain(repository, second).lastRevision())
                     .as("nothing of the old one")
                     .isEmpty();
-            assertThat(changeLog.end()).contains(last);
+            assertThat(changeLog.lastRevision()).contains(last);
         }
     }
 
     @Test
-    void aClosedChainIsFollowedByAnother() throws Exception {
-        Run first = take("first");
+    void aNewChangeLogFollowsAClosedOne() throws Exception {
+        Run first = takeSnapshot("first");
         EtcdSnapshotRepository.chain(repository, first).close();
-        Run second = take("second");
+        Run second = takeSnapshot("second");
         assertThat(EtcdSnapshotRepository.chain(repository, first).isClosed()).isTrue();
         assertThat(EtcdSnapshotRepository.chain(repository, second).isClosed()).isFalse();
-        assertThat(SnapshotMetadata.of(take("third")).history())
+        assertThat(SnapshotMetadata.of(takeSnapshot("third")).history())
                 .isEqualTo(SnapshotMetadata.of(second).history());
     }
 
     @Test
-    void whatIsDamagedEndsTheChain() throws Exception {
-        Run first = take("first");
+    void corruptionEndsTheChangeLog() throws Exception {
+        Run first = takeSnapshot("first");
         ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
         long start = SnapshotMetadata.of(first).revision();
         long middle = put("a", "1");
@@ -277,7 +279,7 @@ class EtcdSnapshotRepositoryTest {
             last = put("a", "2");
             follow(recorder, last);
         }
-        assertThat(changeLog.after(start, Long.MAX_VALUE).last()).isEqualTo(last);
+        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(last);
         List<String> links = blobStore.list("journals/").stream()
                 .filter(file -> file.size() > 45) // markers are empty
                 .map(BlobStore.BlobInfo::name)
@@ -287,15 +289,17 @@ class EtcdSnapshotRepositoryTest {
         assertThat(links).hasSize(2);
 
         damage(links.getLast());
-        assertThat(changeLog.after(start, Long.MAX_VALUE).last()).isEqualTo(middle);
-        assertThat(changeLog.end()).as("goes on where the damaged link began").contains(middle);
+        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(middle);
+        assertThat(changeLog.lastRevision())
+                .as("goes on where the damaged link began")
+                .contains(middle);
         try (ChangeRecorder recorder = new ChangeRecorder(member, changeLog, middle)) {
             follow(recorder, last);
         }
-        assertThat(changeLog.after(start, Long.MAX_VALUE).last()).isEqualTo(last);
+        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(last);
 
         damage(links.getFirst());
-        assertThat(changeLog.after(start, Long.MAX_VALUE).last()).isEqualTo(start);
+        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(start);
     }
 
     private void damage(String file) {

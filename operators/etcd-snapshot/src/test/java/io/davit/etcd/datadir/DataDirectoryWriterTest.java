@@ -19,13 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsEtcd
 class DataDirectoryWriterTest {
 
-    private static final InitialCluster ALONE = InitialCluster.of("m1=http://127.0.0.1:2380", "restored");
+    private static final InitialCluster SINGLE_MEMBER = InitialCluster.of("m1=http://127.0.0.1:2380", "restored");
 
     @TempDir
     private Path folder;
 
     @Test
-    void isWhatARealEtcdGoesOnFrom() throws Exception {
+    void aRealEtcdStartsFromTheDirectory() throws Exception {
         Path file = folder.resolve("snapshot.db");
         long revision;
         try (EtcdServer etcd = EtcdServer.start(Files.createDirectory(folder.resolve("lost")));
@@ -44,7 +44,7 @@ class DataDirectoryWriterTest {
                 KeyValueHash keyValueHash = member.hash(revision);
                 assertThat(RevisionHash.of(snapshot, keyValueHash).hash()).isEqualTo(keyValueHash.hash());
 
-                long restored = new DataDirectoryWriter(snapshot, ChangeSet.NONE, ALONE, 1000)
+                long restored = new DataDirectoryWriter(snapshot, ChangeSet.NONE, SINGLE_MEMBER, 1000)
                         .write("m1", folder.resolve("found/data"));
                 assertThat(restored).isEqualTo(revision + 1000);
             }
@@ -70,10 +70,10 @@ class DataDirectoryWriterTest {
     }
 
     @Test
-    void refusesADirectoryThatIsInUse() throws IOException {
+    void rejectsADirectoryThatIsInUse() throws IOException {
         Files.createDirectories(folder.resolve("member"));
         try (EtcdDatabase snapshot = EtcdDatabase.open(Files.createFile(folder.resolve("empty")))) {
-            DataDirectoryWriter member = new DataDirectoryWriter(snapshot, ChangeSet.NONE, ALONE, 1000);
+            DataDirectoryWriter member = new DataDirectoryWriter(snapshot, ChangeSet.NONE, SINGLE_MEMBER, 1000);
             assertThatThrownBy(() -> member.write("m1", folder)).hasMessageContaining("already exists");
             assertThatThrownBy(() -> member.write("m2", folder))
                     .hasMessageContaining("member 'm2' is not in the initial cluster, which has m1");

@@ -24,7 +24,7 @@ class MaintenanceTaskTest {
     private Path folder;
 
     @Test
-    void endsNoSpaceAndLeavesSmallDatabasesAlone() throws Exception {
+    void clearsTheNoSpaceAlarmAndSkipsSmallDatabases() throws Exception {
         try (EtcdServer etcd = EtcdServer.start(folder, "--quota-backend-bytes=2000000");
                 MemberClient member = MemberClient.at(etcd.url(), null)) {
             assertThatThrownBy(() -> {
@@ -34,7 +34,7 @@ class MaintenanceTaskTest {
                     })
                     .hasMessageContaining("database space exceeded");
             assertThat(member.alarms()).hasSize(1);
-            assertThatThrownBy(() -> new MaintenanceTask(List.of(member), 0, false, false, doing -> {}).run())
+            assertThatThrownBy(() -> new MaintenanceTask(List.of(member), 0, false, false, action -> {}).run())
                     .hasMessageContaining("has reached its quota");
 
             List<String> done = new ArrayList<>();
@@ -61,14 +61,14 @@ class MaintenanceTaskTest {
             boolean full = false;
             for (int round = 0; round < 20 && !full; round++) {
                 keys = fill(etcd, keys);
-                full = upkeep(member, false, new ArrayList<>()).isFull();
+                full = runMaintenance(member, false, new ArrayList<>()).isFull();
             }
             assertThat(full).isTrue();
             assertThat(member.alarms()).isEmpty();
 
             keys = fill(etcd, keys);
             List<String> done = new ArrayList<>();
-            assertThat(upkeep(member, true, done).isFull()).isTrue();
+            assertThat(runMaintenance(member, true, done).isFull()).isTrue();
             assertThat(done).containsExactly("compacting, because of a NOSPACE alarm");
 
             fill(etcd, keys);
@@ -76,7 +76,7 @@ class MaintenanceTaskTest {
             // etcd counts what a compaction has freed a moment later, and with the next write.
             Await.atMost(Duration.ofMinutes(1)).until(() -> {
                 isWritten(etcd, "one more");
-                return !upkeep(member, true, done).isFull();
+                return !runMaintenance(member, true, done).isFull();
             });
             assertThat(done).contains("defragmenting " + etcd.url());
         }
@@ -101,7 +101,7 @@ class MaintenanceTaskTest {
         }
     }
 
-    private static MaintenanceTask.Result upkeep(MemberClient member, boolean wasFull, List<String> done) {
+    private static MaintenanceTask.Result runMaintenance(MemberClient member, boolean wasFull, List<String> done) {
         return new MaintenanceTask(List.of(member), 1L << 40, true, wasFull, done::add).run();
     }
 }

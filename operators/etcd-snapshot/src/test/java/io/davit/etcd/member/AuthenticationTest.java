@@ -70,9 +70,9 @@ class AuthenticationTest {
                         KeyEncryptionKey.of(KeyEncryptionKey.random()),
                         InstantSource.system())) {
             etcd.run("auth", "enable");
-            EtcdSnapshotRepository copies =
+            EtcdSnapshotRepository snapshotRepository =
                     new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
-            Run first = copies.take(member, new RunId("shop/etcd/main", "first"), "test", _ -> {});
+            Run first = snapshotRepository.take(member, new RunId("shop/etcd/main", "first"), "test", _ -> {});
             try (ChangeRecorder recorder =
                     new ChangeRecorder(member, EtcdSnapshotRepository.chain(repository, first), 1)) {
                 Instant expired = Instant.now().plus(TTL).plusSeconds(1);
@@ -81,7 +81,7 @@ class AuthenticationTest {
                 }
                 String lease = etcd.run(AS_ROOT, "lease", "grant", "3600").split(" ", -1)[1];
                 etcd.run(AS_ROOT, "put", "ship", "sound", "--lease=" + lease);
-                while (recorder.written() < 2) {
+                while (recorder.writtenRevision() < 2) {
                     recorder.poll();
                 }
             }
@@ -93,8 +93,8 @@ class AuthenticationTest {
                             .run()
                             .members())
                     .hasSize(1);
-            Run second = copies.take(member, new RunId("shop/etcd/main", "second"), "test", _ -> {});
-            assertThat(copies.verify(second).passed()).isTrue();
+            Run second = snapshotRepository.take(member, new RunId("shop/etcd/main", "second"), "test", _ -> {});
+            assertThat(snapshotRepository.verify(second).passed()).isTrue();
             assertThat(EtcdSnapshotRepository.chain(repository, first)
                             .after(1, 2)
                             .leases())
@@ -103,7 +103,7 @@ class AuthenticationTest {
     }
 
     @Test
-    void saysWhyCredentialsAreRejected() throws Exception {
+    void reportsWhyCredentialsAreRejected() throws Exception {
         try (EtcdServer etcd = start();
                 MemberClient root = MemberClient.at(etcd.url(), null, ROOT);
                 MemberClient nobody = MemberClient.at(etcd.url(), null);

@@ -24,7 +24,7 @@ class CutOffMemberTest {
 
     @Test
     @Timeout(60)
-    void isNotTrusted() throws Exception {
+    void doesNotTrustAPartitionedMember() throws Exception {
         try (EtcdServer etcd = EtcdServer.start(folder);
                 ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 MemberClient member = MemberClient.at(etcd.url(), null);

@@ -53,7 +53,7 @@ class EtcdTlsTest {
     }
 
     @Test
-    void saysWhoDoesNotTrustWhom() throws IOException {
+    void reportsWhoDoesNotTrustWhom() throws IOException {
         try (MemberClient stranger = MemberClient.at(etcd.url(), EtcdTls.of(read("ca.crt"), NONE, NONE));
                 MemberClient nobody = MemberClient.at(etcd.url(), EtcdTls.of(read("etcd/ca.crt"), NONE, NONE))) {
             assertThatThrownBy(stranger::status)
@@ -64,7 +64,7 @@ class EtcdTlsTest {
     }
 
     @Test
-    void refusesWhatIsNoCertificate() {
+    void rejectsWhatIsNoCertificate() {
         assertThatThrownBy(() -> EtcdTls.of(new byte[] {1, 2, 3}, NONE, NONE))
                 .isInstanceOf(EtcdException.class)
                 .hasMessageContaining("invalid etcd certificates");

@@ -56,8 +56,8 @@ final class AutoscalersEndpoint {
     @ReadOperation
     WebEndpointResponse<String> replay(
             @Selector String namespace, @Selector String name, @Selector String load, @Nullable List<String> set) {
-        if (!load.equals(RECORDED) && !Replay.MADE_UP.contains(load)) {
-            return refusal("unknown load \"" + load + "\": use recorded, steps, spike or daily");
+        if (!load.equals(RECORDED) && !Replay.SYNTHETIC_LOADS.contains(load)) {
+            return rejection("unknown load \"" + load + "\": use recorded, steps, spike or daily");
         }
         try {
             List<SpecChange> changes = set == null
@@ -69,11 +69,11 @@ final class AutoscalersEndpoint {
                     .map(comparison -> new WebEndpointResponse<>(comparison.svg(), SVG))
                     .orElseGet(() -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND));
         } catch (ReplayException | KubernetesClientException e) {
-            return refusal(String.valueOf(e.getMessage()));
+            return rejection(String.valueOf(e.getMessage()));
         }
     }
 
-    private static WebEndpointResponse<String> refusal(String reason) {
+    private static WebEndpointResponse<String> rejection(String reason) {
         return new WebEndpointResponse<>(reason, WebEndpointResponse.STATUS_BAD_REQUEST, MimeTypeUtils.TEXT_PLAIN);
     }
 }

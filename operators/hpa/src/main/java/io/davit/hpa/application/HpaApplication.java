@@ -27,7 +27,7 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(HpaProperties.class)
 public class HpaApplication {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     public static void main(String... arguments) {
         builder().run(arguments);
@@ -73,6 +73,6 @@ public class HpaApplication {
     @Bean
     @ConditionalOnAvailableEndpoint
     AutoscalersEndpoint autoscalersEndpoint(KubernetesClient client, HpaProperties properties, Clock clock) {
-        return new AutoscalersEndpoint(ClusterClient.of(client, PATIENCE), properties.settings(), clock::instant);
+        return new AutoscalersEndpoint(ClusterClient.of(client, TIMEOUT), properties.settings(), clock::instant);
     }
 }

@@ -66,12 +66,12 @@ public record AutoscalerDecision(
     }
 
     /** Returns the state once the workload has been scaled, which counts toward the scaling policies. */
-    public AutoscalerState scaled(Autoscaler.Spec spec, Instant now) {
+    public AutoscalerState stateAfterScaling(Autoscaler.Spec spec, Instant now) {
         // A workload that has just reached zero must be able to start again at the full rate.
         ScalingHistory history = replicas == 0
                 ? ScalingHistory.NONE
                 : state.history()
-                        .changed(
+                        .withScaleEvent(
                                 replicas - current,
                                 now,
                                 AutoscalerSpecs.asHpa(spec).getBehavior());

@@ -68,11 +68,11 @@ final class AutoscalerRules {
         int required =
                 Math.clamp(window.map(Autoscaler.Schedule::replicas).orElse(0), spec.minReplicas(), spec.maxReplicas());
         // Below its minimum, the HPA algorithm would not evaluate the metrics.
-        int least = Math.max(1, Math.min(required, current));
-        DesiredReplicas measured = inputs.isEmpty() ? null : measure(metrics, least);
-        List<MetricResult> results = measured == null ? List.of() : measured.answers();
+        int min = Math.max(1, Math.min(required, current));
+        DesiredReplicas measured = inputs.isEmpty() ? null : measure(metrics, min);
+        List<MetricResult> results = measured == null ? List.of() : measured.metricResults();
         if (measured == null) {
-            descendTo(least);
+            descendTo(min);
         } else {
             replicas = measured.replicas();
             reason = measured.reason();
@@ -134,7 +134,7 @@ final class AutoscalerRules {
             recommend(current);
             return true;
         } else if (current < expected) {
-            history = history.changed(current - expected, now, behavior);
+            history = history.withScaleEvent(current - expected, now, behavior);
         }
         return false;
     }
@@ -145,7 +145,7 @@ final class AutoscalerRules {
     }
 
     private void recommend(int count) {
-        history = history.recommended(count, now, ScalingBehavior.memory(behavior, settings));
+        history = history.withRecommendation(count, now, ScalingBehavior.retention(behavior, settings));
     }
 
     private ScalingBehavior limits() {
@@ -153,16 +153,16 @@ final class AutoscalerRules {
     }
 
     /** Takes the place of the HPA algorithm for an Autoscaler that has only schedules. */
-    private void descendTo(int least) {
+    private void descendTo(int min) {
         reason = "no schedule requires more";
-        int stable = explained(limits().stabilize(current, Math.min(current, least)));
-        replicas = Math.min(spec.maxReplicas(), explained(limits().limit(current, stable, least, spec.maxReplicas())));
+        int stable = explain(limits().stabilize(current, Math.min(current, min)));
+        replicas = Math.min(spec.maxReplicas(), explain(limits().limit(current, stable, min, spec.maxReplicas())));
         recommend(0);
     }
 
-    private int explained(LimitedReplicas limit) {
+    private int explain(LimitedReplicas limit) {
         if (limit.applied()) {
-            adjustments.add("The scale-down stops at %d: %s.".formatted(limit.replicas(), limit.because()));
+            adjustments.add("The scale-down stops at %d: %s.".formatted(limit.replicas(), limit.explanation()));
         }
         return limit.replicas();
     }
@@ -179,19 +179,20 @@ final class AutoscalerRules {
                 now);
     }
 
-    private Instant since(@Nullable Instant earlier) {
-        return earlier == null ? now.truncatedTo(ChronoUnit.SECONDS) : earlier;
+    private Instant since(@Nullable Instant previous) {
+        return previous == null ? now.truncatedTo(ChronoUnit.SECONDS) : previous;
     }
 
     private static boolean hasUnmeasuredPods(MetricResult result) {
-        return result instanceof MetricResult.Asked asked && asked.pods().containsValue(PodClassification.UNMEASURED);
+        return result instanceof MetricResult.Proposed proposed
+                && proposed.pods().containsValue(PodClassification.UNMEASURED);
     }
 
     /** The HPA algorithm multiplies such a ratio by the ready pods, so it would scale down an overloaded workload. */
     private static boolean exceedsValueTarget(MetricResult result) {
-        return result instanceof MetricResult.Asked asked
-                && Load.target(asked.spec()).getValue() != null
-                && asked.proposal().ratio() > 1;
+        return result instanceof MetricResult.Proposed proposed
+                && Load.target(proposed.spec()).getValue() != null
+                && proposed.proposal().ratio() > 1;
     }
 
     private void holdIf(boolean condition, String cause) {
@@ -214,9 +215,9 @@ final class AutoscalerRules {
 
     private Optional<String> activity(List<MetricResult> results) {
         return IntStream.range(0, results.size())
-                .filter(index -> results.get(index) instanceof MetricResult.Asked asked
-                        && asked.total() != null
-                        && asked.total().value().compareTo(inputs.get(index).threshold()) > 0)
+                .filter(index -> results.get(index) instanceof MetricResult.Proposed proposed
+                        && proposed.total() != null
+                        && proposed.total().value().compareTo(inputs.get(index).threshold()) > 0)
                 .mapToObj(index -> Load.id(results.get(index).spec()) + " is above its activation threshold")
                 .findFirst();
     }
@@ -224,9 +225,10 @@ final class AutoscalerRules {
     private static Optional<String> failure(MetricResult result) {
         return switch (result) {
             case MetricResult.Failed failed ->
-                Optional.of(String.valueOf(failed.why())
+                Optional.of(String.valueOf(failed.reason())
                         .replaceFirst("^unable to get external metric [^/]*/(\\S+)/nil", "$1"));
-            case MetricResult.Asked asked -> Optional.ofNullable(asked.total()).map(Sample::gap);
+            case MetricResult.Proposed proposed ->
+                Optional.ofNullable(proposed.total()).map(Sample::gap);
         };
     }
 
@@ -256,7 +258,7 @@ final class AutoscalerRules {
                             isWindowLonger ? "stabilization window" : "cooldown period",
                             left.isPositive() ? "ends in " + left.toSeconds() + " s" : "has ended"));
             if (!left.isPositive()) {
-                replicas = Math.min(spec.maxReplicas(), explained(limits().limit(current, 0, 0, spec.maxReplicas())));
+                replicas = Math.min(spec.maxReplicas(), explain(limits().limit(current, 0, 0, spec.maxReplicas())));
                 reason = "the workload has been inactive for its cooldown period";
             }
         }

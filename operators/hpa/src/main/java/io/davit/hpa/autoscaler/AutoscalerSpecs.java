@@ -106,7 +106,7 @@ public final class AutoscalerSpecs {
 
     /** Returns whether the Autoscaler is paused by its spec or by the annotation that also pauses an HPA. */
     public static boolean isPaused(Autoscaler autoscaler) {
-        return autoscaler.getSpec().paused() || Pause.isWanted(autoscaler);
+        return autoscaler.getSpec().paused() || Pause.isPaused(autoscaler);
     }
 
     public static Duration pollingInterval(Autoscaler.Spec spec) {

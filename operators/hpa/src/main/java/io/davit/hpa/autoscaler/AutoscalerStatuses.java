@@ -30,7 +30,7 @@ public final class AutoscalerStatuses {
             List<TriggerStatus> values,
             Instant now) {
 
-        AutoscalerState state = hasScaled ? decision.scaled(spec, now) : decision.state();
+        AutoscalerState state = hasScaled ? decision.stateAfterScaling(spec, now) : decision.state();
         DesiredReplicas measured = decision.measured();
         Map<String, Load> loads =
                 new HashMap<>(AutoscalerState.recording(before, now).load());
@@ -42,9 +42,9 @@ public final class AutoscalerStatuses {
         if (measured != null) {
             loads.putAll(
                     new Recording(state.history(), loads).with(measured, now).load());
-            metrics = measured.answers().stream()
-                    .limit(Math.max(0, measured.answers().size() - values.size()))
-                    .filter(MetricResult.Asked.class::isInstance)
+            metrics = measured.metricResults().stream()
+                    .limit(Math.max(0, measured.metricResults().size() - values.size()))
+                    .filter(MetricResult.Proposed.class::isInstance)
                     .map(MetricResult::status)
                     .toList();
         }

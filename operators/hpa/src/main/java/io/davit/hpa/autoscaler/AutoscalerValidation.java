@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** Validates what the CRD's schema cannot: the fields shared with HPAs, cron expressions, URLs and headers. */
 public final class AutoscalerValidation {
 
-    private static final int LONGEST_WINDOW = 3600;
-    private static final int LONGEST_PERIOD = 1800;
+    private static final int MAX_WINDOW_SECONDS = 3600;
+    private static final int MAX_PERIOD_SECONDS = 1800;
 
     private final List<String> errors = new ArrayList<>();
 
@@ -39,20 +39,20 @@ public final class AutoscalerValidation {
     /** Returns the errors, each with the path of its field. */
     public static List<String> errors(Autoscaler.Spec spec) {
         AutoscalerValidation validation = new AutoscalerValidation();
-        validation.spec(spec);
+        validation.validateSpec(spec);
         return List.copyOf(validation.errors);
     }
 
-    private void spec(Autoscaler.Spec spec) {
-        each("spec.metrics", spec.metrics(), this::metric);
-        each("spec.triggers", spec.triggers(), this::trigger);
-        each(
+    private void validateSpec(Autoscaler.Spec spec) {
+        validateEach("spec.metrics", spec.metrics(), this::validateMetric);
+        validateEach("spec.triggers", spec.triggers(), this::validateTrigger);
+        validateEach(
                 "spec.schedules",
                 spec.schedules(),
                 (path, schedule) -> attempt(path + ": ", () -> ScheduleWindow.of(schedule)));
         if (spec.behavior() != null) {
-            rules("spec.behavior.scaleUp", spec.behavior().getScaleUp());
-            rules("spec.behavior.scaleDown", spec.behavior().getScaleDown());
+            validateRules("spec.behavior.scaleUp", spec.behavior().getScaleUp());
+            validateRules("spec.behavior.scaleDown", spec.behavior().getScaleDown());
         }
         require(!spec.cooldownPeriod().isNegative(), "spec.cooldownPeriod: must not be negative");
         Duration interval = AutoscalerSpecs.pollingInterval(spec);
@@ -63,11 +63,11 @@ public final class AutoscalerValidation {
             require(!spec.fallback().after().isNegative(), "spec.fallback.after: must not be negative");
         }
         if (errors.isEmpty()) {
-            inputs(spec);
+            validateInputs(spec);
         }
     }
 
-    private void inputs(Autoscaler.Spec spec) {
+    private void validateInputs(Autoscaler.Spec spec) {
         List<AutoscalerSpecs.Input> inputs = AutoscalerSpecs.inputs(spec);
         boolean hasSchedules = !AutoscalerSpecs.orEmpty(spec.schedules()).isEmpty();
         require(hasSchedules || !inputs.isEmpty(), "spec: specify metrics, triggers or schedules");
@@ -83,20 +83,20 @@ public final class AutoscalerValidation {
                         "spec.triggers: another trigger or External metric is also named " + name));
     }
 
-    private void metric(String path, Metric metric) {
+    private void validateMetric(String path, Metric metric) {
         boolean isComplete = switch (metric.type()) {
             case Resource -> metric.resource() != null && metric.resource().getName() != null;
             case ContainerResource ->
                 metric.containerResource() != null
                         && metric.containerResource().getName() != null
                         && metric.containerResource().getContainer() != null;
-            case Pods -> metric.pods() != null && isNamed(metric.pods().getMetric());
+            case Pods -> metric.pods() != null && hasName(metric.pods().getMetric());
             case Object ->
                 metric.object() != null
-                        && isNamed(metric.object().getMetric())
-                        && isNamed(metric.object().getDescribedObject());
+                        && hasName(metric.object().getMetric())
+                        && hasName(metric.object().getDescribedObject());
             case External ->
-                metric.external() != null && isNamed(metric.external().getMetric());
+                metric.external() != null && hasName(metric.external().getMetric());
         };
         MetricSpec spec = AutoscalerSpecs.metric(metric);
         if (!isComplete || Load.target(spec) == null) {
@@ -104,18 +104,18 @@ public final class AutoscalerValidation {
                     .formatted(path, metric.type()));
             return;
         }
-        target(path, spec, metric.activationThreshold());
+        validateTarget(path, spec, metric.activationThreshold());
         require(
                 metric.activationThreshold() == null || metric.object() != null || metric.external() != null,
                 path + ".activationThreshold: only Object and External metrics can activate a workload");
     }
 
-    private static boolean isNamed(@Nullable MetricIdentifier metric) {
+    private static boolean hasName(@Nullable MetricIdentifier metric) {
         return metric != null && ApiResource.isValidName(metric.getName());
     }
 
     /** These become part of a request path. */
-    private static boolean isNamed(@Nullable CrossVersionObjectReference object) {
+    private static boolean hasName(@Nullable CrossVersionObjectReference object) {
         return object != null
                 && object.getKind() != null
                 && ApiResource.isValidName(object.getName())
@@ -123,39 +123,39 @@ public final class AutoscalerValidation {
                         || object.getApiVersion().matches("([a-z0-9][-a-z0-9.]*/)?[a-z][a-z0-9]*"));
     }
 
-    private void target(String path, MetricSpec metric, @Nullable Quantity threshold) {
+    private void validateTarget(String path, MetricSpec metric, @Nullable Quantity threshold) {
         MetricTarget target = Load.target(metric);
         if (!isComputable(target.getValue()) || !isComputable(target.getAverageValue()) || !isComputable(threshold)) {
             errors.add(path + ": the exponent of a quantity must be an integer between -99 and 99");
             return;
         }
-        Map<String, Long> given = new HashMap<>();
+        Map<String, Long> values = new HashMap<>();
         Optional.ofNullable(target.getAverageUtilization())
-                .ifPresent(percent -> given.put("averageUtilization", percent.longValue()));
+                .ifPresent(percent -> values.put("averageUtilization", percent.longValue()));
         Optional.ofNullable(target.getAverageValue())
-                .ifPresent(value -> given.put("averageValue", Sample.milli(value)));
-        Optional.ofNullable(target.getValue()).ifPresent(value -> given.put("value", Sample.milli(value)));
+                .ifPresent(value -> values.put("averageValue", Sample.milli(value)));
+        Optional.ofNullable(target.getValue()).ifPresent(value -> values.put("value", Sample.milli(value)));
         List<String> allowed = switch (metric.getType()) {
             case "Pods" -> List.of("averageValue");
             case "Object", "External" -> List.of("averageValue", "value");
             default -> List.of("averageValue", "averageUtilization");
         };
         require(
-                given.size() == 1
-                        && allowed.containsAll(given.keySet())
-                        && given.values().iterator().next() > 0,
+                values.size() == 1
+                        && allowed.containsAll(values.keySet())
+                        && values.values().iterator().next() > 0,
                 "%s: the target needs exactly one positive %s".formatted(path, String.join(" or ", allowed)));
     }
 
-    private void trigger(String path, Trigger trigger) {
-        target(path, AutoscalerSpecs.metric(trigger), trigger.activationThreshold());
+    private void validateTrigger(String path, Trigger trigger) {
+        validateTarget(path, AutoscalerSpecs.metric(trigger), trigger.activationThreshold());
         Trigger.Kafka kafka = trigger.kafka();
         if (kafka != null) {
-            each(
+            validateEach(
                     path + ".kafka.bootstrapServers",
                     kafka.bootstrapServers(),
                     (at, server) -> attempt(at + ": ", () -> BrokerAddress.parse(server)));
-            each(
+            validateEach(
                     path + ".kafka.topics",
                     kafka.topics(),
                     (at, topic) ->
@@ -176,13 +176,13 @@ public final class AutoscalerValidation {
                 path + ".secretRef.name: must be the name of a Secret");
     }
 
-    private void rules(String path, @Nullable HPAScalingRules rules) {
+    private void validateRules(String path, @Nullable HPAScalingRules rules) {
         if (rules == null) {
             return;
         }
         require(
-                isBetween(Objects.requireNonNullElse(rules.getStabilizationWindowSeconds(), 0), 0, LONGEST_WINDOW),
-                path + ".stabilizationWindowSeconds: must be between 0 and " + LONGEST_WINDOW);
+                isBetween(Objects.requireNonNullElse(rules.getStabilizationWindowSeconds(), 0), 0, MAX_WINDOW_SECONDS),
+                path + ".stabilizationWindowSeconds: must be between 0 and " + MAX_WINDOW_SECONDS);
         require(
                 rules.getSelectPolicy() == null
                         || Set.of("Max", "Min", "Disabled").contains(rules.getSelectPolicy()),
@@ -191,15 +191,15 @@ public final class AutoscalerValidation {
                 rules.getTolerance() == null
                         || (isComputable(rules.getTolerance()) && Sample.milli(rules.getTolerance()) >= 0),
                 path + ".tolerance: must be a non-negative number such as 0.05");
-        each(
+        validateEach(
                 path + ".policies",
                 rules.getPolicies(),
                 (at, policy) -> require(
                         ("Pods".equals(policy.getType()) || "Percent".equals(policy.getType()))
                                 && isBetween(policy.getValue(), 1, Integer.MAX_VALUE)
-                                && isBetween(policy.getPeriodSeconds(), 1, LONGEST_PERIOD),
+                                && isBetween(policy.getPeriodSeconds(), 1, MAX_PERIOD_SECONDS),
                         at + ": needs the type Pods or Percent, a positive value, and periodSeconds between 1 and "
-                                + LONGEST_PERIOD));
+                                + MAX_PERIOD_SECONDS));
     }
 
     /** The schema allows any exponent, but expanding a large one would exhaust the operator's CPU and memory. */
@@ -211,7 +211,7 @@ public final class AutoscalerValidation {
         return value != null && value >= min && value <= max;
     }
 
-    private static <T> void each(String path, @Nullable List<T> items, BiConsumer<String, T> check) {
+    private static <T> void validateEach(String path, @Nullable List<T> items, BiConsumer<String, T> check) {
         for (int i = 0; items != null && i < items.size(); i++) {
             check.accept(path + "[" + i + "]", items.get(i));
         }

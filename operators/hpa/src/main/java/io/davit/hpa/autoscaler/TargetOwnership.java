@@ -40,7 +40,7 @@ public final class TargetOwnership {
     }
 
     /** Returns the kind and name of the candidate that manages the target instead of this Autoscaler. */
-    public static Optional<String> rival(
+    public static Optional<String> conflictingOwner(
             Autoscaler autoscaler, List<HorizontalPodAutoscaler> hpas, List<Autoscaler> autoscalers) {
         String target = key(autoscaler);
         boolean yields = autoscaler.getSpec().recommendOnly();
@@ -53,8 +53,8 @@ public final class TargetOwnership {
                                 .filter(other -> yields || OLDEST_FIRST.compare(other, autoscaler) < 0)
                                 .sorted(OLDEST_FIRST))
                 .findFirst()
-                .map(rival -> HasMetadata.getKind(rival.getClass()) + " "
-                        + rival.getMetadata().getName());
+                .map(conflicting -> HasMetadata.getKind(conflicting.getClass()) + " "
+                        + conflicting.getMetadata().getName());
     }
 
     /**

@@ -1,19 +1,19 @@
 package io.davit.hpa.decision;
 
 /** An HPA condition without its transition time. */
-public record Condition(String type, boolean is, String reason, String message) {
+public record Condition(String type, boolean status, String reason, String message) {
 
-    static Condition active(boolean is, String reason, String message) {
-        return new Condition("ScalingActive", is, reason, message);
+    static Condition active(boolean status, String reason, String message) {
+        return new Condition("ScalingActive", status, reason, message);
     }
 
-    public static Condition able(boolean is, String reason, String message) {
-        return new Condition("AbleToScale", is, reason, message);
+    public static Condition ableToScale(boolean status, String reason, String message) {
+        return new Condition("AbleToScale", status, reason, message);
     }
 
     /** Returns the {@code ScaledToZero} condition. */
-    public static Condition toZero(boolean is) {
-        return is
+    public static Condition toZero(boolean status) {
+        return status
                 ? new Condition("ScaledToZero", true, "ScaledToZero", "the HPA controller scaled the workload to zero")
                 : new Condition(
                         "ScaledToZero",

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param current the previous desired replica count
  * @param replicas the new replica count; equal to {@code current} if it cannot be computed
  * @param reason the reason for a change
- * @param answers the metric results, in spec order
+ * @param metricResults the metric results, in spec order
  * @param limits the limits that were applied, in order
  * @param history the history including this decision
  */
@@ -24,12 +24,12 @@ public record DesiredReplicas(
         int replicas,
         String reason,
         Outcome outcome,
-        List<MetricResult> answers,
+        List<MetricResult> metricResults,
         List<LimitedReplicas> limits,
         ScalingHistory history) {
 
     public DesiredReplicas {
-        answers = List.copyOf(answers);
+        metricResults = List.copyOf(metricResults);
         limits = List.copyOf(limits);
     }
 
@@ -78,27 +78,27 @@ public record DesiredReplicas(
             boolean scaledToZero,
             Instant now) {
         int current = workload.specReplicas();
-        int least = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
-        int most = spec.getMaxReplicas();
-        Duration memory = ScalingBehavior.memory(spec.getBehavior(), settings);
+        int min = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
+        int max = spec.getMaxReplicas();
+        Duration memory = ScalingBehavior.retention(spec.getBehavior(), settings);
         ScalingHistory seeded =
-                history.recommendations().isEmpty() ? history.recommended(current, now, memory) : history;
+                history.recommendations().isEmpty() ? history.withRecommendation(current, now, memory) : history;
         boolean wakes = current == 0 && scaledToZero && hasMetricsWithoutPods(spec);
-        if (current == 0 && !wakes && !(scaledToZero && least != 0)) {
+        if (current == 0 && !wakes && !(scaledToZero && min != 0)) {
             return without(current, current, "", new Outcome.Disabled(), seeded);
         }
-        if (current > most) {
+        if (current > max) {
             return without(
                     current,
-                    most,
+                    max,
                     "Current number of replicas above Spec.MaxReplicas",
                     new Outcome.OutOfBounds(),
                     seeded);
         }
-        if (current < least && !wakes) {
+        if (current < min && !wakes) {
             return without(
                     current,
-                    least,
+                    min,
                     "Current number of replicas below Spec.MinReplicas",
                     new Outcome.OutOfBounds(),
                     seeded);
@@ -108,25 +108,26 @@ public record DesiredReplicas(
         }
         Tolerances tolerances = Tolerances.of(spec.getBehavior(), settings);
         MetricEvaluator metricEvaluator = new MetricEvaluator(workload, metrics, tolerances, settings, mode, now);
-        Highest highest =
-                Highest.of(spec.getMetrics().stream().map(metricEvaluator::ask).toList());
+        Highest highest = Highest.of(
+                spec.getMetrics().stream().map(metricEvaluator::evaluate).toList());
         if (highest.isUnusable(current)) {
-            return new DesiredReplicas(current, current, "", highest.unknown(), highest.answers(), List.of(), seeded);
+            return new DesiredReplicas(
+                    current, current, "", highest.unknown(), highest.metricResults(), List.of(), seeded);
         }
         ScalingBehavior scalingBehavior = new ScalingBehavior(spec.getBehavior(), settings, seeded, now);
         LimitedReplicas stable = scalingBehavior.stabilize(current, highest.replicas());
-        LimitedReplicas limited = scalingBehavior.limit(current, stable.replicas(), least, most);
-        if (wakes && limited.replicas() < least) {
-            limited = LimitedReplicas.tooFew(stable.replicas(), least);
+        LimitedReplicas limited = scalingBehavior.limit(current, stable.replicas(), min, max);
+        if (wakes && limited.replicas() < min) {
+            limited = LimitedReplicas.tooFewReplicas(stable.replicas(), min);
         }
         return new DesiredReplicas(
                 current,
                 limited.replicas(),
-                highest.reason(current, least),
+                highest.reason(current, min),
                 new Outcome.Measured(highest.name()),
-                highest.answers(),
+                highest.metricResults(),
                 List.of(stable, limited),
-                seeded.recommended(highest.replicas(), now, memory));
+                seeded.withRecommendation(highest.replicas(), now, memory));
     }
 
     private static boolean hasMetricsWithoutPods(HorizontalPodAutoscalerSpec spec) {
@@ -152,13 +153,13 @@ public record DesiredReplicas(
     }
 
     /** Returns the highest proposal of the metrics, or the current count if there is none. */
-    public int asked() {
+    public int highestProposal() {
         return limits.isEmpty() ? replicas : limits.getFirst().before();
     }
 
     /** Returns the current metrics for the HPA's status. */
     public List<MetricStatus> metrics() {
-        return answers.stream().map(MetricResult::status).toList();
+        return metricResults.stream().map(MetricResult::status).toList();
     }
 
     /** Returns the conditions that follow from the decision alone, in order. */
@@ -184,8 +185,8 @@ public record DesiredReplicas(
     /** Returns the warning Events, in order. */
     public List<Warning> warnings() {
         List<Warning> warnings = new ArrayList<>();
-        for (MetricResult answer : answers) {
-            if (answer instanceof MetricResult.Failed failed) {
+        for (MetricResult response : metricResults) {
+            if (response instanceof MetricResult.Failed failed) {
                 warnings.add(
                         new Warning(failed.problem().reason(), failed.problem().message()));
             }
@@ -198,38 +199,38 @@ public record DesiredReplicas(
 
     /** The highest proposal among the metrics. */
     private record Highest(
-            int replicas, String name, List<MetricResult> answers, List<MetricEvaluationException> problems) {
+            int replicas, String name, List<MetricResult> metricResults, List<MetricEvaluationException> problems) {
 
-        static Highest of(List<MetricResult> answers) {
+        static Highest of(List<MetricResult> metricResults) {
             int replicas = 0;
             String name = "";
             List<MetricEvaluationException> problems = new ArrayList<>();
-            for (MetricResult answer : answers) {
-                switch (answer) {
+            for (MetricResult response : metricResults) {
+                switch (response) {
                     case MetricResult.Failed failed -> problems.add(failed.problem());
-                    case MetricResult.Asked asked -> {
-                        int wanted = asked.proposal().replicas();
-                        if (replicas == 0 || wanted > replicas) {
-                            replicas = wanted;
-                            name = asked.name();
+                    case MetricResult.Proposed proposed -> {
+                        int desired = proposed.proposal().replicas();
+                        if (replicas == 0 || desired > replicas) {
+                            replicas = desired;
+                            name = proposed.name();
                         }
                     }
                 }
             }
-            return new Highest(replicas, name, answers, problems);
+            return new Highest(replicas, name, metricResults, problems);
         }
 
-        String reason(int current, int least) {
+        String reason(int current, int min) {
             return replicas > current
                     ? name + " above target"
                     : replicas < current
                             ? "All metrics below target"
-                            : current < least ? "Current number of replicas below Spec.MinReplicas" : "";
+                            : current < min ? "Current number of replicas below Spec.MinReplicas" : "";
         }
 
         /** Scaling down is unsafe while some metrics are missing. */
         boolean isUnusable(int current) {
-            return problems.size() >= answers.size() || (!problems.isEmpty() && replicas < current);
+            return problems.size() >= metricResults.size() || (!problems.isEmpty() && replicas < current);
         }
 
         Outcome unknown() {
@@ -245,7 +246,7 @@ public record DesiredReplicas(
                     List.of(new Warning(
                             "FailedComputeMetricsReplicas",
                             "invalid metrics (%d invalid out of %d), first error is: %s"
-                                    .formatted(problems.size(), answers.size(), first.summary()))));
+                                    .formatted(problems.size(), metricResults.size(), first.summary()))));
         }
     }
 }

@@ -24,13 +24,14 @@ public final class HpaConditions {
         }
     }
 
-    public void tell(Condition told) {
-        String status = told.is() ? "True" : "False";
-        HorizontalPodAutoscalerCondition before = conditions.get(told.type());
+    public void set(Condition condition) {
+        String status = condition.status() ? "True" : "False";
+        HorizontalPodAutoscalerCondition before = conditions.get(condition.type());
         String since = before != null && status.equals(before.getStatus()) ? before.getLastTransitionTime() : now;
         conditions.put(
-                told.type(),
-                new HorizontalPodAutoscalerCondition(since, told.message(), null, told.reason(), status, told.type()));
+                condition.type(),
+                new HorizontalPodAutoscalerCondition(
+                        since, condition.message(), null, condition.reason(), status, condition.type()));
     }
 
     /** Returns whether the HPA scaled its workload to zero. */

@@ -13,6 +13,6 @@ import java.time.Duration;
 public record HpaSettings(
         double tolerance, Duration downscaleStabilization, Duration cpuInitialization, Duration initialReadiness) {
 
-    public static final HpaSettings USUAL =
+    public static final HpaSettings DEFAULT =
             new HpaSettings(0.1, Duration.ofMinutes(5), Duration.ofMinutes(5), Duration.ofSeconds(30));
 }

@@ -6,9 +6,9 @@ package io.davit.hpa.decision;
  * @param before the count without the limit
  * @param reason the condition's reason
  * @param message the condition's message
- * @param because the limit's inputs, for explanations
+ * @param explanation the limit's inputs, for explanations
  */
-public record LimitedReplicas(Rule rule, int before, int replicas, String reason, String message, String because) {
+public record LimitedReplicas(Rule rule, int before, int replicas, String reason, String message, String explanation) {
 
     /** The limits, in the order they are applied. */
     public enum Rule {
@@ -34,78 +34,82 @@ public record LimitedReplicas(Rule rule, int before, int replicas, String reason
         return new Condition(rule.condition(), rule == Rule.STABILIZATION || applied(), reason, message);
     }
 
-    static LimitedReplicas stable(int replicas, String because) {
+    static LimitedReplicas stable(int replicas, String explanation) {
         return new LimitedReplicas(
                 Rule.STABILIZATION,
                 replicas,
                 replicas,
                 "ReadyForNewScale",
                 "recommended size matches current size",
-                because);
+                explanation);
     }
 
-    static LimitedReplicas heldUp(int before, int replicas, String because) {
+    static LimitedReplicas scaleDownStabilized(int before, int replicas, String explanation) {
         return new LimitedReplicas(
                 Rule.STABILIZATION,
                 before,
                 replicas,
                 "ScaleDownStabilized",
                 "recent recommendations were higher than current one, applying the highest recent recommendation",
-                because);
+                explanation);
     }
 
-    static LimitedReplicas heldDown(int before, int replicas, String because) {
+    static LimitedReplicas scaleUpStabilized(int before, int replicas, String explanation) {
         return new LimitedReplicas(
                 Rule.STABILIZATION,
                 before,
                 replicas,
                 "ScaleUpStabilized",
                 "recent recommendations were lower than current one, applying the lowest recent recommendation",
-                because);
+                explanation);
     }
 
-    static LimitedReplicas inRange(int replicas, String because) {
+    static LimitedReplicas withinRange(int replicas, String explanation) {
         return limit(
-                replicas, replicas, "DesiredWithinRange", "the desired count is within the acceptable range", because);
+                replicas,
+                replicas,
+                "DesiredWithinRange",
+                "the desired count is within the acceptable range",
+                explanation);
     }
 
-    static LimitedReplicas tooFew(int before, int least) {
+    static LimitedReplicas tooFewReplicas(int before, int min) {
         return limit(
                 before,
-                least,
+                min,
                 "TooFewReplicas",
                 "the desired replica count is less than the minimum replica count",
-                "the spec's minReplicas is " + least);
+                "the spec's minReplicas is " + min);
     }
 
-    static LimitedReplicas tooMany(int before, int most) {
+    static LimitedReplicas tooManyReplicas(int before, int max) {
         return limit(
                 before,
-                most,
+                max,
                 "TooManyReplicas",
                 "the desired replica count is more than the maximum replica count",
-                "the spec's maxReplicas is " + most);
+                "the spec's maxReplicas is " + max);
     }
 
-    static LimitedReplicas upTo(int before, int most, String because) {
+    static LimitedReplicas scaleUpLimit(int before, int max, String explanation) {
         return limit(
                 before,
-                most,
+                max,
                 "ScaleUpLimit",
                 "the desired replica count is increasing faster than the maximum scale rate",
-                because);
+                explanation);
     }
 
-    static LimitedReplicas downTo(int before, int least, String because) {
+    static LimitedReplicas scaleDownLimit(int before, int min, String explanation) {
         return limit(
                 before,
-                least,
+                min,
                 "ScaleDownLimit",
                 "the desired replica count is decreasing faster than the maximum scale rate",
-                because);
+                explanation);
     }
 
-    private static LimitedReplicas limit(int before, int replicas, String reason, String message, String because) {
-        return new LimitedReplicas(Rule.LIMITS, before, replicas, reason, message, because);
+    private static LimitedReplicas limit(int before, int replicas, String reason, String message, String explanation) {
+        return new LimitedReplicas(Rule.LIMITS, before, replicas, reason, message, explanation);
     }
 }

@@ -42,7 +42,7 @@ final class MetricEvaluator {
         this.now = now;
     }
 
-    MetricResult ask(MetricSpec spec) {
+    MetricResult evaluate(MetricSpec spec) {
         try {
             return switch (String.valueOf(spec.getType())) {
                 case "Resource" -> resource(spec);
@@ -87,10 +87,10 @@ final class MetricEvaluator {
             @Nullable String container,
             MetricTarget target,
             String reason,
-            String what)
+            String description)
             throws MetricEvaluationException {
         boolean ofRequests = target.getAverageValue() == null;
-        String summary = "failed to get " + resource + " " + what + " metric value";
+        String summary = "failed to get " + resource + " " + description + " metric value";
         if (ofRequests && target.getAverageUtilization() == null) {
             throw new MetricEvaluationException(
                     reason,
@@ -101,7 +101,7 @@ final class MetricEvaluator {
                 + (container != null && ofRequests ? " container resource" : " resource")
                 + (ofRequests ? " utilization (percentage of request)" : "");
         try {
-            Map<String, Sample> samples = unless(
+            Map<String, Sample> samples = orFail(
                     () -> metrics.resource(workload.namespace(), workload.selector(), resource, container),
                     "unable to get metrics for resource " + resource);
             PodGroups groups = groups(samples, resource);
@@ -112,7 +112,7 @@ final class MetricEvaluator {
                     ofRequests
                             ? ReplicaCalculator.utilization(requests, target.getAverageUtilization())
                             : ReplicaCalculator.average(Sample.milli(target.getAverageValue())));
-            return new MetricResult.Asked(
+            return new MetricResult.Proposed(
                     spec,
                     name,
                     proposal,
@@ -131,7 +131,7 @@ final class MetricEvaluator {
 
     private Proposal ofPods(PodGroups groups, Map<String, Sample> samples, ReplicaCalculator.Usage usage)
             throws Metrics.MissingException {
-        return justified(
+        return limitIfIncomplete(
                 mode == Mode.SAFE
                         ? math.ofSettledPods(workload.specReplicas(), groups, samples, usage)
                         : math.ofPods(workload.specReplicas(), groups, samples, usage),
@@ -139,8 +139,8 @@ final class MetricEvaluator {
     }
 
     /** Incomplete data is a lower bound of the load: it justifies a scale-up, but never a scale-down. */
-    private Proposal justified(Proposal proposal, Collection<Sample> samples) throws Metrics.MissingException {
-        Optional<String> gap = Sample.gapIn(samples);
+    private Proposal limitIfIncomplete(Proposal proposal, Collection<Sample> samples) throws Metrics.MissingException {
+        Optional<String> gap = Sample.firstGap(samples);
         if (gap.isPresent() && proposal.replicas() < workload.specReplicas()) {
             throw new Metrics.MissingException("not scaling down on incomplete data: " + gap.get());
         }
@@ -179,7 +179,7 @@ final class MetricEvaluator {
     private MetricResult pods(MetricSpec spec, PodsMetricSource source) throws MetricEvaluationException {
         String name = source.getMetric().getName();
         try {
-            Map<String, Sample> samples = unless(
+            Map<String, Sample> samples = orFail(
                     () -> metrics.ofPods(workload.namespace(), workload.selector(), source.getMetric()),
                     "unable to get metric " + name);
             PodGroups groups = groups(samples, "");
@@ -194,7 +194,7 @@ final class MetricEvaluator {
                     .withCurrent(new MetricValueStatus(null, quantity(proposal.milli()), null))
                     .endPods()
                     .build();
-            return new MetricResult.Asked(
+            return new MetricResult.Proposed(
                     spec, "pods metric " + name, proposal, status, groups.standings(), samples, Map.of(), null);
         } catch (Metrics.MissingException e) {
             throw new MetricEvaluationException(
@@ -207,11 +207,11 @@ final class MetricEvaluator {
         String name = source.getDescribedObject().getKind() + " metric "
                 + source.getMetric().getName();
         try {
-            Sample sample = unless(
+            Sample sample = orFail(
                     () -> metrics.ofObject(workload.namespace(), source.getDescribedObject(), source.getMetric()),
                     "unable to get metric " + source.getMetric().getName());
-            Proposal proposal =
-                    justified(shared(target, sample, "invalid object metric source: " + NO_TARGET), List.of(sample));
+            Proposal proposal = limitIfIncomplete(
+                    shared(target, sample, "invalid object metric source: " + NO_TARGET), List.of(sample));
             MetricStatus status = new MetricStatusBuilder()
                     .withType("Object")
                     .withNewObject()
@@ -220,7 +220,7 @@ final class MetricEvaluator {
                     .withCurrent(current(target, proposal))
                     .endObject()
                     .build();
-            return new MetricResult.Asked(spec, name, proposal, status, Map.of(), Map.of(), Map.of(), sample);
+            return new MetricResult.Proposed(spec, name, proposal, status, Map.of(), Map.of(), Map.of(), sample);
         } catch (Metrics.MissingException e) {
             throw new MetricEvaluationException(
                     "FailedGetObjectMetric",
@@ -232,17 +232,18 @@ final class MetricEvaluator {
     private MetricResult external(MetricSpec spec, ExternalMetricSource source) throws MetricEvaluationException {
         String name = source.getMetric().getName();
         MetricTarget target = source.getTarget();
-        String selector = shown(source.getMetric().getSelector());
+        String selector = format(source.getMetric().getSelector());
         try {
-            List<Sample> samples = unless(
+            List<Sample> samples = orFail(
                     () -> metrics.external(workload.namespace(), source.getMetric()),
                     "unable to get external metric " + workload.namespace() + "/" + name + "/" + selector);
             long used = samples.stream().mapToLong(Sample::milli).reduce(0, ReplicaCalculator::sum);
             Sample total = samples.size() == 1
                     ? samples.getFirst()
-                    : new Sample(used, now, Duration.ZERO, Sample.gapIn(samples).orElse(null));
+                    : new Sample(
+                            used, now, Duration.ZERO, Sample.firstGap(samples).orElse(null));
             Proposal proposal =
-                    justified(shared(target, total, "invalid external metric source: " + NO_TARGET), samples);
+                    limitIfIncomplete(shared(target, total, "invalid external metric source: " + NO_TARGET), samples);
             MetricStatus status = new MetricStatusBuilder()
                     .withType("External")
                     .withNewExternal()
@@ -250,7 +251,7 @@ final class MetricEvaluator {
                     .withCurrent(current(target, proposal))
                     .endExternal()
                     .build();
-            return new MetricResult.Asked(
+            return new MetricResult.Proposed(
                     spec,
                     "external metric " + name + "(" + selector + ")",
                     proposal,
@@ -307,7 +308,7 @@ final class MetricEvaluator {
                 : new MetricValueStatus(null, null, measured);
     }
 
-    private static String shown(@Nullable LabelSelector selector) {
+    private static String format(@Nullable LabelSelector selector) {
         return selector == null ? "nil" : "&LabelSelector{MatchLabels:" + selector.getMatchLabels() + "}";
     }
 
@@ -322,7 +323,7 @@ final class MetricEvaluator {
         T get() throws Metrics.MissingException;
     }
 
-    private static <T> T unless(Source<T> source, String failed) throws Metrics.MissingException {
+    private static <T> T orFail(Source<T> source, String failed) throws Metrics.MissingException {
         try {
             return source.get();
         } catch (Metrics.MissingException e) {

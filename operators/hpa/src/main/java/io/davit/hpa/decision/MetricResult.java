@@ -23,7 +23,7 @@ public sealed interface MetricResult {
      * @param requests the resource requests in milli-units by pod, for a utilization target
      * @param total the value of an object or external metric; null if the metric is per pod
      */
-    record Asked(
+    record Proposed(
             MetricSpec spec,
             String name,
             Proposal proposal,
@@ -43,7 +43,7 @@ public sealed interface MetricResult {
         }
 
         /** Returns the cause. */
-        public @Nullable String why() {
+        public @Nullable String reason() {
             return problem.getMessage();
         }
     }

@@ -25,11 +25,11 @@ public enum PodClassification {
     }
 
     private final Group group;
-    private final String why;
+    private final String reason;
 
-    PodClassification(Group group, String why) {
+    PodClassification(Group group, String reason) {
         this.group = group;
-        this.why = why;
+        this.reason = reason;
     }
 
     Group group() {
@@ -37,7 +37,7 @@ public enum PodClassification {
     }
 
     /** Returns the reason as a phrase that follows the pod's name. */
-    public String why() {
-        return why;
+    public String reason() {
+        return reason;
     }
 }

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Groups pods by whether their samples count for a metric.
  *
  * @param standings the classification by pod name
- * @param serving the number of ready pods, whether or not they count
+ * @param readyCount the number of ready pods, whether or not they count
  */
-record PodGroups(Map<String, PodClassification> standings, int serving) {
+record PodGroups(Map<String, PodClassification> standings, int readyCount) {
 
     /** How long a pod must have been ready before it counts in safe mode. */
     private static final Duration WARM_UP = Duration.ofMinutes(1);
@@ -47,16 +47,16 @@ record PodGroups(Map<String, PodClassification> standings, int serving) {
 
     private static PodGroups of(Collection<Pod> pods, Map<String, Sample> metrics, Rule rule) {
         Map<String, PodClassification> standings = LinkedHashMap.newLinkedHashMap(pods.size());
-        int serving = 0;
+        int readyCount = 0;
         for (Pod pod : pods) {
             String name = pod.getMetadata().getName();
-            PodClassification standing = of(pod, metrics.get(name), rule);
-            standings.put(name, standing);
-            if (standing.group() != Group.IGNORED && isReady(pod)) {
-                serving++;
+            PodClassification classification = of(pod, metrics.get(name), rule);
+            standings.put(name, classification);
+            if (classification.group() != Group.IGNORED && isReady(pod)) {
+                readyCount++;
             }
         }
-        return new PodGroups(standings, serving);
+        return new PodGroups(standings, readyCount);
     }
 
     private static PodClassification of(Pod pod, @Nullable Sample sample, Rule rule) {
@@ -143,7 +143,7 @@ record PodGroups(Map<String, PodClassification> standings, int serving) {
     }
 
     /** Returns the samples of the pods that count. Metrics may include pods that are not listed yet. */
-    Map<String, Long> counted(Map<String, Sample> samples) {
+    Map<String, Long> countedSamples(Map<String, Sample> samples) {
         Map<String, Long> counted = new LinkedHashMap<>();
         samples.forEach((pod, sample) -> {
             if (standings.getOrDefault(pod, PodClassification.COUNTS) == PodClassification.COUNTS) {
@@ -155,8 +155,8 @@ record PodGroups(Map<String, PodClassification> standings, int serving) {
 
     private List<String> names(Group group) {
         List<String> names = new ArrayList<>();
-        standings.forEach((name, standing) -> {
-            if (standing.group() == group) {
+        standings.forEach((name, classification) -> {
+            if (classification.group() == group) {
                 names.add(name);
             }
         });

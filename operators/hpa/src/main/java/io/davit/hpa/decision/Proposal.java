@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
  * @param utilization the usage as a percentage of requests, for a utilization target
  * @param milli the measured value in milli-units
  * @param ratio the ratio of the measured value to the target
- * @param careful the ratio recalculated for unready pods and pods without metrics; null if there are none
+ * @param conservativeRatio the ratio recalculated for unready pods and pods without metrics; null if there are none
  * @param multiplier the number of pods or replicas that the ratio was multiplied by
- * @param taken the usage assumed for pods that did not count, in milli-units
+ * @param assumptions the usage assumed for pods that did not count, in milli-units
  */
 public record Proposal(
         int replicas,
         @Nullable Integer utilization,
         long milli,
         double ratio,
-        @Nullable Double careful,
+        @Nullable Double conservativeRatio,
         int multiplier,
         Rule rule,
-        Map<String, Long> taken) {
+        Map<String, Long> assumptions) {
 
     /** The rule that determined the proposal. */
     public enum Rule {
@@ -42,12 +42,20 @@ public record Proposal(
     }
 
     Proposal withMilli(long measured) {
-        return new Proposal(replicas, utilization, measured, ratio, careful, multiplier, rule, taken);
+        return new Proposal(replicas, utilization, measured, ratio, conservativeRatio, multiplier, rule, assumptions);
     }
 
     Proposal cappedAt(int maxReplicas) {
         return replicas <= maxReplicas
                 ? this
-                : new Proposal(maxReplicas, utilization, milli, ratio, careful, multiplier, Rule.CAPPED, taken);
+                : new Proposal(
+                        maxReplicas,
+                        utilization,
+                        milli,
+                        ratio,
+                        conservativeRatio,
+                        multiplier,
+                        Rule.CAPPED,
+                        assumptions);
     }
 }

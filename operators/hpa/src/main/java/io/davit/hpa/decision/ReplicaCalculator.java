@@ -30,7 +30,7 @@ final class ReplicaCalculator {
         /**
          * Returns the usage assumed for a pod without a metric, chosen so that it does not contribute to a scale-down.
          */
-        long assumed(String pod);
+        long assumedUsage(String pod);
     }
 
     /**
@@ -54,7 +54,7 @@ final class ReplicaCalculator {
             }
 
             @Override
-            public long assumed(String pod) {
+            public long assumedUsage(String pod) {
                 return requests.getOrDefault(pod, 0L) * Math.max(100, target) / 100;
             }
         };
@@ -96,7 +96,7 @@ final class ReplicaCalculator {
             }
 
             @Override
-            public long assumed(String pod) {
+            public long assumedUsage(String pod) {
                 return target;
             }
         };
@@ -111,7 +111,7 @@ final class ReplicaCalculator {
     /** Calculates the proposal for a per-pod metric. */
     Proposal ofPods(int current, PodGroups groups, Map<String, Sample> samples, Usage usage)
             throws Metrics.MissingException {
-        Map<String, Long> metrics = groups.counted(samples);
+        Map<String, Long> metrics = groups.countedSamples(samples);
         if (metrics.isEmpty()) {
             throw new Metrics.MissingException("did not receive metrics for targeted pods (pods might be unready)");
         }
@@ -129,54 +129,61 @@ final class ReplicaCalculator {
                     holds ? Rule.TOLERANCE : Rule.PROPORTION,
                     Map.of());
         }
-        Map<String, Long> taken = taken(groups, usage, ratio);
-        metrics.putAll(taken);
-        double careful = usage.of(metrics).ratio();
-        int replicas = ceil(careful * metrics.size());
-        Rule rule = rule(current, ratio, careful, replicas);
-        return proposal(rule == Rule.PROPORTION ? replicas : current, measured, careful, metrics.size(), rule, taken);
+        Map<String, Long> assumptions = assumptions(groups, usage, ratio);
+        metrics.putAll(assumptions);
+        double conservativeRatio = usage.of(metrics).ratio();
+        int replicas = ceil(conservativeRatio * metrics.size());
+        Rule rule = rule(current, ratio, conservativeRatio, replicas);
+        return proposal(
+                rule == Rule.PROPORTION ? replicas : current,
+                measured,
+                conservativeRatio,
+                metrics.size(),
+                rule,
+                assumptions);
     }
 
-    private Rule rule(int current, double ratio, double careful, int replicas) {
-        if (tolerances.hold(careful)) {
+    private Rule rule(int current, double ratio, double conservativeRatio, int replicas) {
+        if (tolerances.hold(conservativeRatio)) {
             return Rule.TOLERANCE;
         }
-        boolean crosses = (ratio < 1.0 && careful > 1.0) || (ratio > 1.0 && careful < 1.0);
-        boolean turns = (careful < 1.0 && replicas > current) || (careful > 1.0 && replicas < current);
-        return crosses || turns ? Rule.TURNED : Rule.PROPORTION;
+        boolean crosses = (ratio < 1.0 && conservativeRatio > 1.0) || (ratio > 1.0 && conservativeRatio < 1.0);
+        boolean reversesDirection =
+                (conservativeRatio < 1.0 && replicas > current) || (conservativeRatio > 1.0 && replicas < current);
+        return crosses || reversesDirection ? Rule.TURNED : Rule.PROPORTION;
     }
 
     /**
      * Returns conservative usage assumptions: pods without metrics dampen any change, and starting pods dampen a
      * scale-up.
      */
-    private static Map<String, Long> taken(PodGroups groups, Usage usage, double ratio) {
-        Map<String, Long> taken = new HashMap<>();
+    private static Map<String, Long> assumptions(PodGroups groups, Usage usage, double ratio) {
+        Map<String, Long> assumptions = new HashMap<>();
         if (ratio != 1.0) {
-            groups.missing().forEach(pod -> taken.put(pod, ratio < 1.0 ? usage.assumed(pod) : 0L));
+            groups.missing().forEach(pod -> assumptions.put(pod, ratio < 1.0 ? usage.assumedUsage(pod) : 0L));
         }
         if (ratio > 1.0) {
-            groups.unready().forEach(pod -> taken.put(pod, 0L));
+            groups.unready().forEach(pod -> assumptions.put(pod, 0L));
         }
-        return taken;
+        return assumptions;
     }
 
     private static Proposal proposal(
             int replicas,
             Measured measured,
-            @Nullable Double careful,
+            @Nullable Double conservativeRatio,
             int multiplier,
             Rule rule,
-            Map<String, Long> taken) {
+            Map<String, Long> assumptions) {
         return new Proposal(
                 replicas,
                 measured.utilization(),
                 measured.average(),
                 measured.ratio(),
-                careful,
+                conservativeRatio,
                 multiplier,
                 rule,
-                taken);
+                assumptions);
     }
 
     /**
@@ -188,20 +195,20 @@ final class ReplicaCalculator {
      */
     Proposal ofSettledPods(int current, PodGroups groups, Map<String, Sample> samples, Usage usage)
             throws Metrics.MissingException {
-        Map<String, Long> metrics = groups.counted(samples);
+        Map<String, Long> metrics = groups.countedSamples(samples);
         if (metrics.isEmpty()) {
-            return unsettled(current, groups, samples, usage);
+            return proposeWhileUnsettled(current, groups, samples, usage);
         }
         Measured measured = usage.of(metrics);
         int missing = groups.missing().size();
         int replicas = Math.max(1, current);
-        boolean usual = groups.isSettled() && groups.serving() == current;
+        boolean isSteady = groups.isSettled() && groups.readyCount() == current;
         long level = measured.level();
         long seen = level * metrics.size() / (metrics.size() + missing);
-        long least = usual ? level : Math.min(seen, seen * groups.serving() / replicas);
-        long most = usual ? level : Math.max(level, Math.ceilDiv((level + 1) * groups.serving(), (long) replicas));
-        double up = least / (double) measured.target();
-        double down = most / (double) measured.target();
+        long min = isSteady ? level : Math.min(seen, seen * groups.readyCount() / replicas);
+        long max = isSteady ? level : Math.max(level, Math.ceilDiv((level + 1) * groups.readyCount(), (long) replicas));
+        double up = min / (double) measured.target();
+        double down = max / (double) measured.target();
         if (up > 1.0 && !tolerances.hold(up)) {
             return proposal(ceil(up * current), measured, up, current, Rule.PROPORTION, Map.of());
         }
@@ -213,8 +220,8 @@ final class ReplicaCalculator {
         return proposal(current, measured, null, current, Rule.TOLERANCE, Map.of());
     }
 
-    private static Proposal unsettled(int current, PodGroups groups, Map<String, Sample> samples, Usage usage)
-            throws Metrics.MissingException {
+    private static Proposal proposeWhileUnsettled(
+            int current, PodGroups groups, Map<String, Sample> samples, Usage usage) throws Metrics.MissingException {
         Map<String, Long> all = new HashMap<>();
         samples.forEach((pod, sample) -> {
             if (groups.unready().contains(pod)) {

@@ -47,7 +47,7 @@ public record Sample(
     }
 
     /** Returns the first gap among the samples. */
-    public static Optional<String> gapIn(Collection<Sample> samples) {
+    public static Optional<String> firstGap(Collection<Sample> samples) {
         return samples.stream().flatMap(each -> Stream.ofNullable(each.gap())).findFirst();
     }
 

@@ -42,41 +42,42 @@ public final class ScalingBehavior {
     }
 
     /** Returns how long recommendations must be retained. */
-    public static Duration memory(@Nullable HorizontalPodAutoscalerBehavior behavior, HpaSettings settings) {
-        int usual = (int) settings.downscaleStabilization().toSeconds();
+    public static Duration retention(@Nullable HorizontalPodAutoscalerBehavior behavior, HpaSettings settings) {
+        int defaultValue = (int) settings.downscaleStabilization().toSeconds();
         return Duration.ofSeconds(
                 behavior == null
-                        ? usual
-                        : Math.max(window(behavior.getScaleUp(), 0), window(behavior.getScaleDown(), usual)));
+                        ? defaultValue
+                        : Math.max(window(behavior.getScaleUp(), 0), window(behavior.getScaleDown(), defaultValue)));
     }
 
     /** Applies the stabilization windows to prevent flapping. */
     public LimitedReplicas stabilize(int current, int desired) {
-        int usual = (int) settings.downscaleStabilization().toSeconds();
-        Recommendation asked = new Recommendation(now, desired);
+        int defaultValue = (int) settings.downscaleStabilization().toSeconds();
+        Recommendation recommendation = new Recommendation(now, desired);
         if (behavior == null) {
-            Instant cutoff = now.minusSeconds(usual);
-            Recommendation highest = recent(asked, each -> !each.at().isBefore(cutoff)).stream()
+            Instant cutoff = now.minusSeconds(defaultValue);
+            Recommendation highest = recent(recommendation, each -> !each.at().isBefore(cutoff)).stream()
                     .max(BY_REPLICAS)
-                    .orElse(asked);
+                    .orElse(recommendation);
             return highest.replicas() == desired
-                    ? LimitedReplicas.stable(desired, "no higher recommendation in the last " + usual + " s")
-                    : LimitedReplicas.heldUp(desired, highest.replicas(), because("highest", usual, highest));
+                    ? LimitedReplicas.stable(desired, "no higher recommendation in the last " + defaultValue + " s")
+                    : LimitedReplicas.scaleDownStabilized(
+                            desired, highest.replicas(), explain("highest", defaultValue, highest));
         }
         int up = window(behavior.getScaleUp(), 0);
-        int down = window(behavior.getScaleDown(), usual);
-        Recommendation lowest = recent(asked, each -> each.at().isAfter(now.minusSeconds(up))).stream()
+        int down = window(behavior.getScaleDown(), defaultValue);
+        Recommendation lowest = recent(recommendation, each -> each.at().isAfter(now.minusSeconds(up))).stream()
                 .min(BY_REPLICAS)
-                .orElse(asked);
-        Recommendation highest = recent(asked, each -> each.at().isAfter(now.minusSeconds(down))).stream()
+                .orElse(recommendation);
+        Recommendation highest = recent(recommendation, each -> each.at().isAfter(now.minusSeconds(down))).stream()
                 .max(BY_REPLICAS)
-                .orElse(asked);
+                .orElse(recommendation);
         int stable = Math.min(Math.max(current, lowest.replicas()), highest.replicas());
         return stable == desired
                 ? LimitedReplicas.stable(desired, "no conflicting recommendation within the stabilization windows")
                 : desired >= current
-                        ? LimitedReplicas.heldDown(desired, stable, because("lowest", up, lowest))
-                        : LimitedReplicas.heldUp(desired, stable, because("highest", down, highest));
+                        ? LimitedReplicas.scaleUpStabilized(desired, stable, explain("lowest", up, lowest))
+                        : LimitedReplicas.scaleDownStabilized(desired, stable, explain("highest", down, highest));
     }
 
     /** Returns the scale-down stabilization window. */
@@ -85,64 +86,68 @@ public final class ScalingBehavior {
                 settings.downscaleStabilization().toSeconds()));
     }
 
-    private String because(String which, int seconds, Recommendation found) {
+    private String explain(String adjective, int seconds, Recommendation recommendation) {
         return "the %s recommendation in the last %d s is %d%s"
-                .formatted(which, seconds, found.replicas(), found.at().equals(now) ? "" : ", at " + found.at());
+                .formatted(
+                        adjective,
+                        seconds,
+                        recommendation.replicas(),
+                        recommendation.at().equals(now) ? "" : ", at " + recommendation.at());
     }
 
-    private List<Recommendation> recent(Recommendation asked, Predicate<Recommendation> isRecent) {
+    private List<Recommendation> recent(Recommendation recommendation, Predicate<Recommendation> isRecent) {
         List<Recommendation> recent = new ArrayList<>();
-        recent.add(asked);
+        recent.add(recommendation);
         history.recommendations().stream().filter(isRecent).forEach(recent::add);
         return recent;
     }
 
-    private static int window(@Nullable HPAScalingRules rules, int otherwise) {
+    private static int window(@Nullable HPAScalingRules rules, int fallback) {
         return rules == null || rules.getStabilizationWindowSeconds() == null
-                ? otherwise
+                ? fallback
                 : rules.getStabilizationWindowSeconds();
     }
 
     /** Applies the replica bounds and rate limits. A limit never reverses the direction of a change. */
-    public LimitedReplicas limit(int current, int desired, int least, int most) {
+    public LimitedReplicas limit(int current, int desired, int min, int max) {
         if (behavior == null) {
             int limit = Math.max(2 * current, 4);
-            String because =
+            String reason =
                     "one step may scale up to twice the current replicas or to 4, whichever is greater: " + limit;
-            if (desired < least) {
-                return LimitedReplicas.tooFew(desired, least);
+            if (desired < min) {
+                return LimitedReplicas.tooFewReplicas(desired, min);
             }
-            return desired <= Math.min(most, limit)
-                    ? LimitedReplicas.inRange(desired, because)
-                    : most > limit
-                            ? LimitedReplicas.upTo(desired, limit, because)
-                            : LimitedReplicas.tooMany(desired, most);
+            return desired <= Math.min(max, limit)
+                    ? LimitedReplicas.withinRange(desired, reason)
+                    : max > limit
+                            ? LimitedReplicas.scaleUpLimit(desired, limit, reason)
+                            : LimitedReplicas.tooManyReplicas(desired, max);
         }
         if (desired > current) {
-            Bound bound = up(current, behavior.getScaleUp());
+            Bound bound = scaleUpBound(current, behavior.getScaleUp());
             int limit = Math.max(current, bound.replicas());
-            return desired <= Math.min(most, limit)
-                    ? LimitedReplicas.inRange(desired, bound.because())
-                    : most > limit
-                            ? LimitedReplicas.upTo(desired, limit, bound.because())
-                            : LimitedReplicas.tooMany(desired, most);
+            return desired <= Math.min(max, limit)
+                    ? LimitedReplicas.withinRange(desired, bound.reason())
+                    : max > limit
+                            ? LimitedReplicas.scaleUpLimit(desired, limit, bound.reason())
+                            : LimitedReplicas.tooManyReplicas(desired, max);
         }
         if (desired < current) {
-            Bound bound = down(current, behavior.getScaleDown());
+            Bound bound = scaleDownBound(current, behavior.getScaleDown());
             int limit = Math.min(current, bound.replicas());
-            return desired >= Math.max(least, limit)
-                    ? LimitedReplicas.inRange(desired, bound.because())
-                    : least < limit
-                            ? LimitedReplicas.downTo(desired, limit, bound.because())
-                            : LimitedReplicas.tooFew(desired, least);
+            return desired >= Math.max(min, limit)
+                    ? LimitedReplicas.withinRange(desired, bound.reason())
+                    : min < limit
+                            ? LimitedReplicas.scaleDownLimit(desired, limit, bound.reason())
+                            : LimitedReplicas.tooFewReplicas(desired, min);
         }
-        return LimitedReplicas.inRange(desired, "there is no change to limit");
+        return LimitedReplicas.withinRange(desired, "there is no change to limit");
     }
 
     /** The replica count that a policy, or a set of policies, allows. */
-    private record Bound(int replicas, String because) {}
+    private record Bound(int replicas, String reason) {}
 
-    private Bound up(int current, @Nullable HPAScalingRules rules) {
+    private Bound scaleUpBound(int current, @Nullable HPAScalingRules rules) {
         List<Bound> bounds = policies(rules, List.of(FOUR_MORE, DOUBLE)).stream()
                 .map(policy -> {
                     int start = start(current, policy);
@@ -157,7 +162,7 @@ public final class ScalingBehavior {
         return select(current, rules, bounds, Comparator.comparingInt(Bound::replicas));
     }
 
-    private Bound down(int current, @Nullable HPAScalingRules rules) {
+    private Bound scaleDownBound(int current, @Nullable HPAScalingRules rules) {
         List<Bound> bounds = policies(rules, List.of(DOUBLE)).stream()
                 .map(policy -> {
                     int start = start(current, policy);
@@ -204,12 +209,12 @@ public final class ScalingBehavior {
         return current - history.added(seconds, now) + history.removed(seconds, now);
     }
 
-    private static List<HPAScalingPolicy> policies(@Nullable HPAScalingRules rules, List<HPAScalingPolicy> usual) {
-        return rules == null || rules.getPolicies().isEmpty() ? usual : rules.getPolicies();
+    private static List<HPAScalingPolicy> policies(@Nullable HPAScalingRules rules, List<HPAScalingPolicy> defaults) {
+        return rules == null || rules.getPolicies().isEmpty() ? defaults : rules.getPolicies();
     }
 
     /** Returns the longest policy period for a direction. */
-    static int longest(@Nullable HPAScalingRules rules) {
+    static int longestPeriod(@Nullable HPAScalingRules rules) {
         return policies(rules, List.of(DOUBLE)).stream()
                 .mapToInt(HPAScalingPolicy::getPeriodSeconds)
                 .max()

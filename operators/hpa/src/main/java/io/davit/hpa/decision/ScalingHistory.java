@@ -52,41 +52,41 @@ public record ScalingHistory(List<Recommendation> recommendations, List<Change> 
     /**
      * Returns a copy with a new recommendation.
      *
-     * @param memory how long recommendations are retained
+     * @param retention how long recommendations are retained
      */
-    public ScalingHistory recommended(int replicas, Instant now, Duration memory) {
-        List<Recommendation> kept = new ArrayList<>();
-        int most = replicas;
-        int least = replicas;
+    public ScalingHistory withRecommendation(int replicas, Instant now, Duration retention) {
+        List<Recommendation> retained = new ArrayList<>();
+        int max = replicas;
+        int min = replicas;
         for (Recommendation each : recommendations.reversed()) {
-            if (!each.at().isBefore(now.minus(memory)) && (each.replicas() > most || each.replicas() < least)) {
-                kept.addFirst(each);
-                most = Math.max(most, each.replicas());
-                least = Math.min(least, each.replicas());
+            if (!each.at().isBefore(now.minus(retention)) && (each.replicas() > max || each.replicas() < min)) {
+                retained.addFirst(each);
+                max = Math.max(max, each.replicas());
+                min = Math.min(min, each.replicas());
             }
         }
-        kept.add(new Recommendation(now, replicas));
-        return new ScalingHistory(kept, changes);
+        retained.add(new Recommendation(now, replicas));
+        return new ScalingHistory(retained, changes);
     }
 
     /**
      * Returns a copy with a scale event, which is recorded only for the policies of {@code spec.behavior}. It replaces
      * an event in the same direction that is older than all of that direction's policy periods.
      */
-    public ScalingHistory changed(int by, Instant now, @Nullable HorizontalPodAutoscalerBehavior behavior) {
+    public ScalingHistory withScaleEvent(int delta, Instant now, @Nullable HorizontalPodAutoscalerBehavior behavior) {
         if (behavior == null) {
             return this;
         }
-        int longest = ScalingBehavior.longest(by > 0 ? behavior.getScaleUp() : behavior.getScaleDown());
+        int longestPeriod = ScalingBehavior.longestPeriod(delta > 0 ? behavior.getScaleUp() : behavior.getScaleDown());
         List<Change> all = new ArrayList<>(changes);
         for (int i = all.size() - 1; i >= 0; i--) {
             Change old = all.get(i);
-            if (old.by() > 0 == by > 0 && old.at().isBefore(now.minusSeconds(longest))) {
+            if (old.by() > 0 == delta > 0 && old.at().isBefore(now.minusSeconds(longestPeriod))) {
                 all.remove(i);
                 break;
             }
         }
-        all.add(new Change(now, by));
+        all.add(new Change(now, delta));
         return new ScalingHistory(recommendations, all);
     }
 

@@ -44,8 +44,8 @@ public record Workload(
                     "the HPA target's scale is missing a selector");
         }
 
-        public static Problem unreadable(String why) {
-            String message = "couldn't convert selector into a corresponding internal selector object: " + why;
+        public static Problem unreadable(String reason) {
+            String message = "couldn't convert selector into a corresponding internal selector object: " + reason;
             return new Problem("InvalidSelector", message, "InvalidSelector", message);
         }
 

@@ -58,13 +58,13 @@ public final class AutoscalerDryRun {
             return "%s, whose scale cannot be read: %s%n".formatted(of, e.getMessage());
         }
         String namespace = autoscaler.getMetadata().getNamespace();
-        Optional<String> rival = TargetOwnership.rival(
+        Optional<String> conflicting = TargetOwnership.conflictingOwner(
                 autoscaler,
                 api.list(HorizontalPodAutoscaler.class, namespace).toList(),
                 api.list(Autoscaler.class, namespace).toList());
-        if (rival.isPresent() && !spec.recommendOnly()) {
+        if (conflicting.isPresent() && !spec.recommendOnly()) {
             return "%s, but changes nothing until the conflict is resolved.%nIn charge: %s.%n"
-                    .formatted(of, rival.get());
+                    .formatted(of, conflicting.get());
         }
         AutoscalerDecision decision = decide(autoscaler, target);
         String age = AutoscalerSpecs.triggers(spec).isEmpty() ? "" : " The values of triggers may be five minutes old.";
@@ -76,15 +76,15 @@ public final class AutoscalerDryRun {
                         spec.maxReplicas(),
                         age,
                         Explanation.of(decision, Tolerances.of(spec.behavior(), settings), spec.recommendOnly()),
-                        inCharge(autoscaler, rival));
+                        describeOwner(autoscaler, conflicting));
     }
 
-    private static String inCharge(Autoscaler autoscaler, Optional<String> rival) {
+    private static String describeOwner(Autoscaler autoscaler, Optional<String> conflicting) {
         if (autoscaler.getStatus() == null) {
             return "nothing, because the Davit HPA operator has not evaluated this Autoscaler";
         }
         return autoscaler.getSpec().recommendOnly()
-                ? rival.orElse("nothing") + ", because this Autoscaler only recommends"
+                ? conflicting.orElse("nothing") + ", because this Autoscaler only recommends"
                 : "the Davit HPA operator";
     }
 

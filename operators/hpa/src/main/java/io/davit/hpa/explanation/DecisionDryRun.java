@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class DecisionDryRun {
 
     /** The request assumed if no pod has one, in milli-units. */
-    private static final long USUAL_REQUEST = 1000;
+    private static final long DEFAULT_REQUEST = 1000;
 
     private final ClusterClient api;
     private final RestMapper restMapper;
@@ -82,7 +82,7 @@ public final class DecisionDryRun {
         } catch (KubernetesClientException e) {
             return of + ", whose scale cannot be read: " + e.getMessage() + System.lineSeparator();
         }
-        if (Pause.isWanted(autoscaler)) {
+        if (Pause.isPaused(autoscaler)) {
             return "%s, but is paused by the annotation %s: nothing changes.%n".formatted(of, Pause.ANNOTATION);
         }
         DesiredReplicas decision = decide(autoscaler, target);
@@ -94,7 +94,7 @@ public final class DecisionDryRun {
                         autoscaler.getSpec().getMinReplicas(),
                         autoscaler.getSpec().getMaxReplicas(),
                         Explanation.of(decision, tolerances),
-                        Recording.isWanted(autoscaler) || !canRecord
+                        Recording.isEnabled(autoscaler) || !canRecord
                                 ? ""
                                 : "%nOnly the history in the status is available. Set the annotation %s=true to record the full history.%n"
                                         .formatted(Recording.RECORD));
@@ -105,7 +105,7 @@ public final class DecisionDryRun {
                 autoscaler.getSpec(),
                 target.workload(new Listed(autoscaler)),
                 new MetricsApis(api, restMapper, () -> now),
-                past(autoscaler),
+                history(autoscaler),
                 settings,
                 Recording.mode(autoscaler),
                 HpaConditions.isScaledToZero(autoscaler),
@@ -121,7 +121,7 @@ public final class DecisionDryRun {
             HorizontalPodAutoscalerSpec spec, @Nullable DesiredReplicas decision, Instant now) {
         Map<String, Long> requests = new HashMap<>();
         for (MetricSpec metric : spec.getMetrics()) {
-            requests.put(Load.id(metric), USUAL_REQUEST);
+            requests.put(Load.id(metric), DEFAULT_REQUEST);
         }
         (decision == null ? Recording.NONE : Recording.NONE.with(decision, now))
                 .load()
@@ -138,8 +138,8 @@ public final class DecisionDryRun {
         return api.list(ApiResource.of(Pod.class).path(namespace) + query, Pod.class);
     }
 
-    private ScalingHistory past(HorizontalPodAutoscaler autoscaler) {
-        return Recording.isWanted(autoscaler)
+    private ScalingHistory history(HorizontalPodAutoscaler autoscaler) {
+        return Recording.isEnabled(autoscaler)
                 ? Recording.of(autoscaler, now).history()
                 : ScalingHistory.ofStatus(autoscaler.getStatus(), now);
     }

@@ -36,34 +36,34 @@ final class Explanation {
 
     static String of(DesiredReplicas decision, Tolerances tolerances) {
         Explanation explanation = new Explanation(tolerances, false);
-        explanation.steps(decision);
+        explanation.explainSteps(decision);
         return explanation.result("Result", decision.current(), decision.replicas());
     }
 
     static String of(AutoscalerDecision decision, Tolerances tolerances, boolean isRecommendation) {
         Explanation explanation = new Explanation(tolerances, true);
         if (decision.measured() != null) {
-            explanation.steps(decision.measured());
+            explanation.explainSteps(decision.measured());
         }
-        decision.adjustments().forEach(explanation::step);
+        decision.adjustments().forEach(explanation::explainStep);
         return explanation.result(
                 isRecommendation ? "Recommendation" : "Result", decision.current(), decision.replicas());
     }
 
-    private void steps(DesiredReplicas decision) {
-        decision.answers().forEach(this::metric);
+    private void explainSteps(DesiredReplicas decision) {
+        decision.metricResults().forEach(this::explainMetric);
         switch (decision.outcome()) {
             case Outcome.Disabled disabled ->
-                step(
+                explainStep(
                         "The target was scaled to zero by something other than the autoscaler: autoscaling is disabled until it has a replica.");
-            case Outcome.OutOfBounds bounds -> step(decision.reason() + ": metrics are not evaluated.");
-            case Outcome.Unknown unknown -> unknown(decision, unknown);
+            case Outcome.OutOfBounds bounds -> explainStep(decision.reason() + ": metrics are not evaluated.");
+            case Outcome.Unknown unknown -> explainUnknown(decision, unknown);
             case Outcome.Measured measured -> {
-                if (decision.answers().size() > 1) {
-                    step("The highest recommendation wins: " + replicas(decision.asked()) + ", from "
+                if (decision.metricResults().size() > 1) {
+                    explainStep("The highest recommendation wins: " + replicas(decision.highestProposal()) + ", from "
                             + measured.metric().replace("(nil)", "") + ".");
                 }
-                decision.limits().forEach(this::limit);
+                decision.limits().forEach(this::explainLimit);
             }
         }
     }
@@ -76,7 +76,7 @@ final class Explanation {
         return text.toString();
     }
 
-    private void step(String sentence) {
+    private void explainStep(String sentence) {
         step++;
         text.append("%n%d. %s%n".formatted(step, sentence));
     }
@@ -85,28 +85,28 @@ final class Explanation {
         text.append("   ").append(line).append(System.lineSeparator());
     }
 
-    private void unknown(DesiredReplicas decision, Outcome.Unknown unknown) {
-        boolean isSomeKnown = decision.answers().stream().anyMatch(MetricResult.Asked.class::isInstance);
-        step(
-                isSomeKnown
+    private void explainUnknown(DesiredReplicas decision, Outcome.Unknown unknown) {
+        boolean hasAnyMetric = decision.metricResults().stream().anyMatch(MetricResult.Proposed.class::isInstance);
+        explainStep(
+                hasAnyMetric
                         ? "The other metrics recommend scaling down, which is unsafe while a metric is unavailable: no change."
                         : "No metric is available: no change.");
-        if (decision.answers().isEmpty()) {
+        if (decision.metricResults().isEmpty()) {
             line(unknown.problem().message());
         }
     }
 
-    private void metric(MetricResult metricResult) {
+    private void explainMetric(MetricResult metricResult) {
         switch (metricResult) {
             case MetricResult.Failed failed -> {
-                step(name(failed.spec()) + " is unavailable.");
-                line(String.valueOf(failed.why()));
+                explainStep(name(failed.spec()) + " is unavailable.");
+                line(String.valueOf(failed.reason()));
             }
-            case MetricResult.Asked asked -> {
-                step(asked.name().replace("(nil)", "") + " recommends "
-                        + replicas(asked.proposal().replicas()) + ".");
-                calculation(asked);
-                pods(asked);
+            case MetricResult.Proposed proposed -> {
+                explainStep(proposed.name().replace("(nil)", "") + " recommends "
+                        + replicas(proposed.proposal().replicas()) + ".");
+                calculation(proposed);
+                explainPods(proposed);
             }
         }
     }
@@ -124,10 +124,10 @@ final class Explanation {
         };
     }
 
-    private void calculation(MetricResult.Asked asked) {
-        Proposal proposal = asked.proposal();
-        String metric = resource(asked.spec());
-        Sample total = asked.total();
+    private void calculation(MetricResult.Proposed proposed) {
+        Proposal proposal = proposed.proposal();
+        String metric = resource(proposed.spec());
+        Sample total = proposed.total();
         if (total != null && total.gap() != null) {
             line("The value is incomplete: " + total.gap() + ".");
         }
@@ -135,20 +135,20 @@ final class Explanation {
             line("The total of %s divided by the target per pod, %s, rounded up: %d."
                     .formatted(
                             MetricFormat.text(metric, total.milli()),
-                            wanted(metric, Load.target(asked.spec())),
+                            formatTarget(metric, Load.target(proposed.spec())),
                             proposal.replicas()));
             return;
         }
         line("Current %s, target %s: the ratio is %s."
                 .formatted(
-                        measured(metric, proposal),
-                        wanted(metric, Load.target(asked.spec())),
+                        measure(metric, proposal),
+                        formatTarget(metric, Load.target(proposed.spec())),
                         ratio(proposal.ratio())));
-        Double careful = proposal.careful();
-        if (careful != null) {
-            line("Adjusted for unready pods and missing metrics, the ratio is " + ratio(careful) + ".");
+        Double conservativeRatio = proposal.conservativeRatio();
+        if (conservativeRatio != null) {
+            line("Adjusted for unready pods and missing metrics, the ratio is " + ratio(conservativeRatio) + ".");
         }
-        double last = careful == null ? proposal.ratio() : careful;
+        double last = conservativeRatio == null ? proposal.ratio() : conservativeRatio;
         line(
                 switch (proposal.rule()) {
                     case PROPORTION ->
@@ -173,41 +173,42 @@ final class Explanation {
         return MetricFormat.ratio(ratio);
     }
 
-    private static String measured(String metric, Proposal proposal) {
+    private static String measure(String metric, Proposal proposal) {
         return proposal.utilization() == null
                 ? MetricFormat.text(metric, proposal.milli())
                 : proposal.utilization() + " % of requests";
     }
 
-    private static String wanted(String metric, MetricTarget target) {
+    private static String formatTarget(String metric, MetricTarget target) {
         Quantity value = target.getAverageValue() == null ? target.getValue() : target.getAverageValue();
         return value == null ? target.getAverageUtilization() + " %" : MetricFormat.text(metric, Sample.milli(value));
     }
 
-    private void pods(MetricResult.Asked asked) {
-        if (asked.pods().isEmpty()) {
+    private void explainPods(MetricResult.Proposed proposed) {
+        if (proposed.pods().isEmpty()) {
             return;
         }
-        String metric = resource(asked.spec());
-        boolean ofRequests = !asked.requests().isEmpty();
+        String metric = resource(proposed.spec());
+        boolean ofRequests = !proposed.requests().isEmpty();
         TextTable textTable = new TextTable();
         textTable.add(ofRequests ? List.of("POD", "USES", "REQUESTS", "") : List.of("POD", "USES", ""));
-        new TreeMap<>(asked.pods()).forEach((pod, classification) -> {
-            Sample sample = asked.samples().get(pod);
+        new TreeMap<>(proposed.pods()).forEach((pod, classification) -> {
+            Sample sample = proposed.samples().get(pod);
             String uses = sample == null ? "?" : MetricFormat.text(metric, sample.milli());
-            String why = why(classification, asked.proposal().taken(), pod, metric);
+            String reason = reason(classification, proposed.proposal().assumptions(), pod, metric);
             textTable.add(
                     ofRequests
                             ? List.of(
                                     pod,
                                     uses,
-                                    MetricFormat.text(metric, asked.requests().getOrDefault(pod, 0L)),
-                                    why)
-                            : List.of(pod, uses, why));
+                                    MetricFormat.text(
+                                            metric, proposed.requests().getOrDefault(pod, 0L)),
+                                    reason)
+                            : List.of(pod, uses, reason));
         });
         textTable.toString().lines().forEach(this::line);
         if (ofRequests) {
-            advise(metric, asked.samples().values());
+            advise(metric, proposed.samples().values());
         }
     }
 
@@ -221,27 +222,28 @@ final class Explanation {
         advice.ifPresent(each -> line("Based on current usage, each pod should request about " + each.target() + "."));
     }
 
-    private static String why(PodClassification classification, Map<String, Long> taken, String pod, String metric) {
-        Long assumed = taken.get(pod);
+    private static String reason(
+            PodClassification classification, Map<String, Long> assumptions, String pod, String metric) {
+        Long assumed = assumptions.get(pod);
         return classification == PodClassification.COUNTS
-                ? classification.why()
-                : classification.why()
+                ? classification.reason()
+                : classification.reason()
                         + (assumed == null ? ": does not count" : ": counts as " + MetricFormat.text(metric, assumed));
     }
 
-    private void limit(LimitedReplicas limited) {
-        String what = switch (limited.rule()) {
+    private void explainLimit(LimitedReplicas limited) {
+        String description = switch (limited.rule()) {
             case STABILIZATION -> "Stabilization";
             case LIMITS -> "Limits";
         };
-        step(
+        explainStep(
                 limited.applied()
-                        ? "%s: %d becomes %d.".formatted(what, limited.before(), limited.replicas())
-                        : "%s: %d is unchanged.".formatted(what, limited.replicas()));
+                        ? "%s: %d becomes %d.".formatted(description, limited.before(), limited.replicas())
+                        : "%s: %d is unchanged.".formatted(description, limited.replicas()));
         line(
                 isAutoscaler && limited.reason().equals("TooFewReplicas")
                         ? "Metrics do not scale below minReplicas, the replicas of an open schedule, or 1."
-                        : capital(limited.because()) + ".");
+                        : capital(limited.explanation()) + ".");
     }
 
     private static String replicas(int replicas) {

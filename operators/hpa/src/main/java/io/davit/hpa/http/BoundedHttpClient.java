@@ -123,11 +123,11 @@ public final class BoundedHttpClient implements AutoCloseable {
      * @param form the URL-encoded body of a POST request; null for a GET request
      */
     public Response send(Endpoint endpoint, @Nullable String form, Duration timeout) throws MissingException {
-        return await(begin(endpoint, form), timeout, timeout);
+        return await(sendAsync(endpoint, form), timeout, timeout);
     }
 
     /** Starts a request, which the caller must {@linkplain #await await}. */
-    public Future<Response> begin(Endpoint endpoint, @Nullable String form) {
+    public Future<Response> sendAsync(Endpoint endpoint, @Nullable String form) {
         FutureTask<Response> response = new FutureTask<>(() -> exchange(endpoint, form));
         // Interrupting a virtual thread closes the socket on which it is blocked.
         Thread.ofVirtual().name("metrics-request").start(response);
@@ -142,7 +142,7 @@ public final class BoundedHttpClient implements AutoCloseable {
         if (url.getRawUserInfo() != null) {
             String[] parts = url.getRawUserInfo().split(":", 2);
             request.setHeader(
-                    "Authorization", Endpoint.basic(decoded(parts[0]), parts.length > 1 ? decoded(parts[1]) : ""));
+                    "Authorization", Endpoint.basic(decode(parts[0]), parts.length > 1 ? decode(parts[1]) : ""));
         }
         endpoint.headers().forEach(request::setHeader);
         if (form != null) {
@@ -153,7 +153,7 @@ public final class BoundedHttpClient implements AutoCloseable {
         return client.execute(request, context, response -> read(request, response));
     }
 
-    private static String decoded(String text) {
+    private static String decode(String text) {
         return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 

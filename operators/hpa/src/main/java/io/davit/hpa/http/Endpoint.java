@@ -95,7 +95,7 @@ public record Endpoint(URI url, Map<String, String> headers, Tls tls) {
     }
 
     /** Returns the endpoint with a suffix, such as {@code /api/v1/query}, appended to the URL's path. */
-    public Endpoint below(String suffix) {
+    public Endpoint withPath(String suffix) {
         String query = url.getRawQuery() == null ? "" : "?" + url.getRawQuery();
         String path = url.getRawPath().replaceAll("/+$", "");
         return new Endpoint(

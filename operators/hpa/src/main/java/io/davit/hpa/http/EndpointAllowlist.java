@@ -69,9 +69,9 @@ public final class EndpointAllowlist {
 
         boolean matches(URI url, String namespace) {
             String name = host.replace(NAMESPACE, namespace);
-            String given = url.getHost().toLowerCase(Locale.ROOT);
+            String urlHost = url.getHost().toLowerCase(Locale.ROOT);
             return scheme.equals(url.getScheme())
-                    && (name.startsWith("*") ? given.endsWith(name.substring(1)) : given.equals(name))
+                    && (name.startsWith("*") ? urlHost.endsWith(name.substring(1)) : urlHost.equals(name))
                     && (port == ANY_PORT || port == (url.getPort() < 0 ? defaultPort(scheme) : url.getPort()))
                     && (url.getRawPath() + "/").startsWith(path.replace(NAMESPACE, namespace) + "/");
         }
@@ -131,13 +131,13 @@ public final class EndpointAllowlist {
     /** A restricted address is allowed only by a network within its range, not by one such as {@code 0.0.0.0/0}. */
     boolean allows(InetAddress address) {
         Ip ip = new Ip(address.getAddress());
-        int leastLength = RESTRICTED.stream()
+        int minLength = RESTRICTED.stream()
                 .filter(range -> range.contains(ip))
                 .mapToInt(Cidr::length)
                 .max()
                 .orElse(0);
         return networks.isEmpty()
-                ? leastLength == 0
-                : networks.stream().anyMatch(network -> network.contains(ip) && network.length() >= leastLength);
+                ? minLength == 0
+                : networks.stream().anyMatch(network -> network.contains(ip) && network.length() >= minLength);
     }
 }

@@ -66,18 +66,18 @@ public final class BrokerPool implements AutoCloseable {
     }
 
     private KafkaResponse exchange(Route route, BrokerConnection connection, KafkaRequest request) throws IOException {
-        boolean isKept = false;
+        boolean isPooled = false;
         try {
             KafkaResponse response = connection.send(request);
             Idle entry = new Idle(connection, System.nanoTime());
-            isKept = idle.putIfAbsent(route, entry) == null;
-            if (isKept) {
+            isPooled = idle.putIfAbsent(route, entry) == null;
+            if (isPooled) {
                 CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS)
                         .execute(() -> evict(route, entry));
             }
             return response;
         } finally {
-            if (!isKept) {
+            if (!isPooled) {
                 connection.close();
             }
         }

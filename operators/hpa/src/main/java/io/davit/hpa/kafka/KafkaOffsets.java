@@ -89,8 +89,8 @@ record KafkaOffsets(BrokerPool brokers, String namespace, KafkaSecurity security
     }
 
     /** Returns the {@link #EARLIEST} or {@link #LATEST} offsets of the partitions. */
-    Map<Partition, Long> list(BrokerAddress leader, List<Partition> wanted, long position) throws IOException {
-        Map<String, List<Partition>> byTopic = wanted.stream().collect(Collectors.groupingBy(Partition::topic));
+    Map<Partition, Long> list(BrokerAddress leader, List<Partition> desired, long position) throws IOException {
+        Map<String, List<Partition>> byTopic = desired.stream().collect(Collectors.groupingBy(Partition::topic));
         KafkaRequest request = new KafkaRequest(Api.LIST_OFFSETS)
                 .int32(CONSUMER)
                 .int8(READ_UNCOMMITTED)

@@ -42,17 +42,17 @@ final class AuthenticationConverter {
         for (Fields entry : spec.list("secretTargetRef")) {
             unused.put(entry.required("parameter"), new SecretKey(entry.required("name"), entry.required("key")));
         }
-        if (!spec.take("podIdentity").path("provider").asText("none").equals("none")) {
+        if (!spec.consume("podIdentity").path("provider").asText("none").equals("none")) {
             spec.error("podIdentity", "has no equivalent: use a proxy that authenticates with the cloud provider");
         }
         spec.rejectUnread();
     }
 
     /** Returns a parameter that KEDA keeps in a Secret, but that is not a credential. */
-    String setting(String parameter, String otherwise) {
+    String setting(String parameter, String fallback) {
         SecretKey source = unused.remove(parameter);
         if (source == null) {
-            return otherwise;
+            return fallback;
         }
         Optional<String> value =
                 context.find("Secret", secretNamespace, source.secret()).flatMap(secret -> value(secret, source.key()));
@@ -62,7 +62,7 @@ final class AuthenticationConverter {
                     "the parameter %s is in the key %s of Secret %s, which is missing or unreadable"
                             .formatted(parameter, source.key(), source.secret()));
         }
-        return value.orElse(otherwise).strip();
+        return value.orElse(fallback).strip();
     }
 
     private static Optional<String> value(JsonNode secret, String key) {
@@ -124,23 +124,28 @@ final class AuthenticationConverter {
         }
         converted.putObject("secretRef").put("name", name);
         context.commands.add("%s label --overwrite secret %s hpa.davit.io/credentials=true"
-                .formatted(kubectl(context.namespace), word(name)));
+                .formatted(kubectl(context.namespace), shellWord(name)));
     }
 
     private String copyCommand(String name) {
-        StringBuilder command = new StringBuilder(kubectl(context.namespace) + " create secret generic " + word(name));
+        StringBuilder command =
+                new StringBuilder(kubectl(context.namespace) + " create secret generic " + shellWord(name));
         uses.forEach((use, source) -> command.append(
                 " --from-file=%s=<(%s get secret %s -o go-template='{{index .data \"%s\" | base64decode}}')"
-                        .formatted(word(use), kubectl(secretNamespace), word(source.secret()), word(source.key()))));
+                        .formatted(
+                                shellWord(use),
+                                kubectl(secretNamespace),
+                                shellWord(source.secret()),
+                                shellWord(source.key()))));
         return command.toString();
     }
 
     private String kubectl(String namespace) {
-        return namespace.isEmpty() ? "kubectl" : "kubectl -n " + word(namespace);
+        return namespace.isEmpty() ? "kubectl" : "kubectl -n " + shellWord(namespace);
     }
 
     /** An administrator runs the commands, but a tenant may have written the names in them. */
-    private String word(String text) {
+    private String shellWord(String text) {
         if (!text.matches("[A-Za-z0-9_.][-A-Za-z0-9_.]*")) {
             trigger.error(FIELD, "has an invalid name, namespace or key");
         }

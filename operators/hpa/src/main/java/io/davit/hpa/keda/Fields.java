@@ -31,17 +31,17 @@ final class Fields {
         return value.isContainerNode() ? !value.isEmpty() : !value.asText("").isBlank();
     }
 
-    JsonNode take(String name) {
+    JsonNode consume(String name) {
         read.add(name);
         return node.path(name);
     }
 
     Fields object(String name) {
-        return child(take(name), name);
+        return child(consume(name), name);
     }
 
     List<Fields> list(String name) {
-        JsonNode items = take(name);
+        JsonNode items = consume(name);
         return IntStream.range(0, items.size())
                 .mapToObj(index -> child(items.path(index), name + "[" + index + "]"))
                 .toList();
@@ -56,11 +56,11 @@ final class Fields {
         return child;
     }
 
-    String text(String name, String otherwise) {
-        if (has(name) && take(name).isContainerNode()) {
+    String text(String name, String fallback) {
+        if (has(name) && consume(name).isContainerNode()) {
             error(name, "must be a single value");
         }
-        return has(name) ? take(name).asText().strip() : otherwise;
+        return has(name) ? consume(name).asText().strip() : fallback;
     }
 
     String required(String name) {
@@ -92,18 +92,18 @@ final class Fields {
         return pairs;
     }
 
-    int count(String name, int otherwise) {
-        String text = text(name, Integer.toString(otherwise));
+    int count(String name, int fallback) {
+        String text = text(name, Integer.toString(fallback));
         if (!text.matches("\\d{1,9}")) {
             error(name, "must be a non-negative integer");
-            return otherwise;
+            return fallback;
         }
         return Integer.parseInt(text);
     }
 
     /** Reads a number, and returns it as a quantity. */
-    String number(String name, String otherwise) {
-        String text = text(name, otherwise);
+    String number(String name, String fallback) {
+        String text = text(name, fallback);
         if (!text.matches("[-+]?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d{1,2})?")) {
             error(name, "must be a number");
             return "1";
@@ -112,8 +112,8 @@ final class Fields {
     }
 
     /** Reads a Boolean in any form that Go accepts. */
-    boolean flag(String name, boolean otherwise) {
-        String text = text(name, Boolean.toString(otherwise));
+    boolean flag(String name, boolean fallback) {
+        String text = text(name, Boolean.toString(fallback));
         if (!text.matches("(?i)true|t|1|false|f|0")) {
             error(name, "must be true or false");
         }

@@ -28,37 +28,37 @@ final class ScaledObjectConverter {
         ObjectNode autoscaler =
                 spec.objectNode().put("apiVersion", "davit.io/v1").put("kind", "Autoscaler");
         Fields metadata = new Fields(context.scaledObject.path("metadata"), "metadata", context);
-        metadata(metadata, autoscaler.putObject("metadata"));
+        convertMetadata(metadata, autoscaler.putObject("metadata"));
         spec.put("recommendOnly", true);
-        target(source.object("scaleTargetRef"));
-        if (source.take("triggers").isEmpty()) {
+        convertTarget(source.object("scaleTargetRef"));
+        if (source.consume("triggers").isEmpty()) {
             source.error("triggers", "must list at least one trigger");
         }
         source.list("triggers").forEach(trigger -> new TriggerConverter(context, trigger, spec).convert());
-        bounds();
-        timing();
+        convertBounds();
+        convertTiming();
         if (source.has("fallback")) {
-            fallback(source.object("fallback"));
+            convertFallback(source.object("fallback"));
         }
-        advanced(source.object("advanced"));
-        annotations(metadata.object("annotations"));
+        convertAdvanced(source.object("advanced"));
+        convertAnnotations(metadata.object("annotations"));
         source.rejectUnread();
         return autoscaler.set("spec", spec);
     }
 
-    private void metadata(Fields metadata, ObjectNode converted) {
+    private void convertMetadata(Fields metadata, ObjectNode converted) {
         converted.put("name", metadata.required("name"));
         if (!context.namespace.isEmpty()) {
             converted.put("namespace", context.namespace);
         }
-        metadata.take("labels").forEachEntry((name, value) -> {
+        metadata.consume("labels").forEachEntry((name, value) -> {
             if (!OWNER_LABEL.matcher(name).matches()) {
                 converted.withObjectProperty("labels").put(name, value.asText());
             }
         });
     }
 
-    private void target(Fields target) {
+    private void convertTarget(Fields target) {
         String kind = target.text("kind", "Deployment");
         spec.putObject("scaleTargetRef")
                 .put("apiVersion", target.text("apiVersion", "apps/v1"))
@@ -67,10 +67,10 @@ final class ScaledObjectConverter {
         if (kind.matches(".*(s|x|ch|sh|[^aeiou]y)")) {
             target.warn("kind", "set scaleTargetRef.resource to the plural of " + kind);
         }
-        target.take("envSourceContainerName"); // the parameters that use it are rejected
+        target.consume("envSourceContainerName"); // the parameters that use it are rejected
     }
 
-    private void bounds() {
+    private void convertBounds() {
         int min = source.count("minReplicaCount", 0);
         int max = source.count("maxReplicaCount", 100);
         if (max < Math.max(1, min)) {
@@ -86,7 +86,7 @@ final class ScaledObjectConverter {
         spec.put("minReplicas", canActivate ? min : Math.max(1, min)).put("maxReplicas", max);
     }
 
-    private void timing() {
+    private void convertTiming() {
         spec.put("cooldownPeriod", source.count("cooldownPeriod", 300) + "s");
         source.drop("initialCooldownPeriod", "the first cooldown is as long as the others");
         if (source.has("pollingInterval")) {
@@ -98,7 +98,7 @@ final class ScaledObjectConverter {
         }
     }
 
-    private void fallback(Fields fallback) {
+    private void convertFallback(Fields fallback) {
         int replicas = fallback.count("replicas", 0);
         long seconds = (long) fallback.count("failureThreshold", 3) * HPA_PERIOD_SECONDS;
         String behavior = fallback.text("behavior", "static");
@@ -110,10 +110,10 @@ final class ScaledObjectConverter {
         }
     }
 
-    private void advanced(Fields advanced) {
+    private void convertAdvanced(Fields advanced) {
         Fields hpa = advanced.object("horizontalPodAutoscalerConfig");
-        hpa.take("name"); // there is no HPA
-        if (hpa.has("behavior") && hpa.take("behavior") instanceof ObjectNode behavior) {
+        hpa.consume("name"); // there is no HPA
+        if (hpa.has("behavior") && hpa.consume("behavior") instanceof ObjectNode behavior) {
             spec.set("behavior", behavior);
             if (behavior.hasNonNull("scaleDown") && spec.path("minReplicas").asInt() == 0) {
                 hpa.warn("behavior.scaleDown", "now also applies to scaling to zero");
@@ -135,7 +135,7 @@ final class ScaledObjectConverter {
         }
     }
 
-    private void annotations(Fields annotations) {
+    private void convertAnnotations(Fields annotations) {
         if (annotations.has(ANNOTATION + "paused-replicas")) {
             spec.put("paused", true).put("pausedReplicas", annotations.count(ANNOTATION + "paused-replicas", 0));
         } else if (annotations.flag(ANNOTATION + "paused", false)) {

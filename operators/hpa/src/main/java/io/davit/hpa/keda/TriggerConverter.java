@@ -29,13 +29,13 @@ final class TriggerConverter {
     void convert() {
         String type = source.required("type");
         String name = source.text("name", type);
-        source.take("useCachedMetrics"); // each trigger is read once per polling interval
+        source.consume("useCachedMetrics"); // each trigger is read once per polling interval
         switch (type) {
-            case "cpu", "memory" -> resource(type);
+            case "cpu", "memory" -> convertResource(type);
             case "cron" -> schedule();
-            case "prometheus" -> trigger(name, this::prometheus);
-            case "metrics-api" -> trigger(name, this::http);
-            case "kafka", "apache-kafka" -> trigger(name, this::kafka);
+            case "prometheus" -> convertTrigger(name, this::convertPrometheus);
+            case "metrics-api" -> convertTrigger(name, this::convertHttp);
+            case "kafka", "apache-kafka" -> convertTrigger(name, this::convertKafka);
             default -> {
                 source.error(
                         "type",
@@ -52,7 +52,7 @@ final class TriggerConverter {
         return spec.withArrayProperty(list).addObject();
     }
 
-    private void resource(String name) {
+    private void convertResource(String name) {
         ObjectNode metric = add("metrics", 16);
         ObjectNode resource = metadata.has("containerName")
                 ? metric.put("type", "ContainerResource")
@@ -71,7 +71,7 @@ final class TriggerConverter {
 
     private void schedule() {
         metadata.required("desiredReplicas");
-        source.take("metricType");
+        source.consume("metricType");
         int replicas = metadata.count("desiredReplicas", 1);
         if (replicas == 0) {
             metadata.error(
@@ -84,15 +84,15 @@ final class TriggerConverter {
                 .put("replicas", replicas);
     }
 
-    private void trigger(String wanted, BiConsumer<ObjectNode, AuthenticationConverter> converter) {
-        String base = wanted.replaceAll("[^-A-Za-z0-9_.]", "-");
+    private void convertTrigger(String desired, BiConsumer<ObjectNode, AuthenticationConverter> converter) {
+        String base = desired.replaceAll("[^-A-Za-z0-9_.]", "-");
         base = base.matches("[A-Za-z0-9].{0,59}") ? base : "trigger";
-        Set<String> taken = spec.path("triggers")
+        Set<String> used = spec.path("triggers")
                 .valueStream()
                 .map(each -> each.path("name").asText())
                 .collect(Collectors.toSet());
         String name = base;
-        for (int number = 2; taken.contains(name); number++) {
+        for (int number = 2; used.contains(name); number++) {
             name = base + "-" + number;
         }
         ObjectNode trigger = add("triggers", 8).put("name", name);
@@ -103,12 +103,12 @@ final class TriggerConverter {
         metadata.drop("timeout", "the operator's davit.hpa.trigger-timeout applies");
     }
 
-    private void target(ObjectNode trigger, String field, String otherwise, String activation) {
+    private void convertTarget(ObjectNode trigger, String field, String fallback, String activation) {
         String type = source.text("metricType", "AverageValue");
         if (!type.equals("AverageValue") && (!type.equals("Value") || trigger.has("kafka"))) {
             source.error("metricType", type + " is not supported for this trigger");
         }
-        String value = metadata.number(field, otherwise);
+        String value = metadata.number(field, fallback);
         if (new BigDecimal(value).signum() <= 0) {
             metadata.error(field, "must be positive");
         }
@@ -118,7 +118,7 @@ final class TriggerConverter {
         }
     }
 
-    private void url(ObjectNode trigger, String field, Map<String, String> parameters) {
+    private void convertUrl(ObjectNode trigger, String field, Map<String, String> parameters) {
         StringBuilder url = new StringBuilder(metadata.text(field, ""));
         parameters.forEach((name, value) -> url.append(url.indexOf("?") < 0 ? '?' : '&')
                 .append(URLEncoder.encode(name, StandardCharsets.UTF_8))
@@ -133,12 +133,12 @@ final class TriggerConverter {
         trigger.put("url", url.toString());
     }
 
-    private void prometheus(ObjectNode trigger, AuthenticationConverter authentication) {
+    private void convertPrometheus(ObjectNode trigger, AuthenticationConverter authentication) {
         Map<String, String> parameters = metadata.pairs("queryParameters");
         if (metadata.has("namespace")) {
             parameters.put("namespace", metadata.required("namespace"));
         }
-        url(trigger, "serverAddress", parameters);
+        convertUrl(trigger, "serverAddress", parameters);
         String query = metadata.required("query");
         boolean isNeverEmpty =
                 query.endsWith("or vector(0)") || query.startsWith("scalar(") || query.matches("[0-9.]+");
@@ -150,8 +150,8 @@ final class TriggerConverter {
                     "an empty result means zero, as in KEDA: remove 'or vector(0)' to keep the replicas instead");
         }
         trigger.putObject("prometheus").put("query", query);
-        target(trigger, "threshold", "", "activationThreshold");
-        metadata.take("metricName"); // it only named the external metric
+        convertTarget(trigger, "threshold", "", "activationThreshold");
+        metadata.consume("metricName"); // it only named the external metric
         Map<String, String> headers = metadata.pairs("customHeaders");
         if (metadata.has("cortexOrgID")) {
             headers.put("X-Scope-OrgID", metadata.required("cortexOrgID"));
@@ -170,8 +170,8 @@ final class TriggerConverter {
         }
     }
 
-    private void http(ObjectNode trigger, AuthenticationConverter authentication) {
-        url(trigger, "url", Map.of());
+    private void convertHttp(ObjectNode trigger, AuthenticationConverter authentication) {
+        convertUrl(trigger, "url", Map.of());
         if (!metadata.text("format", "json").equals("json")) {
             metadata.error("format", "only json is supported");
         }
@@ -187,7 +187,7 @@ final class TriggerConverter {
                                         .replace("/", "~1")
                                         .replaceAll("(?<!\\\\)\\.", "/")
                                         .replace("\\.", "."));
-        target(trigger, "targetValue", "", "activationTargetValue");
+        convertTarget(trigger, "targetValue", "", "activationTargetValue");
         authentication.useIfPresent("ca", "ca.crt");
         if (!metadata.text("method", "header").equals("header")) {
             metadata.error("method", "an API key can only be sent in a header");
@@ -203,7 +203,7 @@ final class TriggerConverter {
         }
     }
 
-    private void kafka(ObjectNode trigger, AuthenticationConverter authentication) {
+    private void convertKafka(ObjectNode trigger, AuthenticationConverter authentication) {
         ObjectNode kafka = trigger.putObject("kafka");
         metadata.required("bootstrapServers");
         for (String server : metadata.values("bootstrapServers")) {
@@ -221,16 +221,16 @@ final class TriggerConverter {
         if (metadata.flag("allowIdleConsumers", false)) {
             kafka.put("allowIdleConsumers", true);
         }
-        target(trigger, "lagThreshold", "10", "activationLagThreshold");
-        metadata.take("version"); // the same requests work with every version
+        convertTarget(trigger, "lagThreshold", "10", "activationLagThreshold");
+        metadata.consume("version"); // the same requests work with every version
         metadata.drop("scaleToZeroOnInvalidOffset", "a partition without a committed offset has lag");
         metadata.drop("excludePersistentLag", "the lag of a stuck partition counts");
         metadata.drop("limitToPartitionsWithLag", "the count of all partitions limits the replicas");
         metadata.drop("ensureEvenDistributionOfPartitions", "the replica count need not divide the partition count");
-        kafkaSecurity(kafka, authentication);
+        convertKafkaSecurity(kafka, authentication);
     }
 
-    private void kafkaSecurity(ObjectNode kafka, AuthenticationConverter authentication) {
+    private void convertKafkaSecurity(ObjectNode kafka, AuthenticationConverter authentication) {
         switch (metadata.has("tls") ? metadata.required("tls") : authentication.setting("tls", "disable")) {
             case "disable" -> kafka.put("tls", false);
             case "enable" -> {

@@ -43,9 +43,9 @@ public final class MetricsApis implements Metrics {
     private static final String EXTERNAL = "/apis/external.metrics.k8s.io/v1beta1/namespaces/";
 
     /** Just under one sync period, so that all HPAs share a single list of pod metrics. */
-    private static final Duration FRESH = Duration.ofSeconds(14);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(14);
 
-    private static final int USUAL_WINDOW = 60;
+    private static final int DEFAULT_WINDOW = 60;
     private static final Pattern DURATION = Pattern.compile("([0-9.]+)(ms|h|m|s)");
 
     private final ClusterClient api;
@@ -102,11 +102,11 @@ public final class MetricsApis implements Metrics {
     }
 
     /** Sums the containers' usage; null if any container lacks a value. */
-    private static @Nullable Long sum(JsonNode containers, String resource, @Nullable String wanted) {
+    private static @Nullable Long sum(JsonNode containers, String resource, @Nullable String desired) {
         long sum = 0;
         boolean any = false;
         for (JsonNode container : containers) {
-            if (wanted == null || wanted.equals(container.path("name").asText())) {
+            if (desired == null || desired.equals(container.path("name").asText())) {
                 JsonNode usage = container.path("usage").path(resource);
                 if (usage.isMissingNode()) {
                     return null;
@@ -122,7 +122,7 @@ public final class MetricsApis implements Metrics {
     private Map<String, List<JsonNode>> used() throws MissingException {
         lock.lock();
         try {
-            if (at.plus(FRESH).isBefore(clock.get())) {
+            if (at.plus(CACHE_TTL).isBefore(clock.get())) {
                 try {
                     Map<String, List<JsonNode>> found = new HashMap<>();
                     for (JsonNode pod : items("/apis/metrics.k8s.io/v1beta1/pods", "pods.metrics.k8s.io")) {
@@ -166,7 +166,7 @@ public final class MetricsApis implements Metrics {
     @Override
     public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
             throws MissingException {
-        String path = CUSTOM + namespace + "/" + described(object) + "/" + segment(metric.getName())
+        String path = CUSTOM + namespace + "/" + describe(object) + "/" + segment(metric.getName())
                 + query("metricLabelSelector", metric.getSelector(), "", null);
         List<JsonNode> items = custom(path, object.getKind().toLowerCase(Locale.ROOT));
         if (items.isEmpty()) {
@@ -175,7 +175,7 @@ public final class MetricsApis implements Metrics {
         return sample(items.getFirst());
     }
 
-    private String described(CrossVersionObjectReference object) throws MissingException {
+    private String describe(CrossVersionObjectReference object) throws MissingException {
         if ("Namespace".equals(object.getKind())) {
             return "metrics";
         }
@@ -187,9 +187,9 @@ public final class MetricsApis implements Metrics {
         }
     }
 
-    private List<JsonNode> custom(String path, String what) throws MissingException {
+    private List<JsonNode> custom(String path, String description) throws MissingException {
         try {
-            return items(path, what + ".custom.metrics.k8s.io");
+            return items(path, description + ".custom.metrics.k8s.io");
         } catch (MissingException e) {
             throw new MissingException("unable to fetch metrics from custom metrics API: " + e.getMessage());
         }
@@ -216,7 +216,7 @@ public final class MetricsApis implements Metrics {
         return new Sample(
                 Sample.milli(new Quantity(item.path("value").asText())),
                 Instant.parse(item.path("timestamp").asText()),
-                Duration.ofSeconds(item.path("windowSeconds").asInt(USUAL_WINDOW)));
+                Duration.ofSeconds(item.path("windowSeconds").asInt(DEFAULT_WINDOW)));
     }
 
     /** Encodes a path segment, because metric names may contain any character. */
@@ -237,16 +237,16 @@ public final class MetricsApis implements Metrics {
     }
 
     /**
-     * @param what the resource as client-go names it in error messages
+     * @param description the resource as client-go names it in error messages
      */
-    private List<JsonNode> items(String path, String what) throws MissingException {
+    private List<JsonNode> items(String path, String description) throws MissingException {
         try {
             return api.read(path, JsonNode.class).path("items").valueStream().toList();
         } catch (KubernetesClientException e) {
             throw new MissingException(
                     switch (e.getCode()) {
-                        case 404 -> "the server could not find the requested resource (get " + what + ")";
-                        case 503 -> "the server is currently unable to handle the request (get " + what + ")";
+                        case 404 -> "the server could not find the requested resource (get " + description + ")";
+                        case 503 -> "the server is currently unable to handle the request (get " + description + ")";
                         default -> String.valueOf(e.getMessage());
                     });
         }

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class RestMapper {
 
     private final ClusterClient api;
-    private final Map<String, String> known = new ConcurrentHashMap<>();
+    private final Map<String, String> cache = new ConcurrentHashMap<>();
 
     public RestMapper(ClusterClient api) {
         this.api = api;
@@ -34,7 +34,7 @@ public final class RestMapper {
 
     private String plural(String apiVersion, String kind) {
         String id = apiVersion + "/" + kind;
-        String found = known.get(id);
+        String found = cache.get(id);
         if (found == null) {
             found = api.read(base(apiVersion), JsonNode.class)
                     .path("resources")
@@ -45,7 +45,7 @@ public final class RestMapper {
                     .findFirst()
                     .orElseThrow(() -> new KubernetesClientException(
                             "no matches for kind \"" + kind + "\" in version \"" + apiVersion + "\""));
-            known.put(id, found);
+            cache.put(id, found);
         }
         return found;
     }

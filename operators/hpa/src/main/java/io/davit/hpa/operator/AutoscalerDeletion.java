@@ -78,7 +78,7 @@ record AutoscalerDeletion(ClusterView cluster) {
     private boolean wasInCharge(Autoscaler autoscaler) {
         return ClusterClient.readError(autoscaler).isEmpty()
                 && !autoscaler.getSpec().recommendOnly()
-                && cluster.rival(autoscaler).isEmpty();
+                && cluster.conflictingOwner(autoscaler).isEmpty();
     }
 
     private Optional<ScaleTarget> target(Autoscaler autoscaler) {
@@ -101,8 +101,8 @@ record AutoscalerDeletion(ClusterView cluster) {
         return workload;
     }
 
-    private void setFinalizer(Autoscaler autoscaler, boolean isWanted) {
-        if (autoscaler.hasFinalizer(FINALIZER) == isWanted) {
+    private void setFinalizer(Autoscaler autoscaler, boolean enabled) {
+        if (autoscaler.hasFinalizer(FINALIZER) == enabled) {
             return;
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
@@ -112,7 +112,7 @@ record AutoscalerDeletion(ClusterView cluster) {
         autoscaler.getFinalizers().stream()
                 .filter(each -> !each.equals(FINALIZER))
                 .forEach(finalizers::add);
-        if (isWanted) {
+        if (enabled) {
             finalizers.add(FINALIZER);
         }
         cluster.api().merge(Autoscaler.class, autoscaler.getMetadata(), patch, AutoscalerController.NAME);

@@ -70,14 +70,14 @@ record AutoscalerEvaluator(
 
     private Evaluation scale(Autoscaler autoscaler, Autoscaler.Status before, Instant now) {
         Autoscaler.Spec spec = autoscaler.getSpec();
-        Optional<String> rival = cluster.rival(autoscaler);
-        if (rival.isPresent() && !spec.recommendOnly()) {
+        Optional<String> conflicting = cluster.conflictingOwner(autoscaler);
+        if (conflicting.isPresent() && !spec.recommendOnly()) {
             return unable(
                     before,
                     "TargetConflict",
                     "%s also scales %s %s: delete it, or set spec.recommendOnly"
                             .formatted(
-                                    rival.get(),
+                                    conflicting.get(),
                                     spec.scaleTargetRef().kind(),
                                     spec.scaleTargetRef().name()));
         }
@@ -106,18 +106,18 @@ record AutoscalerEvaluator(
                         settings,
                         now);
 
-        Condition able = decision.isChange()
-                ? cluster.scaleRequests(autoscaler).call(() -> carryOut(autoscaler, before, target, decision))
-                : carryOut(autoscaler, before, target, decision);
-        boolean hasScaled = able.getReason().equals("SucceededRescale");
+        Condition ableToScale = decision.isChange()
+                ? cluster.scaleRequests(autoscaler).call(() -> applyDecision(autoscaler, before, target, decision))
+                : applyDecision(autoscaler, before, target, decision);
+        boolean hasScaled = ableToScale.getReason().equals("SucceededRescale");
         return new Evaluation(
                 AutoscalerStatuses.after(spec, before, decision, hasScaled, values, now),
-                Stream.concat(Stream.of(able), Evaluation.conditions(autoscaler, decision).stream())
+                Stream.concat(Stream.of(ableToScale), Evaluation.conditions(autoscaler, decision).stream())
                         .toList());
     }
 
     /** Scales the target if necessary, and returns the {@code AbleToScale} condition. */
-    private Condition carryOut(
+    private Condition applyDecision(
             Autoscaler autoscaler, Autoscaler.Status before, ScaleTarget target, AutoscalerDecision decision) {
         String change = "New size: %d; reason: %s".formatted(decision.replicas(), decision.reason());
         if (autoscaler.getSpec().recommendOnly()) {
@@ -126,7 +126,7 @@ record AutoscalerEvaluator(
             }
             return condition(ABLE_TO_SCALE, true, "RecommendOnly", "the desired replica count is only reported");
         }
-        if (!decision.isChange() || !cluster.mayStillScale(autoscaler)) {
+        if (!decision.isChange() || !cluster.canStillScale(autoscaler)) {
             return condition(ABLE_TO_SCALE, true, "ReadyForNewScale", "the target's scale can be read");
         }
         try {

@@ -25,7 +25,7 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
     private static final Logger LOG = LoggerFactory.getLogger(AutoscalerReconciler.class);
 
     /** The longest wait after a failure, whatever the polling interval. */
-    private static final Duration RETRY = Duration.ofSeconds(15);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(15);
 
     /** Staggers the first evaluations, and with them all later ones, to avoid bursts of requests. */
     private static final Duration STAGGER = Duration.ofMillis(7);
@@ -68,15 +68,15 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
 
     @Override
     public Result reconcile(Key key) {
-        Tracked known = tracked.get(key);
-        if (known != null && known.isRunning) {
+        Tracked existing = tracked.get(key);
+        if (existing != null && existing.isRunning) {
             return Result.done(); // the evaluation enqueues the key when it ends
         }
         Autoscaler autoscaler = view.autoscalers().getOrPlaceholder(key).orElse(null);
-        if (known != null && (autoscaler == null || !ClusterView.isSame(known.autoscaler, autoscaler))) {
+        if (existing != null && (autoscaler == null || !ClusterView.isSame(existing.autoscaler, autoscaler))) {
             tracked.remove(key);
-            known.meters.close();
-            deletion.warnIfLeftAtZero(known.autoscaler);
+            existing.meters.close();
+            deletion.warnIfLeftAtZero(existing.autoscaler);
         }
         if (autoscaler == null) {
             return Result.done();
@@ -110,11 +110,11 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
 
     private void evaluate(Key key, Tracked state, Instant now) {
         Autoscaler autoscaler = state.autoscaler;
-        state.due = now.plus(RETRY);
+        state.due = now.plus(MAX_RETRY_DELAY);
         try {
-            long began = System.nanoTime();
+            long startTime = System.nanoTime();
             Evaluation evaluation = evaluator.evaluate(autoscaler, state.status.latest(autoscaler), now);
-            state.meters.record(autoscaler, evaluation, Duration.ofNanos(System.nanoTime() - began));
+            state.meters.record(autoscaler, evaluation, Duration.ofNanos(System.nanoTime() - startTime));
             state.status.update(autoscaler, evaluation, now);
             if (!evaluation.isStalled()) {
                 Instant next = AutoscalerSpecs.nextEvaluation(autoscaler.getSpec(), now);

@@ -84,14 +84,15 @@ final class ClusterView {
         return autoscalers.getOrPlaceholder(Key.of(autoscaler)).filter(found -> isSame(found, autoscaler));
     }
 
-    Optional<String> rival(Autoscaler autoscaler) {
+    Optional<String> conflictingOwner(Autoscaler autoscaler) {
         String target = TargetOwnership.key(autoscaler);
-        return TargetOwnership.rival(autoscaler, hpas.find(BY_TARGET, target), autoscalers.find(BY_TARGET, target));
+        return TargetOwnership.conflictingOwner(
+                autoscaler, hpas.find(BY_TARGET, target), autoscalers.find(BY_TARGET, target));
     }
 
     /** Returns false if the Autoscaler was changed, paused, deleted or superseded while its metrics were read. */
-    boolean mayStillScale(Autoscaler autoscaler) {
-        return rival(autoscaler).isEmpty()
+    boolean canStillScale(Autoscaler autoscaler) {
+        return conflictingOwner(autoscaler).isEmpty()
                 && latest(autoscaler)
                         .filter(latest -> latest.getMetadata().getGeneration()
                                 <= autoscaler.getMetadata().getGeneration())

@@ -52,7 +52,8 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
         if (decision.measured() != null && decision.replicas() > 0) {
             decision.measured().conditions().stream()
                     .filter(each -> each.type().equals("ScalingLimited"))
-                    .forEach(each -> conditions.add(condition(each.type(), each.is(), each.reason(), each.message())));
+                    .forEach(each ->
+                            conditions.add(condition(each.type(), each.status(), each.reason(), each.message())));
         }
         if (decision.isFallback()) {
             conditions.add(condition(FALLBACK, true, "MetricsFailing", "the fallback applies while metrics fail"));

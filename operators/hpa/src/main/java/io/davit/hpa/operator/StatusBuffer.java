@@ -13,10 +13,10 @@ import java.util.Optional;
 final class StatusBuffer {
 
     /** For a changed message or a lower recommendation. */
-    private static final Duration SOON = Duration.ofMinutes(1);
+    private static final Duration SHORT_DELAY = Duration.ofMinutes(1);
 
     /** For values and the recorded load. */
-    private static final Duration EVENTUALLY = Duration.ofMinutes(5);
+    private static final Duration LONG_DELAY = Duration.ofMinutes(5);
 
     private final ClusterView cluster;
     private Autoscaler.Status latest = AutoscalerStatuses.NONE;
@@ -54,7 +54,7 @@ final class StatusBuffer {
                 .ifPresent(problem -> cluster.events().warning(autoscaler, problem.getReason(), problem.getMessage()));
         Optional<Autoscaler> written = cluster.statusWrites()
                 .call(() -> cluster.latest(autoscaler)
-                        .flatMap(stillExists -> cluster.api()
+                        .flatMap(live -> cluster.api()
                                 .reportStatus(
                                         autoscaler,
                                         latest,
@@ -69,7 +69,7 @@ final class StatusBuffer {
     }
 
     private boolean isDue(Autoscaler autoscaler, Evaluation evaluation, Instant now) {
-        if (hasElapsed(EVENTUALLY, autoscaler, now)
+        if (hasElapsed(LONG_DELAY, autoscaler, now)
                 || !summary(evaluation.conditions()).equals(summary(storedConditions))) {
             return true;
         }
@@ -78,7 +78,7 @@ final class StatusBuffer {
         }
         Autoscaler.Spec spec = autoscaler.getSpec();
         return AutoscalerStatuses.mustStore(spec, stored, latest)
-                || (hasElapsed(SOON, autoscaler, now)
+                || (hasElapsed(SHORT_DELAY, autoscaler, now)
                         && (!evaluation.conditions().equals(storedConditions)
                                 || AutoscalerStatuses.recommendation(spec, latest)
                                         != AutoscalerStatuses.recommendation(spec, stored)));

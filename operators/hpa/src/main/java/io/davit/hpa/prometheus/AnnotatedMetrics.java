@@ -37,14 +37,14 @@ record AnnotatedMetrics(
             throws MissingException {
         String query = annotations.get(DirectMetrics.QUERY + metric.getName());
         if (query != null) {
-            return byPod(namespace, ask(namespace, query, metric));
+            return byPod(namespace, runQuery(namespace, query, metric));
         }
-        String place = annotations.get(DirectMetrics.SCRAPE);
-        if (place == null) {
+        String endpoint = annotations.get(DirectMetrics.SCRAPE);
+        if (endpoint == null) {
             return apis.ofPods(namespace, selector, metric);
         }
         try {
-            return pages.read(autoscaler, place, pods, metric);
+            return pages.read(autoscaler, endpoint, pods, metric);
         } catch (MissingException e) {
             throw new MissingException("unable to fetch metrics from pods: " + e.getMessage());
         }
@@ -62,8 +62,8 @@ record AnnotatedMetrics(
                 throw new MissingException(
                         "the query returned a series without a pod label: " + each.labels() + "; end it with by (pod)");
             }
-            boolean here = namespace.equals(each.labels().getOrDefault("namespace", namespace));
-            if (!here || !names.contains(pod)) {
+            boolean inNamespace = namespace.equals(each.labels().getOrDefault("namespace", namespace));
+            if (!inNamespace || !names.contains(pod)) {
                 continue;
             }
             if (!seen.add(pod)) {
@@ -91,7 +91,7 @@ record AnnotatedMetrics(
         if (query == null) {
             return apis.ofObject(namespace, object, metric);
         }
-        List<Sample> series = ask(namespace, query, metric).samples();
+        List<Sample> series = runQuery(namespace, query, metric).samples();
         if (series.size() > 1) {
             throw new MissingException(
                     "the query returned " + series.size() + " series instead of one; aggregate them with sum(…)");
@@ -104,11 +104,11 @@ record AnnotatedMetrics(
         String query = annotations.get(DirectMetrics.QUERY + metric.getName());
         return query == null
                 ? apis.external(namespace, metric)
-                : ask(namespace, query, metric).samples();
+                : runQuery(namespace, query, metric).samples();
     }
 
     /** Runs the query and returns the series that the metric selects, of which at least one is finite. */
-    private QueryResult ask(String namespace, String query, MetricIdentifier metric) throws MissingException {
+    private QueryResult runQuery(String namespace, String query, MetricIdentifier metric) throws MissingException {
         if (prometheus == null) {
             throw new MissingException("no Prometheus is configured: set davit.hpa.prometheus.url");
         }

@@ -28,21 +28,21 @@ import org.jspecify.annotations.Nullable;
 /** Scrapes the metrics endpoints of pods. Counters become per-second rates, which takes two scrapes. */
 final class PodScraper {
 
-    private static final Pattern PLACE = Pattern.compile("([1-9][0-9]{0,4})(/\\S*)?");
-    private static final String USUAL = "/actuator/prometheus";
-    private static final Duration FORGOTTEN = Duration.ofMinutes(10);
+    private static final Pattern ENDPOINT_PATTERN = Pattern.compile("([1-9][0-9]{0,4})(/\\S*)?");
+    private static final String DEFAULT_PATH = "/actuator/prometheus";
+    private static final Duration SAMPLE_TTL = Duration.ofMinutes(10);
 
     /** The minimum interval between two scrapes for a meaningful rate. */
-    private static final Duration LEAST_WINDOW = Duration.ofSeconds(5);
+    private static final Duration MIN_WINDOW = Duration.ofSeconds(5);
 
     private final Duration timeout;
     private final Supplier<Instant> clock;
     private final Map<String, Count> counts = new ConcurrentHashMap<>();
 
     /**
-     * @param speed the rate since the previous scrape; null for the first
+     * @param rate the rate since the previous scrape; null for the first
      */
-    private record Count(double value, Instant at, @Nullable Sample speed) {}
+    private record Count(double value, Instant at, @Nullable Sample rate) {}
 
     PodScraper(Duration timeout, Supplier<Instant> clock) {
         this.timeout = timeout;
@@ -53,11 +53,11 @@ final class PodScraper {
      * Returns the metric by pod name, for the pods that expose it.
      *
      * @param reader identifies the caller, whose counter state is tracked separately
-     * @param place a port and a path, such as {@code 8080/actuator/prometheus}
+     * @param endpoint a port and a path, such as {@code 8080/actuator/prometheus}
      */
-    Map<String, Sample> read(String reader, String place, Collection<Pod> pods, MetricIdentifier metric)
+    Map<String, Sample> read(String reader, String endpoint, Collection<Pod> pods, MetricIdentifier metric)
             throws MissingException {
-        counts.values().removeIf(each -> each.at().plus(FORGOTTEN).isBefore(clock.get()));
+        counts.values().removeIf(each -> each.at().plus(SAMPLE_TTL).isBefore(clock.get()));
         Map<Pod, Future<BoundedHttpClient.Response>> pages = new LinkedHashMap<>();
         String problem = "no running pod has its own IP address";
         for (Pod pod : pods) {
@@ -67,8 +67,8 @@ final class PodScraper {
             } else if (isReadable(pod)) {
                 pages.put(
                         pod,
-                        BoundedHttpClient.TRUSTED.begin(
-                                new Endpoint(page(place, pod), Map.of("Accept", "text/plain"), Endpoint.Tls.DEFAULT),
+                        BoundedHttpClient.TRUSTED.sendAsync(
+                                new Endpoint(page(endpoint, pod), Map.of("Accept", "text/plain"), Endpoint.Tls.DEFAULT),
                                 null));
             }
         }
@@ -85,7 +85,7 @@ final class PodScraper {
                 sample.ifPresent(found -> samples.put(name, found));
                 problem = "a counter needs two scrapes before its rate is known";
             } catch (MissingException e) {
-                problem = "pod " + name + " at " + place + ": " + e.getMessage();
+                problem = "pod " + name + " at " + endpoint + ": " + e.getMessage();
                 gap = Readiness.isPodReady(page.getKey()) ? problem : gap;
             }
         }
@@ -113,14 +113,14 @@ final class PodScraper {
                 && !Boolean.TRUE.equals(pod.getSpec().getHostNetwork());
     }
 
-    private static URI page(String place, Pod pod) throws MissingException {
-        Matcher parts = PLACE.matcher(place);
+    private static URI page(String endpoint, Pod pod) throws MissingException {
+        Matcher parts = ENDPOINT_PATTERN.matcher(endpoint);
         if (!parts.matches()) {
             throw new MissingException("the annotation " + DirectMetrics.SCRAPE
-                    + " must be a port and a path, such as 8080/actuator/prometheus, not " + place);
+                    + " must be a port and a path, such as 8080/actuator/prometheus, not " + endpoint);
         }
         String address = pod.getStatus().getPodIP();
-        String path = parts.group(2) == null ? USUAL : parts.group(2);
+        String path = parts.group(2) == null ? DEFAULT_PATH : parts.group(2);
         try {
             return URI.create("http://%s:%s%s"
                     .formatted(address.contains(":") ? "[" + address + "]" : address, parts.group(1), path));
@@ -138,8 +138,8 @@ final class PodScraper {
     }
 
     private Optional<Sample> sample(String key, String page, MetricIdentifier metric) throws MissingException {
-        PrometheusText found = PrometheusText.of(page, metric.getName());
-        List<PrometheusText.Value> selected = found.values().stream()
+        PrometheusText text = PrometheusText.of(page, metric.getName());
+        List<PrometheusText.Value> selected = text.values().stream()
                 .filter(each ->
                         metric.getSelector() == null || LabelSelectors.matches(metric.getSelector(), each.labels()))
                 .toList();
@@ -147,7 +147,7 @@ final class PodScraper {
                 selected.stream().filter(each -> Double.isFinite(each.number())).toList();
         if (chosen.isEmpty()) {
             throw new MissingException(
-                    found.values().isEmpty()
+                    text.values().isEmpty()
                             ? "metric " + metric.getName() + " not found"
                             : "no numeric sample of " + metric.getName() + " matches the selector");
         }
@@ -155,19 +155,19 @@ final class PodScraper {
         Instant now = clock.get();
         boolean isComplete = chosen.size() == selected.size();
         String gap = "a sample of " + metric.getName() + " is not finite";
-        if (!found.isCounter()) {
+        if (!text.isCounter()) {
             return Optional.of(new Sample(Sample.milli(sum), now, Duration.ZERO, isComplete ? null : gap));
         }
         if (!isComplete) {
             throw new MissingException(gap); // a partial sum would look like a counter reset
         }
         return Optional.ofNullable(
-                counts.merge(key, new Count(sum, now, null), PodScraper::next).speed());
+                counts.merge(key, new Count(sum, now, null), PodScraper::next).rate());
     }
 
     private static Count next(Count before, Count now) {
         Duration window = Duration.between(before.at(), now.at());
-        if (window.compareTo(LEAST_WINDOW) < 0) {
+        if (window.compareTo(MIN_WINDOW) < 0) {
             return before;
         }
         // A decrease means that the counter was reset.

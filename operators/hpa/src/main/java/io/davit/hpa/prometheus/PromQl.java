@@ -33,11 +33,11 @@ final class PromQl {
 
     private static final Set<String> KEYWORDS =
             Set.of("and", "or", "unless", "atan2", "bool", "offset", "inf", "nan", "anchored", "smoothed");
-    private static final Set<String> BEFORE_LABELS =
+    private static final Set<String> LABEL_LIST_KEYWORDS =
             Set.of("by", "without", "on", "ignoring", "group_left", "group_right");
 
     /** Functions that inspect the selector itself, not only its values. */
-    private static final Set<String> OF_SELECTORS = Set.of("timestamp", "absent");
+    private static final Set<String> SELECTOR_FUNCTIONS = Set.of("timestamp", "absent");
 
     private final String query;
     private final List<MatchResult> tokens;
@@ -60,15 +60,19 @@ final class PromQl {
         int next = 0;
         while (next < tokens.size()) {
             int first = next;
-            if (BEFORE_LABELS.contains(word(first))) {
-                next = word(first + 1).equals("(") ? afterParenthesis(first + 1) : first + 1;
+            if (LABEL_LIST_KEYWORDS.contains(keywordAt(first))) {
+                next = keywordAt(first + 1).equals("(") ? afterParenthesis(first + 1) : first + 1;
             } else if (!startsSelector(first)) {
                 next++;
             } else {
-                int modifiers = !word(first).startsWith("{") && word(first + 1).startsWith("{") ? first + 2 : first + 1;
+                int modifiers = !keywordAt(first).startsWith("{")
+                                && keywordAt(first + 1).startsWith("{")
+                        ? first + 2
+                        : first + 1;
                 next = afterModifiers(modifiers);
-                boolean isInspected = word(first - 1).equals("(") && OF_SELECTORS.contains(word(first - 2));
-                if (!word(modifiers).startsWith("[") && !isInspected) {
+                boolean isInspected =
+                        keywordAt(first - 1).equals("(") && SELECTOR_FUNCTIONS.contains(keywordAt(first - 2));
+                if (!keywordAt(modifiers).startsWith("[") && !isInspected) {
                     int start = tokens.get(first).start();
                     int middle = tokens.get(modifiers - 1).end();
                     int end = tokens.get(next - 1).end();
@@ -87,21 +91,21 @@ final class PromQl {
     }
 
     private boolean startsSelector(int at) {
-        char first = word(at).charAt(0);
-        boolean isCall = Set.of("(", "by", "without").contains(word(at + 1));
+        char first = keywordAt(at).charAt(0);
+        boolean isCall = Set.of("(", "by", "without").contains(keywordAt(at + 1));
         return first == '{'
                 || ((Character.isLetter(first) || first == '_' || first == ':')
-                        && !KEYWORDS.contains(word(at))
+                        && !KEYWORDS.contains(keywordAt(at))
                         && !isCall);
     }
 
     /** Skips modifiers such as {@code offset -5m} and {@code @ end()}. */
     private int afterModifiers(int from) {
         int at = from;
-        while (word(at).equals("offset") || word(at).equals("@")) {
-            at += word(at + 1).equals("-") || word(at + 1).equals("+") ? 2 : 1;
-            at += word(at).equals("(") ? 0 : 1;
-            at = word(at).equals("(") ? afterParenthesis(at) : at;
+        while (keywordAt(at).equals("offset") || keywordAt(at).equals("@")) {
+            at += keywordAt(at + 1).equals("-") || keywordAt(at + 1).equals("+") ? 2 : 1;
+            at += keywordAt(at).equals("(") ? 0 : 1;
+            at = keywordAt(at).equals("(") ? afterParenthesis(at) : at;
         }
         return Math.min(at, tokens.size());
     }
@@ -110,14 +114,14 @@ final class PromQl {
         int at = open;
         int depth = 0;
         do {
-            depth += word(at).equals("(") ? 1 : word(at).equals(")") ? -1 : 0;
+            depth += keywordAt(at).equals("(") ? 1 : keywordAt(at).equals(")") ? -1 : 0;
             at++;
         } while (depth > 0 && at < tokens.size());
         return at;
     }
 
     /** Returns the token in lower case, because keywords ignore case; empty beyond either end. */
-    private String word(int at) {
+    private String keywordAt(int at) {
         return at < 0 || at >= tokens.size() ? "" : tokens.get(at).group().toLowerCase(Locale.ROOT);
     }
 }

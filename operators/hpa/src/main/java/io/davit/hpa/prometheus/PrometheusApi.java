@@ -96,7 +96,7 @@ public record PrometheusApi(
     private JsonNode send(String operation, String query, String parameters) throws MissingException {
         String form = "query=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + "&timeout=" + timeout.toMillis()
                 + "ms" + parameters;
-        return read(http.send(server.below("/api/v1/" + operation), form, timeout));
+        return read(http.send(server.withPath("/api/v1/" + operation), form, timeout));
     }
 
     private static JsonNode read(BoundedHttpClient.Response response) throws MissingException {

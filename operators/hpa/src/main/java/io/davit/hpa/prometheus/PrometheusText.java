@@ -30,10 +30,12 @@ record PrometheusText(boolean isCounter, List<Value> values) {
         List<Value> values = new ArrayList<>();
         for (String line : page.lines().toList()) {
             if (line.startsWith(TYPE)) {
-                String[] told = line.substring(TYPE.length()).strip().split("\\s+");
-                counter |= told.length > 1
-                        && (told[0].equals(metric) && told[1].equals("counter")
-                                || !family.equals(metric) && told[0].equals(family) && GROWING.contains(told[1]));
+                String[] typeFields = line.substring(TYPE.length()).strip().split("\\s+");
+                counter |= typeFields.length > 1
+                        && (typeFields[0].equals(metric) && typeFields[1].equals("counter")
+                                || !family.equals(metric)
+                                        && typeFields[0].equals(family)
+                                        && GROWING.contains(typeFields[1]));
             } else if (isOf(line, metric)) {
                 values.add(new Line(line, metric.length()).value());
             }

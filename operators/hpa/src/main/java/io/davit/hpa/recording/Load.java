@@ -19,11 +19,11 @@ public record Load(long request, List<Point> points) {
 
     public static final Load NONE = new Load(0, List.of());
 
-    private static final int MOST = 240;
-    private static final Duration APART = Duration.ofSeconds(30);
+    private static final int MAX_POINTS = 240;
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(30);
 
     /** Changes smaller than 1/50 are ignored. */
-    private static final long NOTHING = 50;
+    private static final long CHANGE_THRESHOLD_DIVISOR = 50;
 
     public Load {
         points = List.copyOf(points);
@@ -60,33 +60,34 @@ public record Load(long request, List<Point> points) {
     }
 
     /** Returns a copy with the metric's latest value. */
-    public Load with(MetricResult.Asked answer, int replicas, Instant now) {
+    public Load with(MetricResult.Proposed response, int replicas, Instant now) {
         long requested =
-                answer.requests().values().stream().mapToLong(Long::longValue).sum();
-        long each =
-                answer.requests().isEmpty() ? 0 : requested / answer.requests().size();
-        return new Load(each, with(new Point(now, total(answer, replicas))));
+                response.requests().values().stream().mapToLong(Long::longValue).sum();
+        long each = response.requests().isEmpty()
+                ? 0
+                : requested / response.requests().size();
+        return new Load(each, with(new Point(now, total(response, replicas))));
     }
 
-    private static long total(MetricResult.Asked answer, int replicas) {
-        if (answer.total() != null && target(answer.spec()).getAverageValue() != null) {
-            return answer.total().milli();
+    private static long total(MetricResult.Proposed response, int replicas) {
+        if (response.total() != null && target(response.spec()).getAverageValue() != null) {
+            return response.total().milli();
         }
-        return answer.samples().isEmpty()
-                ? answer.proposal().milli() * Math.max(1, replicas)
-                : answer.samples().values().stream().mapToLong(Sample::milli).sum();
+        return response.samples().isEmpty()
+                ? response.proposal().milli() * Math.max(1, replicas)
+                : response.samples().values().stream().mapToLong(Sample::milli).sum();
     }
 
     private List<Point> with(Point next) {
         if (!points.isEmpty()) {
             Point last = points.getLast();
-            boolean isSoon = next.at().isBefore(last.at().plus(APART));
-            if (isSoon || Math.abs(next.milli() - last.milli()) <= last.milli() / NOTHING) {
+            boolean isTooSoon = next.at().isBefore(last.at().plus(MIN_INTERVAL));
+            if (isTooSoon || Math.abs(next.milli() - last.milli()) <= last.milli() / CHANGE_THRESHOLD_DIVISOR) {
                 return points;
             }
         }
         List<Point> all = new ArrayList<>(points);
         all.add(next);
-        return all.size() > MOST ? all.subList(all.size() - MOST, all.size()) : all;
+        return all.size() > MAX_POINTS ? all.subList(all.size() - MAX_POINTS, all.size()) : all;
     }
 }

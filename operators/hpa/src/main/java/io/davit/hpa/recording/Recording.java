@@ -61,7 +61,7 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
     }
 
     /** Returns whether recording is enabled for the HPA. */
-    public static boolean isWanted(HorizontalPodAutoscaler autoscaler) {
+    public static boolean isEnabled(HorizontalPodAutoscaler autoscaler) {
         return isTrue(autoscaler, SAFE) || isTrue(autoscaler, RECORD);
     }
 
@@ -75,7 +75,7 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
 
     /** Reads the HPA's recording; empty if it cannot be parsed. */
     public static Recording of(HorizontalPodAutoscaler autoscaler, Instant now) {
-        return isWanted(autoscaler) ? parse(annotations(autoscaler).get(HISTORY), now) : NONE;
+        return isEnabled(autoscaler) ? parse(annotations(autoscaler).get(HISTORY), now) : NONE;
     }
 
     /** Parses the result of {@link #text}; empty if that is not possible. */
@@ -122,16 +122,16 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
     /** Returns a copy with the decision added. */
     public Recording with(DesiredReplicas decision, Instant now) {
         Map<String, Load> all = new HashMap<>();
-        for (MetricResult metricResult : decision.answers()) {
+        for (MetricResult metricResult : decision.metricResults()) {
             String id = Load.id(metricResult.spec());
             Load before = load.getOrDefault(id, Load.NONE);
             all.put(
                     id,
-                    metricResult instanceof MetricResult.Asked asked
-                            ? before.with(asked, decision.current(), now)
+                    metricResult instanceof MetricResult.Proposed proposed
+                            ? before.with(proposed, decision.current(), now)
                             : before);
         }
-        return new Recording(decision.history(), decision.answers().isEmpty() ? load : all);
+        return new Recording(decision.history(), decision.metricResults().isEmpty() ? load : all);
     }
 
     public Recording with(ScalingHistory changed) {
@@ -140,11 +140,11 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
 
     /** Returns the value of the annotation. */
     public String text() {
-        List<long[]> asked = new ArrayList<>();
+        List<long[]> recommendations = new ArrayList<>();
         history.recommendations()
-                .forEach(each -> asked.add(new long[] {each.at().getEpochSecond(), each.replicas()}));
-        if (!asked.isEmpty()) {
-            asked.getLast()[0] = 0;
+                .forEach(each -> recommendations.add(new long[] {each.at().getEpochSecond(), each.replicas()}));
+        if (!recommendations.isEmpty()) {
+            recommendations.getLast()[0] = 0;
         }
         Map<String, WrittenLoad> loads = new TreeMap<>();
         load.forEach((metric, each) -> loads.put(
@@ -156,7 +156,7 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
                                 .toList())));
         try {
             return JSON.writeValueAsString(new Written(
-                    asked,
+                    recommendations,
                     history.changes().stream()
                             .map(each -> new long[] {each.at().getEpochSecond(), each.by()})
                             .toList(),

@@ -34,7 +34,7 @@ final class Capacity {
     }
 
     /** Returns whether the value is not divided among the replicas, as with a latency. */
-    static boolean isWhole(MetricSpec metric) {
+    static boolean isTotalValue(MetricSpec metric) {
         return Load.target(metric).getValue() != null;
     }
 }

@@ -1,6 +1,6 @@
 package io.davit.hpa.replay;
 
-import io.davit.hpa.replay.Curve.Moment;
+import io.davit.hpa.replay.Curve.CurvePoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param changed null if only the current spec was simulated
  */
-public record Comparison(Curve present, @Nullable Curve changed) {
+public record Comparison(Curve current, @Nullable Curve changed) {
 
     private static final int WIDTH = 96;
     private static final int HEIGHT = 14;
@@ -25,27 +25,27 @@ public record Comparison(Curve present, @Nullable Curve changed) {
             return String.format(
                     Locale.ROOT,
                     "The autoscaler would reverse %s, peak at %d replicas, use %.1f replica-hours, and be short of capacity for %s.",
-                    times(present.flaps(), "scaling action"),
-                    present.peak(),
-                    present.replicaHours(),
-                    time(present.shortOfCapacity()));
+                    times(current.flaps(), "scaling action"),
+                    current.peak(),
+                    current.replicaHours(),
+                    time(current.shortOfCapacity()));
         }
         return String.format(
                 Locale.ROOT,
                 "With the change, the autoscaler would reverse %s instead of %d, peak at %d replicas instead of %d, use %.1f replica-hours instead of %.1f (%+.0f %%), and be short of capacity for %s instead of %s.",
                 times(changed.flaps(), "scaling action"),
-                present.flaps(),
+                current.flaps(),
                 changed.peak(),
-                present.peak(),
+                current.peak(),
                 changed.replicaHours(),
-                present.replicaHours(),
-                100 * (changed.replicaHours() / Math.max(0.01, present.replicaHours()) - 1),
+                current.replicaHours(),
+                100 * (changed.replicaHours() / Math.max(0.01, current.replicaHours()) - 1),
                 time(changed.shortOfCapacity()),
-                time(present.shortOfCapacity()));
+                time(current.shortOfCapacity()));
     }
 
-    private static String times(int count, String what) {
-        return count + " " + what + (count == 1 ? "" : "s");
+    private static String times(int count, String description) {
+        return count + " " + description + (count == 1 ? "" : "s");
     }
 
     private static String time(Duration time) {
@@ -57,22 +57,22 @@ public record Comparison(Curve present, @Nullable Curve changed) {
 
     /** Renders the load and both curves as an ASCII chart. */
     public String text() {
-        double most = most();
+        double max = maxValue();
         char[][] cells = new char[HEIGHT + 1][WIDTH];
         Arrays.stream(cells).forEach(row -> Arrays.fill(row, ' '));
-        draw(cells, present, Moment::load, most, '.');
-        draw(cells, present, Moment::replicas, most, '-');
+        draw(cells, current, CurvePoint::load, max, '.');
+        draw(cells, current, CurvePoint::replicas, max, '-');
         if (changed != null) {
-            draw(cells, changed, Moment::replicas, most, '+');
+            draw(cells, changed, CurvePoint::replicas, max, '+');
         }
         StringBuilder text = new StringBuilder();
         for (int row = HEIGHT; row >= 0; row--) {
             boolean isLabelled = row % 2 == 0;
-            text.append(isLabelled ? String.format(Locale.ROOT, "%6.1f |", most * row / HEIGHT) : "       |")
+            text.append(isLabelled ? String.format(Locale.ROOT, "%6.1f |", max * row / HEIGHT) : "       |")
                     .append(new String(cells[row]).stripTrailing())
                     .append('\n');
         }
-        String end = time(present.length());
+        String end = time(current.length());
         return text.append("       +")
                 .append("-".repeat(WIDTH))
                 .append("\n        0")
@@ -84,17 +84,17 @@ public record Comparison(Curve present, @Nullable Curve changed) {
                 .toString();
     }
 
-    private double most() {
+    private double maxValue() {
         return Math.max(
-                Math.max(Math.max(1, present.peak()), changed == null ? 0 : changed.peak()),
-                Math.ceil(present.moments().stream()
-                        .mapToDouble(Moment::load)
+                Math.max(Math.max(1, current.peak()), changed == null ? 0 : changed.peak()),
+                Math.ceil(current.points().stream()
+                        .mapToDouble(CurvePoint::load)
                         .max()
                         .orElse(1)));
     }
 
-    private static void draw(char[][] cells, Curve curve, ToDoubleFunction<Moment> value, double most, char sign) {
-        List<Moment> moments = curve.moments();
+    private static void draw(char[][] cells, Curve curve, ToDoubleFunction<CurvePoint> value, double max, char sign) {
+        List<CurvePoint> moments = curve.points();
         for (int column = 0; column < WIDTH; column++) {
             int from = column * moments.size() / WIDTH;
             int to = Math.max(from + 1, (column + 1) * moments.size() / WIDTH);
@@ -102,14 +102,14 @@ public record Comparison(Curve present, @Nullable Curve changed) {
                     .mapToDouble(value)
                     .max()
                     .orElse(0);
-            int row = (int) Math.round(highest * HEIGHT / most);
+            int row = (int) Math.round(highest * HEIGHT / max);
             cells[row][column] = sign == '+' && cells[row][column] == '-' ? '=' : sign;
         }
     }
 
     /** Renders both curves as SVG. */
     public String svg() {
-        double most = most();
+        double max = maxValue();
         List<String> lines = new ArrayList<>();
         lines.add(
                 "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 1000 420\" font-family=\"sans-serif\" font-size=\"13\">");
@@ -121,15 +121,15 @@ public record Comparison(Curve present, @Nullable Curve changed) {
                     "<path d=\"M50 %.0fH980\" stroke=\"#ddd\"/><text x=\"42\" y=\"%.0f\" text-anchor=\"end\">%.1f</text>",
                     y,
                     y + 4,
-                    most * part / 4));
+                    max * part / 4));
         }
-        lines.add(path(present, Moment::load, most, "#999", "stroke-dasharray=\"2 3\""));
-        lines.add(path(present, Moment::replicas, most, "#1f77b4", "stroke-width=\"2\""));
+        lines.add(path(current, CurvePoint::load, max, "#999", "stroke-dasharray=\"2 3\""));
+        lines.add(path(current, CurvePoint::replicas, max, "#1f77b4", "stroke-width=\"2\""));
         if (changed != null) {
-            lines.add(path(changed, Moment::replicas, most, "#d62728", "stroke-width=\"2\""));
+            lines.add(path(changed, CurvePoint::replicas, max, "#d62728", "stroke-width=\"2\""));
         }
         lines.add("<text x=\"50\" y=\"380\">0</text><text x=\"980\" y=\"380\" text-anchor=\"end\">%s</text>"
-                .formatted(time(present.length())));
+                .formatted(time(current.length())));
         lines.add("<text x=\"50\" y=\"405\" fill=\"#666\">replicas needed for the load</text>");
         lines.add("<text x=\"300\" y=\"405\" fill=\"#1f77b4\">with the current spec</text>");
         if (changed != null) {
@@ -139,19 +139,20 @@ public record Comparison(Curve present, @Nullable Curve changed) {
         return String.join("\n", lines) + "\n";
     }
 
-    private static String path(Curve curve, ToDoubleFunction<Moment> value, double most, String colour, String style) {
+    private static String path(
+            Curve curve, ToDoubleFunction<CurvePoint> value, double max, String color, String style) {
         StringBuilder path = new StringBuilder();
-        int size = curve.moments().size();
+        int size = curve.points().size();
         double last = -1;
         for (int i = 0; i < size; i++) {
-            double now = value.applyAsDouble(curve.moments().get(i));
+            double now = value.applyAsDouble(curve.points().get(i));
             if (now != last) {
                 double x = 50 + 930.0 * i / size;
-                double y = 360 - 320 * now / most;
+                double y = 360 - 320 * now / max;
                 path.append(String.format(Locale.ROOT, i == 0 ? "M%.1f %.1f" : "H%.1fV%.1f", x, y));
                 last = now;
             }
         }
-        return "<path d=\"%sH980\" fill=\"none\" stroke=\"%s\" %s/>".formatted(path, colour, style);
+        return "<path d=\"%sH980\" fill=\"none\" stroke=\"%s\" %s/>".formatted(path, color, style);
     }
 }

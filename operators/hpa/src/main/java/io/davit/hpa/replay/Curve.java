@@ -5,26 +5,26 @@ import java.time.Instant;
 import java.util.List;
 
 /** The simulated replica count of a workload over time. */
-public record Curve(List<Moment> moments) {
+public record Curve(List<CurvePoint> points) {
 
     /** A change that is reverted within this time counts as flapping. */
-    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final Duration FLAP_WINDOW = Duration.ofMinutes(5);
 
     /** The factor by which a workload can briefly exceed its target. */
     private static final double RESERVE = 1.1;
 
     public Curve {
-        moments = List.copyOf(moments);
+        points = List.copyOf(points);
     }
 
     /**
      * @param load the number of replicas that would meet the target exactly
      * @param ready the number of ready replicas
      */
-    public record Moment(Instant at, double load, int ready, int replicas) {}
+    public record CurvePoint(Instant at, double load, int ready, int replicas) {}
 
     Duration length() {
-        return Duration.between(moments.getFirst().at(), moments.getLast().at().plus(Simulation.PERIOD));
+        return Duration.between(points.getFirst().at(), points.getLast().at().plus(Simulation.PERIOD));
     }
 
     /** Counts the changes that were reverted within five minutes. */
@@ -32,31 +32,31 @@ public record Curve(List<Moment> moments) {
         int flaps = 0;
         int direction = 0;
         Instant changed = Instant.MIN;
-        for (int i = 1; i < moments.size(); i++) {
-            Moment moment = moments.get(i);
-            int by = Integer.signum(moment.replicas() - moments.get(i - 1).replicas());
+        for (int i = 1; i < points.size(); i++) {
+            CurvePoint point = points.get(i);
+            int by = Integer.signum(point.replicas() - points.get(i - 1).replicas());
             if (by != 0) {
-                if (by == -direction && moment.at().isBefore(changed.plus(SOON))) {
+                if (by == -direction && point.at().isBefore(changed.plus(FLAP_WINDOW))) {
                     flaps++;
                 }
                 direction = by;
-                changed = moment.at();
+                changed = point.at();
             }
         }
         return flaps;
     }
 
     public int peak() {
-        return moments.stream().mapToInt(Moment::replicas).max().orElse(0);
+        return points.stream().mapToInt(CurvePoint::replicas).max().orElse(0);
     }
 
     public double replicaHours() {
-        return moments.stream().mapToInt(Moment::replicas).sum() * Simulation.PERIOD.toSeconds() / 3600.0;
+        return points.stream().mapToInt(CurvePoint::replicas).sum() * Simulation.PERIOD.toSeconds() / 3600.0;
     }
 
     /** Returns the total time during which too few replicas were ready. */
     public Duration shortOfCapacity() {
-        long moments = this.moments.stream()
+        long moments = this.points.stream()
                 .filter(each -> each.load() > each.ready() * RESERVE)
                 .count();
         return Simulation.PERIOD.multipliedBy(moments);

@@ -28,7 +28,7 @@ final class LoadFile {
     /** The comma comes last, because the other formats use it as a decimal separator. */
     private static final List<Character> DELIMITERS = List.of('\t', ';', '|', ',');
 
-    private static final Duration LONGEST = Duration.ofDays(366);
+    private static final Duration MAX_DURATION = Duration.ofDays(366);
 
     private final char delimiter;
     private final List<Row> rows;
@@ -169,13 +169,13 @@ final class LoadFile {
         List<String> lowerCase = headings.stream()
                 .map(heading -> heading.toLowerCase(Locale.ROOT))
                 .toList();
-        List<Integer> named = metrics.stream()
+        List<Integer> namedColumns = metrics.stream()
                 .map(metric -> metric.toLowerCase(Locale.ROOT))
                 .map(metric -> Math.max(
                         lowerCase.indexOf(metric), lowerCase.indexOf(metric.substring(metric.indexOf('/') + 1))))
                 .toList();
         boolean areNamed =
-                named.stream().filter(column -> column > 0).distinct().count() == metrics.size();
+                namedColumns.stream().filter(column -> column > 0).distinct().count() == metrics.size();
         int width = areNamed ? headings.size() : metrics.size() + 1;
         Row widest =
                 Collections.max(data, Comparator.comparingInt(row -> row.cells().size()));
@@ -184,7 +184,7 @@ final class LoadFile {
                     "line %d of the load has %d columns: expected a time and one column for each of %s"
                             .formatted(widest.line(), widest.cells().size(), metrics));
         }
-        return areNamed ? named : IntStream.range(1, width).boxed().toList();
+        return areNamed ? namedColumns : IntStream.range(1, width).boxed().toList();
     }
 
     /** A missing value leaves the previous one in effect. */
@@ -208,10 +208,10 @@ final class LoadFile {
 
     private static void checkLength(List<Instant> times) {
         Duration length = Duration.between(times.getFirst(), times.getLast());
-        if (length.compareTo(LONGEST) > 0) {
+        if (length.compareTo(MAX_DURATION) > 0) {
             throw new ReplayException(
                     "the load spans %d days, but at most %d can be simulated: check that all times have the same unit"
-                            .formatted(length.toDays(), LONGEST.toDays()));
+                            .formatted(length.toDays(), MAX_DURATION.toDays()));
         }
         if (length.isPositive() && length.compareTo(Simulation.PERIOD) < 0) {
             throw new ReplayException(

@@ -29,17 +29,17 @@ final class Loads {
      * @param kind {@code steps}, {@code spike} or {@code daily}
      * @param requests the per-pod request by {@linkplain Load#id metric}
      */
-    static Map<String, Load> generated(String kind, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
-        double least = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
-        double range = 0.9 * spec.getMaxReplicas() - least;
+    static Map<String, Load> generate(String kind, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
+        double min = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
+        double range = 0.9 * spec.getMaxReplicas() - min;
         return switch (kind) {
-            case "steps" -> every(120, minute -> least + range * step(minute), spec, requests);
+            case "steps" -> every(120, minute -> min + range * step(minute), spec, requests);
             case "spike" ->
-                every(120, minute -> least + range * (minute % 20 >= 10 && minute % 20 < 12 ? 1 : 0.2), spec, requests);
+                every(120, minute -> min + range * (minute % 20 >= 10 && minute % 20 < 12 ? 1 : 0.2), spec, requests);
             case "daily" ->
                 every(
                         MINUTES_OF_DAY,
-                        minute -> least + range * (1 - Math.cos(2 * Math.PI * minute / MINUTES_OF_DAY)) / 2,
+                        minute -> min + range * (1 - Math.cos(2 * Math.PI * minute / MINUTES_OF_DAY)) / 2,
                         spec,
                         requests);
             default -> throw new IllegalArgumentException(kind);

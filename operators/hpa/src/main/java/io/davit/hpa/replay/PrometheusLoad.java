@@ -30,13 +30,13 @@ public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<St
     /** The name of the query for the past replica count. */
     private static final String REPLICAS = "replicas";
 
-    private static final Duration LONGEST = Duration.ofDays(92);
+    private static final Duration MAX_DURATION = Duration.ofDays(92);
 
     public PrometheusLoad {
         Duration length = Duration.between(from, to);
-        if (length.toMinutes() < 1 || length.compareTo(LONGEST) > 0) {
+        if (length.toMinutes() < 1 || length.compareTo(MAX_DURATION) > 0) {
             throw new ReplayException(
-                    "the time range must be between a minute and %d days long".formatted(LONGEST.toDays()));
+                    "the time range must be between a minute and %d days long".formatted(MAX_DURATION.toDays()));
         }
         from = from.truncatedTo(ChronoUnit.MINUTES); // query frontends align their steps
         queries = Map.copyOf(queries);
@@ -45,9 +45,9 @@ public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<St
     /** The values of a trigger without a query come from the operator's own metrics. */
     Map<String, Load> read(Autoscaler autoscaler, Map<String, Long> requests) {
         String namespace = autoscaler.getMetadata().getNamespace();
-        Map<String, String> own = new HashMap<>();
+        Map<String, String> customQueries = new HashMap<>();
         for (Trigger trigger : AutoscalerSpecs.triggers(autoscaler.getSpec())) {
-            own.put(
+            customQueries.put(
                     "External/" + trigger.name(),
                     trigger.prometheus() != null
                             ? trigger.prometheus().query()
@@ -55,7 +55,7 @@ public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<St
                                     .formatted(
                                             namespace, autoscaler.getMetadata().getName(), trigger.name()));
         }
-        return read(namespace, AutoscalerSpecs.asHpa(autoscaler.getSpec()), own, requests);
+        return read(namespace, AutoscalerSpecs.asHpa(autoscaler.getSpec()), customQueries, requests);
     }
 
     /** The queries in annotations are not used, because the controller filters their series by pods and selectors. */
@@ -64,7 +64,10 @@ public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<St
     }
 
     private Map<String, Load> read(
-            String namespace, HorizontalPodAutoscalerSpec spec, Map<String, String> own, Map<String, Long> requests) {
+            String namespace,
+            HorizontalPodAutoscalerSpec spec,
+            Map<String, String> customQueries,
+            Map<String, Long> requests) {
         List<String> names =
                 spec.getMetrics().stream().map(PrometheusLoad::name).toList();
         for (String name : queries.keySet()) {
@@ -76,8 +79,8 @@ public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<St
         Map<String, Load> loads = new LinkedHashMap<>();
         for (MetricSpec metric : spec.getMetrics()) {
             String id = Load.id(metric);
-            Map<Instant, Double> values = query(namespace, name(metric), own.get(id), "the total of " + id);
-            if (Capacity.isWhole(metric)) {
+            Map<Instant, Double> values = query(namespace, name(metric), customQueries.get(id), "the total of " + id);
+            if (Capacity.isTotalValue(metric)) {
                 Map<Instant, Double> replicas =
                         query(namespace, REPLICAS, null, "the past replica count, on which " + id + " depended");
                 values.replaceAll((time, value) -> value * Math.max(1, replicas.getOrDefault(time, Double.NaN)));
@@ -92,10 +95,11 @@ public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<St
         return Load.id(metric).substring(metric.getType().length() + 1);
     }
 
-    private Map<Instant, Double> query(String namespace, String name, @Nullable String own, String meaning) {
-        String query = queries.getOrDefault(name, own);
+    private Map<Instant, Double> query(
+            String namespace, String name, @Nullable String customQuery, String description) {
+        String query = queries.getOrDefault(name, customQuery);
         if (query == null) {
-            throw new ReplayException("specify --query %s=PROMQL for %s".formatted(name, meaning));
+            throw new ReplayException("specify --query %s=PROMQL for %s".formatted(name, description));
         }
         try {
             Map<Instant, Double> values = server.api(namespace).queryRange(query, from, to, Simulation.PERIOD);

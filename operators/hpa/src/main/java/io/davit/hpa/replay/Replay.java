@@ -34,7 +34,7 @@ public final class Replay {
     private static final ApiResource AUTOSCALERS = ApiResource.of(HorizontalPodAutoscaler.class);
 
     /** The names of the synthetic loads. */
-    public static final Set<String> MADE_UP = Set.of("steps", "spike", "daily");
+    public static final Set<String> SYNTHETIC_LOADS = Set.of("steps", "spike", "daily");
 
     private final ClusterClient api;
     private final HpaSettings settings;
@@ -52,45 +52,47 @@ public final class Replay {
      * @param load {@code steps}, {@code spike}, {@code daily} or a file; null for the HPA's recorded load
      */
     public Comparison compare(HorizontalPodAutoscaler autoscaler, List<SpecChange> changes, @Nullable String load) {
-        HorizontalPodAutoscaler changed = changes.isEmpty() ? null : changed(autoscaler, changes);
+        HorizontalPodAutoscaler changed = changes.isEmpty() ? null : withChanges(autoscaler, changes);
         Map<String, Load> loads = load == null
-                ? recorded(
+                ? recordedLoads(
                         autoscaler,
                         Recording.of(autoscaler, now),
                         ", or start recording with the annotation %s=true".formatted(Recording.RECORD))
-                : given(load, autoscaler.getSpec(), new DecisionDryRun(api, settings, now).requests(autoscaler));
+                : resolveLoads(load, autoscaler.getSpec(), new DecisionDryRun(api, settings, now).requests(autoscaler));
         return new Comparison(run(autoscaler, loads), changed == null ? null : run(changed, loads));
     }
 
     /** Compares the current spec of an Autoscaler with the changed one. */
     public Comparison compare(Autoscaler autoscaler, List<SpecChange> changes, @Nullable String load) {
-        Autoscaler present = valid(autoscaler);
-        Autoscaler changed = changes.isEmpty() ? null : valid(changed(autoscaler, changes));
+        Autoscaler existing = valid(autoscaler);
+        Autoscaler changed = changes.isEmpty() ? null : valid(withChanges(autoscaler, changes));
         Map<String, Load> loads = load == null
-                ? recorded(autoscaler, AutoscalerState.recording(autoscaler.getStatus(), now), "")
-                : given(
+                ? recordedLoads(autoscaler, AutoscalerState.recording(autoscaler.getStatus(), now), "")
+                : resolveLoads(
                         load,
-                        AutoscalerSpecs.asHpa(present.getSpec()),
+                        AutoscalerSpecs.asHpa(existing.getSpec()),
                         new AutoscalerDryRun(api, settings, now).requests(autoscaler));
         return new Comparison(
-                Simulation.run(present, settings, loads),
+                Simulation.run(existing, settings, loads),
                 changed == null ? null : Simulation.run(changed, settings, loads));
     }
 
     /** Compares the specs of an HPA under a past load. */
-    public Comparison comparePast(HorizontalPodAutoscaler autoscaler, List<SpecChange> changes, PrometheusLoad load) {
-        HorizontalPodAutoscaler changed = changes.isEmpty() ? null : changed(autoscaler, changes);
+    public Comparison compareOnHistory(
+            HorizontalPodAutoscaler autoscaler, List<SpecChange> changes, PrometheusLoad load) {
+        HorizontalPodAutoscaler changed = changes.isEmpty() ? null : withChanges(autoscaler, changes);
         Map<String, Load> loads = load.read(autoscaler, new DecisionDryRun(api, settings, now).requests(autoscaler));
         return new Comparison(run(autoscaler, loads), changed == null ? null : run(changed, loads));
     }
 
     /** Compares the specs of an Autoscaler under a past load. A change may also concern a query. */
-    public Comparison comparePast(Autoscaler autoscaler, List<SpecChange> changes, PrometheusLoad load) {
-        Autoscaler changed = changes.isEmpty() ? null : valid(changed(autoscaler, changes));
-        return new Comparison(runPast(valid(autoscaler), load), changed == null ? null : runPast(changed, load));
+    public Comparison compareOnHistory(Autoscaler autoscaler, List<SpecChange> changes, PrometheusLoad load) {
+        Autoscaler changed = changes.isEmpty() ? null : valid(withChanges(autoscaler, changes));
+        return new Comparison(
+                runOnHistory(valid(autoscaler), load), changed == null ? null : runOnHistory(changed, load));
     }
 
-    private Curve runPast(Autoscaler autoscaler, PrometheusLoad load) {
+    private Curve runOnHistory(Autoscaler autoscaler, PrometheusLoad load) {
         return Simulation.run(
                 autoscaler,
                 settings,
@@ -106,7 +108,7 @@ public final class Replay {
     }
 
     /** Uses a patch, because an update of a custom resource would conflict with the operator's status updates. */
-    private Autoscaler changed(Autoscaler autoscaler, List<SpecChange> changes) {
+    private Autoscaler withChanges(Autoscaler autoscaler, List<SpecChange> changes) {
         ObjectNode spec = (ObjectNode) api.toTree(autoscaler).path("spec");
         changes.forEach(change -> change.apply(spec));
         Key key = Key.of(autoscaler);
@@ -124,7 +126,7 @@ public final class Replay {
     }
 
     /** Applies the changes, with the API server's defaulting and validation. */
-    private HorizontalPodAutoscaler changed(HorizontalPodAutoscaler autoscaler, List<SpecChange> changes) {
+    private HorizontalPodAutoscaler withChanges(HorizontalPodAutoscaler autoscaler, List<SpecChange> changes) {
         ObjectNode tree = (ObjectNode) api.toTree(autoscaler);
         changes.forEach(change -> change.apply((ObjectNode) tree.path("spec")));
         ((ObjectNode) tree.path("metadata")).remove(List.of("resourceVersion", "managedFields"));
@@ -133,7 +135,7 @@ public final class Replay {
         return api.send("PUT", path, "application/json", tree, HorizontalPodAutoscaler.class);
     }
 
-    private Map<String, Load> recorded(HasMetadata autoscaler, Recording recording, String advice) {
+    private Map<String, Load> recordedLoads(HasMetadata autoscaler, Recording recording, String advice) {
         Map<String, Load> loads = new LinkedHashMap<>();
         recording.load().forEach((metric, load) -> {
             if (!load.points().isEmpty()) {
@@ -150,9 +152,9 @@ public final class Replay {
         return loads;
     }
 
-    private Map<String, Load> given(String load, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
-        if (MADE_UP.contains(load)) {
-            return Loads.generated(load, spec, requests);
+    private Map<String, Load> resolveLoads(String load, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
+        if (SYNTHETIC_LOADS.contains(load)) {
+            return Loads.generate(load, spec, requests);
         }
         try {
             return LoadFile.read(

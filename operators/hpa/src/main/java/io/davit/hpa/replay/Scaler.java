@@ -28,7 +28,8 @@ interface Scaler {
                 DesiredReplicas decision = DesiredReplicas.of(
                         spec, workload, metrics, history, settings, mode, workload.specReplicas() == 0, now);
                 history = decision.isChange()
-                        ? decision.history().changed(decision.replicas() - decision.current(), now, spec.getBehavior())
+                        ? decision.history()
+                                .withScaleEvent(decision.replicas() - decision.current(), now, spec.getBehavior())
                         : decision.history();
                 return decision.replicas();
             }
@@ -48,7 +49,7 @@ interface Scaler {
                 }
                 due = AutoscalerSpecs.nextEvaluation(spec, now);
                 AutoscalerDecision decision = AutoscalerDecision.of(spec, workload, metrics, state, settings, now);
-                state = decision.isChange() ? decision.scaled(spec, now) : decision.state();
+                state = decision.isChange() ? decision.stateAfterScaling(spec, now) : decision.state();
                 return decision.replicas();
             }
         };

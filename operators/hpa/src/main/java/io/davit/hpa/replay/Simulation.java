@@ -11,7 +11,7 @@ import io.davit.hpa.decision.Sample;
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Load.Point;
-import io.davit.hpa.replay.Curve.Moment;
+import io.davit.hpa.replay.Curve.CurvePoint;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -44,7 +44,7 @@ final class Simulation {
     /** The value of a load while its metric fails. */
     static final long UNAVAILABLE = -1;
 
-    private static final Duration START = Duration.ofSeconds(30);
+    private static final Duration POD_STARTUP_TIME = Duration.ofSeconds(30);
 
     private final HorizontalPodAutoscalerSpec spec;
     private final Scaler scaler;
@@ -52,7 +52,7 @@ final class Simulation {
     private final Map<String, Long> capacities;
     private final List<Replica> replicas = new ArrayList<>();
     private final Map<String, Integer> maxReplicas = new HashMap<>();
-    private int made;
+    private int createdPods;
 
     private Simulation(HorizontalPodAutoscalerSpec spec, Scaler scaler, Map<String, Load> loads) {
         this.spec = spec;
@@ -109,14 +109,14 @@ final class Simulation {
         }
         Instant start = times.getFirst();
         Instant end = times.getLast().plus(PERIOD);
-        int least = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
-        int first = Math.clamp((int) Math.ceil(load(start)), least, spec.getMaxReplicas());
+        int min = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
+        int first = Math.clamp((int) Math.ceil(load(start)), min, spec.getMaxReplicas());
         resize(first, start.minus(Duration.ofHours(1)));
-        List<Moment> moments = new ArrayList<>();
+        List<CurvePoint> moments = new ArrayList<>();
         for (Instant now = start; now.isBefore(end); now = now.plus(PERIOD)) {
             int ready = ready(now);
             resize(decide(now), now);
-            moments.add(new Moment(now, load(now), ready, replicas.size()));
+            moments.add(new CurvePoint(now, load(now), ready, replicas.size()));
         }
         return new Curve(moments);
     }
@@ -160,18 +160,18 @@ final class Simulation {
     }
 
     /** Scales the workload, removing the newest pods first. */
-    private void resize(int wanted, Instant now) {
-        while (replicas.size() > wanted) {
+    private void resize(int desired, Instant now) {
+        while (replicas.size() > desired) {
             replicas.removeLast();
         }
-        while (replicas.size() < wanted) {
+        while (replicas.size() < desired) {
             replicas.add(replica(now));
         }
     }
 
     private Replica replica(Instant now) {
-        String name = "pod-" + made++;
-        Instant ready = now.plus(START);
+        String name = "pod-" + createdPods++;
+        Instant ready = now.plus(POD_STARTUP_TIME);
         return new Replica(name, ready, pod(name, now, now, false), pod(name, now, ready, true));
     }
 
@@ -256,9 +256,9 @@ final class Simulation {
         }
 
         private Sample shared(String metric) throws MissingException {
-            boolean isWhole =
-                    spec.getMetrics().stream().anyMatch(each -> Load.id(each).equals(metric) && Capacity.isWhole(each));
-            long milli = Math.ceilDiv(available(metric), isWhole ? Math.max(1, ready(now)) : 1);
+            boolean isTotalValue = spec.getMetrics().stream()
+                    .anyMatch(each -> Load.id(each).equals(metric) && Capacity.isTotalValue(each));
+            long milli = Math.ceilDiv(available(metric), isTotalValue ? Math.max(1, ready(now)) : 1);
             return new Sample(milli, now, PERIOD, null, null, maxReplicas.get(metric));
         }
 

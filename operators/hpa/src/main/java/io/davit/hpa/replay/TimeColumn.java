@@ -30,7 +30,7 @@ final class TimeColumn {
             Pattern.compile("(?<![a-z])(ms|millis|milliseconds|min|mins|minutes|hours)(?![a-z])");
 
     /** As seconds, this is beyond the year 5000. As milliseconds, it is in 1973. */
-    private static final BigDecimal FINER_THAN_SECONDS = new BigDecimal("1e11");
+    private static final BigDecimal MAX_EPOCH_SECONDS = new BigDecimal("1e11");
 
     private static final int MONTHS = 12;
 
@@ -97,7 +97,7 @@ final class TimeColumn {
     private Instant ofNumber(BigDecimal number) {
         BigDecimal seconds = number.multiply(secondsPerUnit);
         BigDecimal resolution = number.ulp().multiply(secondsPerUnit);
-        while (seconds.compareTo(FINER_THAN_SECONDS) >= 0) {
+        while (seconds.compareTo(MAX_EPOCH_SECONDS) >= 0) {
             seconds = seconds.movePointLeft(3);
             resolution = resolution.movePointLeft(3);
         }

@@ -19,8 +19,8 @@ final class ValueFormat {
     private static final Set<String> MISSING = Set.of("", "-", "null", "nan", "na", "n/a", "#n/a", "none", "undefined");
     private static final Pattern VALUE = Pattern.compile(
             "\\+?(?<digits>[0-9.,' ’]*[0-9])(?<exponent>[eE][-+]?\\d{1,2})? ?(?:(?<suffix>[numkKMGT]|[KMGT]i)B?)?");
-    private static final Pattern WITH_POINT = Pattern.compile("(?:\\d*|[1-9]\\d{0,2}(?:[,' ’]\\d{3})+)(?:\\.\\d+)?");
-    private static final Pattern WITH_COMMA = Pattern.compile("(?:\\d*|[1-9]\\d{0,2}(?:[.' ’]\\d{3})+)(?:,\\d+)?");
+    private static final Pattern DECIMAL_POINT = Pattern.compile("(?:\\d*|[1-9]\\d{0,2}(?:[,' ’]\\d{3})+)(?:\\.\\d+)?");
+    private static final Pattern DECIMAL_COMMA = Pattern.compile("(?:\\d*|[1-9]\\d{0,2}(?:[.' ’]\\d{3})+)(?:,\\d+)?");
 
     private final char delimiter;
 
@@ -40,7 +40,7 @@ final class ValueFormat {
 
     private static List<Character> possibleSeparators(String digits) {
         return Stream.of('.', ',')
-                .filter(separator -> (separator == '.' ? WITH_POINT : WITH_COMMA)
+                .filter(separator -> (separator == '.' ? DECIMAL_POINT : DECIMAL_COMMA)
                         .matcher(digits)
                         .matches())
                 .toList();

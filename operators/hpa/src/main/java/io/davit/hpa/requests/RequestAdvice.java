@@ -32,9 +32,9 @@ public record RequestAdvice(Quantity lower, Quantity target, Quantity upper) {
     private static final long MEBI = 1024 * 1024;
 
     /** The minimum recommendations per pod, in millicores and bytes. */
-    private static final long LEAST_CPU = 25;
+    private static final long MIN_CPU = 25;
 
-    private static final long LEAST_MEMORY = 250 * MEBI;
+    private static final long MIN_MEMORY = 250 * MEBI;
 
     /**
      * Recommends a CPU request.
@@ -44,7 +44,7 @@ public record RequestAdvice(Quantity lower, Quantity target, Quantity upper) {
      * @return empty without samples
      */
     public static Optional<RequestAdvice> cpu(Collection<Sample> used, int containers) {
-        return of(used, used, (double) LEAST_CPU / containers)
+        return of(used, used, (double) MIN_CPU / containers)
                 .map(bounds -> new RequestAdvice(cpu(bounds.lower()), cpu(bounds.target()), cpu(bounds.upper())));
     }
 
@@ -55,22 +55,22 @@ public record RequestAdvice(Quantity lower, Quantity target, Quantity upper) {
                         each -> each.at().toEpochMilli() / DAY.toMillis(),
                         each -> each,
                         (one, other) -> one.milli() >= other.milli() ? one : other));
-        return of(used, peaks.values(), 1000.0 * LEAST_MEMORY / containers)
+        return of(used, peaks.values(), 1000.0 * MIN_MEMORY / containers)
                 .map(bounds ->
                         new RequestAdvice(memory(bounds.lower()), memory(bounds.target()), memory(bounds.upper())));
     }
 
     private record Bounds(double lower, double target, double upper) {}
 
-    private static Optional<Bounds> of(Collection<Sample> all, Collection<Sample> counted, double least) {
+    private static Optional<Bounds> of(Collection<Sample> all, Collection<Sample> counted, double min) {
         if (all.isEmpty()) {
             return Optional.empty();
         }
         double confidence = confidence(all);
         return Optional.of(new Bounds(
-                Math.max(least, MARGIN * percentile(counted, 0.5) * Math.pow(1 + 0.001 / confidence, -2)),
-                Math.max(least, MARGIN * percentile(counted, 0.9)),
-                Math.max(least, MARGIN * percentile(counted, 0.95) * (1 + 1 / confidence))));
+                Math.max(min, MARGIN * percentile(counted, 0.5) * Math.pow(1 + 0.001 / confidence, -2)),
+                Math.max(min, MARGIN * percentile(counted, 0.9)),
+                Math.max(min, MARGIN * percentile(counted, 0.95) * (1 + 1 / confidence))));
     }
 
     /** Returns the amount of data in days, at one sample per minute. */
@@ -87,12 +87,12 @@ public record RequestAdvice(Quantity lower, Quantity target, Quantity upper) {
                 samples.stream().map(Sample::at).max(Comparator.naturalOrder()).orElseThrow();
         List<Sample> sorted =
                 samples.stream().sorted(Comparator.comparing(Sample::milli)).toList();
-        double wanted =
+        double desired =
                 part * sorted.stream().mapToDouble(each -> weight(each, last)).sum();
         double sum = 0;
         for (Sample each : sorted) {
             sum += weight(each, last);
-            if (sum >= wanted) {
+            if (sum >= desired) {
                 return each.milli();
             }
         }
@@ -104,14 +104,14 @@ public record RequestAdvice(Quantity lower, Quantity target, Quantity upper) {
     }
 
     private static Quantity cpu(double milli) {
-        return new Quantity(rounded(milli), "m");
+        return new Quantity(round(milli), "m");
     }
 
     private static Quantity memory(double milli) {
-        return new Quantity(rounded(milli / 1000 / MEBI), "Mi");
+        return new Quantity(round(milli / 1000 / MEBI), "Mi");
     }
 
-    private static String rounded(double number) {
+    private static String round(double number) {
         return BigDecimal.valueOf(Math.ceil(number)).toBigInteger().toString();
     }
 }

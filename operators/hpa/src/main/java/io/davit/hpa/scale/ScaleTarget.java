@@ -22,7 +22,7 @@ import java.util.Objects;
 public record ScaleTarget(String path, Scale scale) {
 
     /** The query of every write. GitOps tools ignore changes of replicas by the name of this field manager. */
-    public static final String AS_CONTROLLER_MANAGER = "?fieldManager=kube-controller-manager";
+    public static final String FIELD_MANAGER_QUERY = "?fieldManager=kube-controller-manager";
 
     private static final int MAX_ATTEMPTS = 3;
     private static final String JSON = "application/json";
@@ -63,7 +63,7 @@ public record ScaleTarget(String path, Scale scale) {
                 scale.getSpec() == null ? null : scale.getSpec().getReplicas(), 0);
     }
 
-    private int present() {
+    private int statusReplicas() {
         return scale.getStatus() == null
                 ? 0
                 : Objects.requireNonNullElse(scale.getStatus().getReplicas(), 0);
@@ -91,11 +91,11 @@ public record ScaleTarget(String path, Scale scale) {
         List<String> autoscalers = pods.autoscalers(selected);
         return autoscalers.size() > 1
                 ? without(Workload.Problem.shared(text, autoscalers))
-                : new Workload(namespace(), replicas(), present(), selector, selected);
+                : new Workload(namespace(), replicas(), statusReplicas(), selector, selected);
     }
 
     private Workload without(Workload.Problem problem) {
-        return new Workload(namespace(), replicas(), present(), new LabelSelector(), List.of(), problem);
+        return new Workload(namespace(), replicas(), statusReplicas(), new LabelSelector(), List.of(), problem);
     }
 
     private String namespace() {
@@ -128,6 +128,6 @@ public record ScaleTarget(String path, Scale scale) {
     /** Updates the replica count. */
     public void scale(ClusterClient api, int replicas) {
         scale.setSpec(new ScaleSpec(replicas));
-        api.send("PUT", path + AS_CONTROLLER_MANAGER, JSON, scale);
+        api.send("PUT", path + FIELD_MANAGER_QUERY, JSON, scale);
     }
 }

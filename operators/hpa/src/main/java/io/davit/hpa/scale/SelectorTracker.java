@@ -16,14 +16,14 @@ import java.util.TreeSet;
 public final class SelectorTracker {
 
     private final Map<Key, LabelSelector> selectors = new HashMap<>();
-    private final Map<String, Set<Key>> places = new HashMap<>();
+    private final Map<String, Set<Key>> index = new HashMap<>();
 
     /** Records an HPA's selector. */
     public synchronized void put(Key autoscaler, LabelSelector selector) {
         if (!selector.equals(selectors.get(autoscaler))) {
             remove(autoscaler);
             selectors.put(autoscaler, selector);
-            places.computeIfAbsent(place(autoscaler, selector), any -> new HashSet<>())
+            index.computeIfAbsent(indexKey(autoscaler, selector), any -> new HashSet<>())
                     .add(autoscaler);
         }
     }
@@ -31,14 +31,14 @@ public final class SelectorTracker {
     public synchronized void remove(Key autoscaler) {
         LabelSelector before = selectors.remove(autoscaler);
         if (before != null) {
-            places.computeIfPresent(place(autoscaler, before), (any, keys) -> {
+            index.computeIfPresent(indexKey(autoscaler, before), (any, keys) -> {
                 keys.remove(autoscaler);
                 return keys.isEmpty() ? null : keys;
             });
         }
     }
 
-    private static String place(Key autoscaler, LabelSelector selector) {
+    private static String indexKey(Key autoscaler, LabelSelector selector) {
         return SelectorKeys.ofSelector(String.valueOf(autoscaler.namespace()), selector.getMatchLabels());
     }
 
@@ -47,7 +47,7 @@ public final class SelectorTracker {
         Set<String> found = new TreeSet<>();
         for (Pod pod : pods) {
             SelectorKeys.ofObject(pod).stream()
-                    .flatMap(key -> places.getOrDefault(key, Set.of()).stream())
+                    .flatMap(key -> index.getOrDefault(key, Set.of()).stream())
                     .filter(autoscaler -> LabelSelectors.matches(
                             selectors.get(autoscaler), pod.getMetadata().getLabels()))
                     .forEach(autoscaler -> found.add(autoscaler.toString()));

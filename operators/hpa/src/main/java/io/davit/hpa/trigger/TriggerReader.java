@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 public final class TriggerReader implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int LONGEST_MESSAGE = 500;
-    private static final double LARGEST_VALUE = Long.MAX_VALUE / 1000.0;
+    private static final int MAX_MESSAGE_LENGTH = 500;
+    private static final double MAX_VALUE = Long.MAX_VALUE / 1000.0;
 
     /** The time for reading the Secret, and for a request to report its own timeout. */
-    private static final Duration GRACE = Duration.ofSeconds(5);
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 
     private final EndpointAllowlist allowlist;
     private final BoundedHttpClient http;
@@ -74,12 +74,12 @@ public final class TriggerReader implements AutoCloseable {
                 .map(trigger -> new FutureTask<>(() -> read(api, namespace, trigger)))
                 .toList();
         tasks.forEach(task -> Thread.ofVirtual().name("trigger").start(task));
-        long deadline = System.nanoTime() + timeout.plus(GRACE).toNanos();
+        long deadline = System.nanoTime() + timeout.plus(GRACE_PERIOD).toNanos();
         List<TriggerStatus> statuses = new ArrayList<>();
         for (int i = 0; i < tasks.size(); i++) {
             try {
                 statuses.add(BoundedHttpClient.await(
-                        tasks.get(i), Duration.ofNanos(deadline - System.nanoTime()), timeout.plus(GRACE)));
+                        tasks.get(i), Duration.ofNanos(deadline - System.nanoTime()), timeout.plus(GRACE_PERIOD)));
             } catch (MissingException e) {
                 statuses.add(new TriggerStatus(triggers.get(i).name(), null, message(String.valueOf(e.getMessage()))));
             }
@@ -93,7 +93,8 @@ public final class TriggerReader implements AutoCloseable {
         Request request = new Request(namespace, trigger, credentials);
         if (trigger.prometheus() != null) {
             QueryResult result = request.query(trigger.prometheus().query()).select(null);
-            return status(trigger, result.sum(), Sample.gapIn(result.samples()).orElse(null));
+            return status(
+                    trigger, result.sum(), Sample.firstGap(result.samples()).orElse(null));
         }
         Trigger.Kafka kafka = trigger.kafka();
         if (kafka != null) {
@@ -122,7 +123,7 @@ public final class TriggerReader implements AutoCloseable {
             throw new MissingException("the value " + value + " is not a non-negative number");
         }
         // Drops floating-point noise, then rounds up to the smallest quantity, so that some load never becomes none.
-        String decimal = BigDecimal.valueOf(Math.min(value, LARGEST_VALUE))
+        String decimal = BigDecimal.valueOf(Math.min(value, MAX_VALUE))
                 .round(new MathContext(14))
                 .setScale(9, RoundingMode.CEILING)
                 .stripTrailingZeros()
@@ -131,7 +132,8 @@ public final class TriggerReader implements AutoCloseable {
     }
 
     private static String message(String text) {
-        return Messages.redact(text.length() <= LONGEST_MESSAGE ? text : text.substring(0, LONGEST_MESSAGE) + "…");
+        return Messages.redact(
+                text.length() <= MAX_MESSAGE_LENGTH ? text : text.substring(0, MAX_MESSAGE_LENGTH) + "…");
     }
 
     /** The messages do not quote the response, which the Autoscaler's readers may not be allowed to see. */

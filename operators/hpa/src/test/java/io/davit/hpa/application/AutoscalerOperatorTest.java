@@ -301,7 +301,7 @@ class AutoscalerOperatorTest {
         Await.atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() -> {
-                    if (operators.isQuiet()) {
+                    if (operators.isIdle()) {
                         operators.advance(Duration.ofSeconds(15));
                     }
                     assertion.run();
@@ -633,13 +633,13 @@ class AutoscalerOperatorTest {
     @Test
     void trustsTheCaOfItsOwnPrometheus(@TempDir Path directory) throws Exception {
         BODIES.put("/own/api/v1/query", vector(20));
-        Path authority = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(KEYRING.authority())));
+        Path caFile = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(KEYRING.authority())));
         HttpsServer secure = HttpsServer.create(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", AutoscalerOperatorTest::respond);
         secure.setHttpsConfigurator(new HttpsConfigurator(serverTls()));
         secure.start();
         try {
-            assertThat(prometheus(secure, authority).query("default", "jobs").sum())
+            assertThat(prometheus(secure, caFile).query("default", "jobs").sum())
                     .isEqualTo(20);
             assertThatThrownBy(() -> prometheus(secure, null).query("default", "jobs"))
                     .hasMessageContaining("TLS failed");
@@ -650,10 +650,9 @@ class AutoscalerOperatorTest {
         }
     }
 
-    private static Prometheus prometheus(HttpsServer secure, @Nullable Path authority) {
+    private static Prometheus prometheus(HttpsServer secure, @Nullable Path caFile) {
         String url = "https://127.0.0.1:" + secure.getAddress().getPort() + "/own";
         return Objects.requireNonNull(
-                new HpaProperties.PrometheusServer(url, Duration.ofSeconds(30), null, null, authority, Map.of())
-                        .client());
+                new HpaProperties.PrometheusServer(url, Duration.ofSeconds(30), null, null, caFile, Map.of()).client());
     }
 }

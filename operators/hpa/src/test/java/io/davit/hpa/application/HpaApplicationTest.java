@@ -207,14 +207,14 @@ class HpaApplicationTest {
                 .build();
     }
 
-    private static void await(String what, Callable<Boolean> condition) {
-        Await.atMost(Duration.ofSeconds(30)).alias(what).until(condition);
+    private static void await(String description, Callable<Boolean> condition) {
+        Await.atMost(Duration.ofSeconds(30)).alias(description).until(condition);
     }
 
     /** Lets the operator look at everything again. */
     private static void pass(Duration time) throws Exception {
         operators.advance(time);
-        await("quiet", operators::isQuiet);
+        await("quiet", operators::isIdle);
     }
 
     private static int replicas(String deployment) {
@@ -238,8 +238,8 @@ class HpaApplicationTest {
 
     @Test
     @Order(1)
-    void waitsUntilNobodyElseScales(CapturedOutput log) throws Exception {
-        await("started", operators::isQuiet);
+    void waitsUntilNoOtherControllerScales(CapturedOutput log) throws Exception {
+        await("started", operators::isIdle);
         assertThat(replicas("web")).isEqualTo(5);
         assertThat(log).contains("Management server started").doesNotContain("Exception");
         assertThat(canary().getStatus().getConditions())
@@ -335,7 +335,7 @@ class HpaApplicationTest {
 
     @Test
     @Order(3)
-    void usesEachRightThatTheChartGivesAndNoOther() throws Exception {
+    void usesExactlyTheChartsPermissions() throws Exception {
         pass(PERIOD);
         await("an Event that is repeated", () -> uses().stream().anyMatch(use -> use.needs("", "events", "patch")));
 

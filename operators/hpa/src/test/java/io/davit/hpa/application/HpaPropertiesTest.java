@@ -13,11 +13,11 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 class HpaPropertiesTest {
 
     @Test
-    void areAsUsualByDefault() {
+    void defaultsMatchTheDefaultSettings() {
         HpaProperties properties =
                 new Binder(new MapConfigurationPropertySource()).bindOrCreate("davit.hpa", HpaProperties.class);
 
-        assertThat(properties.settings()).isEqualTo(HpaSettings.USUAL);
+        assertThat(properties.settings()).isEqualTo(HpaSettings.DEFAULT);
         assertThat(properties.scrapeTimeout()).isEqualTo(Duration.ofSeconds(3));
         assertThat(properties.allowedEndpoints()).isEmpty();
         assertThat(properties.prometheus())

@@ -90,9 +90,9 @@ class AutoscalerDecisionTest {
                         APIS,
                         now),
                 state,
-                HpaSettings.USUAL,
+                HpaSettings.DEFAULT,
                 now);
-        state = decision.isChange() ? decision.scaled(spec, now) : decision.state();
+        state = decision.isChange() ? decision.stateAfterScaling(spec, now) : decision.state();
         replicas = decision.replicas();
         return replicas;
     }

@@ -51,14 +51,14 @@ class AutoscalerInvariantsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void holdUntilTheClocksHaveChanged(int seed) {
+    void invariantsHoldAcrossADaylightSavingChange(int seed) {
         assertThat(new Scenario(seed).run(35)).as("scale-downs").isGreaterThan(10);
     }
 
     @Tag("e2e")
     @ParameterizedTest
     @MethodSource("seeds")
-    void holdThroughoutAYear(int seed) {
+    void invariantsHoldForAYear(int seed) {
         assertThat(new Scenario(seed).run(366)).as("scale-downs").isGreaterThan(100);
     }
 
@@ -88,7 +88,7 @@ class AutoscalerInvariantsTest {
         private int load;
         private boolean isDown;
         private boolean isPartial;
-        private int quietSteps;
+        private int idleSteps;
         private int scaleDowns;
 
         Scenario(int seed) {
@@ -153,7 +153,7 @@ class AutoscalerInvariantsTest {
                     new Workload("shop", before, before, new LabelSelector(), List.of()),
                     new TriggerMetrics(values, AutoscalerDecisionTest.APIS, now),
                     AutoscalerState.of(inMemory, now),
-                    HpaSettings.USUAL,
+                    HpaSettings.DEFAULT,
                     now);
             check(before, decision.replicas());
             replicas = decision.replicas();
@@ -176,7 +176,7 @@ class AutoscalerInvariantsTest {
             }
             if (fault < 3) {
                 inMemory = stored;
-                quietSteps = 0;
+                idleSteps = 0;
             }
         }
 
@@ -210,9 +210,9 @@ class AutoscalerInvariantsTest {
                         "the policy holds");
                 require(after > 0 || within(COOLDOWN).allMatch(Observation::isIdle), "the cooldown holds");
             }
-            quietSteps = isIdle ? quietSteps + 1 : 0;
+            idleSteps = isIdle ? idleSteps + 1 : 0;
             require(
-                    quietSteps * 15 <= Math.max(window, COOLDOWN) + (MAX + 1) * POLICY_PERIOD || after == min,
+                    idleSteps * 15 <= Math.max(window, COOLDOWN) + (MAX + 1) * POLICY_PERIOD || after == min,
                     "an idle workload reaches its minimum");
         }
 

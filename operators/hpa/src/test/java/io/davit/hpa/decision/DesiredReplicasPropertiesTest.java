@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What holds whatever the load, the pods and the past. */
 class DesiredReplicasPropertiesTest {
 
-    private static final String[] LIVES = {"", "", "", "", "!", "j", "w", "y", "n", "c", "p", "x", "d", "u"};
+    private static final String[] POD_STATES = {"", "", "", "", "!", "j", "w", "y", "n", "c", "p", "x", "d", "u"};
     private static final String[] METRICS = {
         "{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: %d}}}",
         "{type: Resource, resource: {name: memory, target: {type: Utilization, averageUtilization: %d}}}",
@@ -29,42 +29,41 @@ class DesiredReplicasPropertiesTest {
 
     @ParameterizedTest
     @EnumSource
-    void staysWithinItsBoundsAndTurnsNothingAround(Mode mode) {
+    void staysWithinBoundsAndNeverReversesDirection(Mode mode) {
         HorizontalPodAutoscalerSpec spec = new HorizontalPodAutoscalerSpec();
         for (int i = 0; i < 400; i++) {
             if (i % 20 == 0) {
                 spec = spec("metrics: [%s]%n%s".formatted(metric(), behavior()));
             }
-            int least = 1 + random.nextInt(5);
-            int most = least + random.nextInt(20);
-            int current = least + random.nextInt(most - least + 1);
-            spec.setMinReplicas(least);
-            spec.setMaxReplicas(most);
+            int min = 1 + random.nextInt(5);
+            int max = min + random.nextInt(20);
+            int current = min + random.nextInt(max - min + 1);
+            spec.setMinReplicas(min);
+            spec.setMaxReplicas(max);
             Pods pods = Pods.of(current, pods(current));
-            ScalingHistory past = ScalingHistory.NONE
-                    .recommended(
-                            least + random.nextInt(most),
-                            Pods.NOW.minusSeconds(random.nextInt(700)),
-                            Duration.ofHours(1))
-                    .changed(random.nextInt(9) - 4, Pods.NOW.minusSeconds(random.nextInt(90)), spec.getBehavior());
+            ScalingHistory history = ScalingHistory.NONE
+                    .withRecommendation(
+                            min + random.nextInt(max), Pods.NOW.minusSeconds(random.nextInt(700)), Duration.ofHours(1))
+                    .withScaleEvent(
+                            random.nextInt(9) - 4, Pods.NOW.minusSeconds(random.nextInt(90)), spec.getBehavior());
 
-            DesiredReplicas decision = decide(spec, pods, past, mode);
+            DesiredReplicas decision = decide(spec, pods, history, mode);
 
-            assertThat(decision.replicas()).as(decision::toString).isBetween(least, most);
-            if (decision.asked() >= current) {
+            assertThat(decision.replicas()).as(decision::toString).isBetween(min, max);
+            if (decision.highestProposal() >= current) {
                 assertThat(decision.replicas()).as(decision::toString).isGreaterThanOrEqualTo(current);
             } else {
-                assertThat(decision.replicas()).as(decision::toString).isLessThanOrEqualTo(highest(past, current));
+                assertThat(decision.replicas()).as(decision::toString).isLessThanOrEqualTo(highest(history, current));
             }
-            DesiredReplicas again = decide(spec, pods, past, mode);
+            DesiredReplicas again = decide(spec, pods, history, mode);
             assertThat(again.conditions()).isEqualTo(decision.conditions());
             assertThat(again.history()).isEqualTo(decision.history());
         }
     }
 
     /** Only an older recommendation may hold more than there are now. */
-    private static int highest(ScalingHistory past, int current) {
-        return Math.max(current, past.recommendations().getFirst().replicas());
+    private static int highest(ScalingHistory history, int current) {
+        return Math.max(current, history.recommendations().getFirst().replicas());
     }
 
     private String metric() {
@@ -73,8 +72,9 @@ class DesiredReplicasPropertiesTest {
 
     private String pods(int count) {
         return IntStream.range(0, count)
-                .mapToObj(
-                        i -> random.nextInt(8) == 0 ? "?" : random.nextInt(2000) + LIVES[random.nextInt(LIVES.length)])
+                .mapToObj(i -> random.nextInt(8) == 0
+                        ? "?"
+                        : random.nextInt(2000) + POD_STATES[random.nextInt(POD_STATES.length)])
                 .collect(Collectors.joining(" "));
     }
 
@@ -99,15 +99,15 @@ class DesiredReplicasPropertiesTest {
             }
             int replicas = 1 + random.nextInt(20);
             int each = 1 + random.nextInt(1500);
-            ScalingHistory past =
-                    ScalingHistory.NONE.recommended(replicas, Pods.NOW.minusSeconds(900), Duration.ofHours(1));
-            if (decide(spec, Pods.of(replicas, replicas + "*" + each), past, Mode.SAFE)
+            ScalingHistory history =
+                    ScalingHistory.NONE.withRecommendation(replicas, Pods.NOW.minusSeconds(900), Duration.ofHours(1));
+            if (decide(spec, Pods.of(replicas, replicas + "*" + each), history, Mode.SAFE)
                     .isChange()) {
                 continue; // it was not right before
             }
             rollouts++;
             String pods = rollout(replicas, each, random.nextBoolean());
-            DesiredReplicas decision = decide(spec, Pods.of(replicas, pods), past, Mode.SAFE);
+            DesiredReplicas decision = decide(spec, Pods.of(replicas, pods), history, Mode.SAFE);
 
             assertThat(decision.replicas())
                     .as("%s with %s", spec.getMetrics(), pods)

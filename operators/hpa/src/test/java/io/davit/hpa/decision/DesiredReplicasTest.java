@@ -27,7 +27,7 @@ class DesiredReplicasTest {
     }
 
     static DesiredReplicas decide(HorizontalPodAutoscalerSpec spec, Pods pods, ScalingHistory history, Mode mode) {
-        return DesiredReplicas.of(spec, pods.workload(), pods, history, HpaSettings.USUAL, mode, false, Pods.NOW);
+        return DesiredReplicas.of(spec, pods.workload(), pods, history, HpaSettings.DEFAULT, mode, false, Pods.NOW);
     }
 
     private static DesiredReplicas decide(String spec, Pods pods) {
@@ -35,7 +35,7 @@ class DesiredReplicasTest {
     }
 
     @Test
-    void tellsTheUtilizationThatWasMeasured() {
+    void reportsTheUtilizationThatWasMeasured() {
         DesiredReplicas decision = decide(CPU.formatted(100), Pods.of(3, "2*2000 ?"));
 
         assertThat(decision.metrics().getFirst().getResource().getCurrent().getAverageUtilization())
@@ -51,8 +51,8 @@ class DesiredReplicasTest {
     }
 
     @Test
-    void saysWhyNothingCanBeSaid() {
-        String why =
+    void reportsWhyMetricsAreUnavailable() {
+        String reason =
                 "failed to get cpu utilization: unable to get metrics for resource cpu: no metrics returned from resource metrics API";
 
         DesiredReplicas decision = decide(CPU.formatted(80), Pods.of(3, "3*?"));
@@ -63,18 +63,18 @@ class DesiredReplicasTest {
                         "ScalingActive",
                         false,
                         "FailedGetResourceMetric",
-                        "the HPA was unable to compute the replica count: " + why));
+                        "the HPA was unable to compute the replica count: " + reason));
         assertThat(decision.warnings())
                 .containsExactly(
-                        new Warning("FailedGetResourceMetric", why),
+                        new Warning("FailedGetResourceMetric", reason),
                         new Warning(
                                 "FailedComputeMetricsReplicas",
                                 "invalid metrics (1 invalid out of 1), first error is: failed to get cpu resource metric value: "
-                                        + why));
+                                        + reason));
     }
 
     @Test
-    void warnsOfPodsThatSeveralAutoscalersHave() {
+    void warnsOfPodsSelectedBySeveralAutoscalers() {
         Workload.Problem shared = Workload.Problem.shared("app=web", List.of("shop/a", "shop/b"));
         Workload workload = new Workload("shop", 3, 3, new LabelSelector(), List.of(), shared);
         String message = "pods by selector app=web are controlled by multiple HPAs: [shop/a shop/b]";
@@ -84,7 +84,7 @@ class DesiredReplicasTest {
                 workload,
                 Pods.of(3, "3*9000"),
                 ScalingHistory.NONE,
-                HpaSettings.USUAL,
+                HpaSettings.DEFAULT,
                 Mode.USUAL,
                 false,
                 Pods.NOW);
@@ -99,7 +99,7 @@ class DesiredReplicasTest {
     }
 
     @Test
-    void keepsTheTimeOfAConditionThatStays() {
+    void keepsTheTransitionTimeOfAnUnchangedCondition() {
         HorizontalPodAutoscaler before = Serialization.unmarshal("""
                 status:
                   conditions:
@@ -108,7 +108,7 @@ class DesiredReplicasTest {
                 """, HorizontalPodAutoscaler.class);
         HpaConditions hpaConditions = new HpaConditions(before, Pods.NOW);
 
-        decide(CPU.formatted(80), Pods.of(3, "3*800")).conditions().forEach(hpaConditions::tell);
+        decide(CPU.formatted(80), Pods.of(3, "3*800")).conditions().forEach(hpaConditions::set);
 
         assertThat(hpaConditions.conditions())
                 .extracting(each -> each.getType() + " " + each.getReason() + " " + each.getLastTransitionTime())
@@ -119,34 +119,35 @@ class DesiredReplicasTest {
     }
 
     @Test
-    void remembersOnlyWhatCanStillMatter() {
+    void prunesExpiredHistory() {
         Duration memory = Duration.ofMinutes(5);
         ScalingHistory history = ScalingHistory.NONE;
         int second = 0;
         for (int replicas : new int[] {3, 9, 5, 4, 6, 6, 5, 5}) {
-            history = history.recommended(replicas, Pods.NOW.plusSeconds(second++), memory);
+            history = history.withRecommendation(replicas, Pods.NOW.plusSeconds(second++), memory);
         }
 
         assertThat(history.recommendations())
                 .extracting(Recommendation::replicas)
                 .as("the most and the least since each moment")
                 .containsExactly(3, 9, 4, 6, 5);
-        assertThat(history.recommended(5, Pods.NOW.plusSeconds(303), memory).recommendations())
+        assertThat(history.withRecommendation(5, Pods.NOW.plusSeconds(303), memory)
+                        .recommendations())
                 .extracting(Recommendation::replicas)
                 .containsExactly(4, 6, 5);
     }
 
     @Test
-    void remembersChangesForThePoliciesOfABehavior() {
+    void recordsScaleEventsForBehaviorPolicies() {
         HorizontalPodAutoscalerSpec spec = spec(
                 CPU.formatted(80) + "behavior: {scaleUp: {policies: [{type: Pods, value: 4, periodSeconds: 60}]}}");
 
-        assertThat(ScalingHistory.NONE.changed(2, Pods.NOW, null)).isEqualTo(ScalingHistory.NONE);
+        assertThat(ScalingHistory.NONE.withScaleEvent(2, Pods.NOW, null)).isEqualTo(ScalingHistory.NONE);
         ScalingHistory history = ScalingHistory.NONE
-                .changed(2, Pods.NOW.minusSeconds(90), spec.getBehavior())
-                .changed(3, Pods.NOW.minusSeconds(50), spec.getBehavior())
-                .changed(-1, Pods.NOW.minusSeconds(40), spec.getBehavior());
-        assertThat(history.changed(4, Pods.NOW, spec.getBehavior()).changes())
+                .withScaleEvent(2, Pods.NOW.minusSeconds(90), spec.getBehavior())
+                .withScaleEvent(3, Pods.NOW.minusSeconds(50), spec.getBehavior())
+                .withScaleEvent(-1, Pods.NOW.minusSeconds(40), spec.getBehavior());
+        assertThat(history.withScaleEvent(4, Pods.NOW, spec.getBehavior()).changes())
                 .extracting(Change::by)
                 .as("the one before the period makes room")
                 .containsExactly(3, -1, 4);

@@ -28,37 +28,37 @@ public record Pods(Workload workload, Map<String, Sample> samples, Map<String, L
     public static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
 
     private static final Duration WINDOW = Duration.ofSeconds(10);
-    private static final Pattern SOME =
+    private static final Pattern GROUP_PATTERN =
             Pattern.compile("(?:(?<times>\\d+)\\*)?(?<used>\\d*)\\??(?:/(?<request>\\d+|-))?(?<life>[!jwyncpxsdu]?)");
 
     /**
      * @param described some pods after the other: {@code 500} runs and uses 500 thousandths of what it requests, {@code 3*500} are three of them,
-     *     {@code ?} has no metric, {@code 500/200} requests 200 thousandths, {@code 500/-} nothing, and {@code 500!} is {@linkplain Life starting}
+     *     {@code ?} has no metric, {@code 500/200} requests 200 thousandths, {@code 500/-} nothing, and {@code 500!} is {@linkplain PodState starting}
      */
     public static Pods of(int replicas, String described) {
         return of(replicas, replicas, described);
     }
 
-    /** @param present the replicas that there are now */
-    static Pods of(int replicas, int present, String described) {
+    /** @param existing the replicas that there are now */
+    static Pods of(int replicas, int existing, String described) {
         List<Pod> pods = new ArrayList<>();
         Map<String, Sample> samples = new LinkedHashMap<>();
         for (String each : described.isBlank() ? new String[0] : described.split(" ")) {
-            Matcher some = SOME.matcher(each);
+            Matcher some = GROUP_PATTERN.matcher(each);
             if (!some.matches()) {
                 throw new IllegalArgumentException(each);
             }
             int times = some.group("times") == null ? 1 : Integer.parseInt(some.group("times"));
             for (int i = 0; i < times; i++) {
                 String name = "pod-" + pods.size();
-                pods.add(pod(name, Life.of(some.group("life")), some.group("request")));
+                pods.add(pod(name, PodState.of(some.group("life")), some.group("request")));
                 if (!some.group("used").isEmpty()) {
                     samples.put(name, new Sample(Long.parseLong(some.group("used")), NOW, WINDOW));
                 }
             }
         }
         return new Pods(
-                new Workload("default", replicas, present, new LabelSelector(), pods), samples, new LinkedHashMap<>());
+                new Workload("default", replicas, existing, new LabelSelector(), pods), samples, new LinkedHashMap<>());
     }
 
     /**
@@ -67,30 +67,30 @@ public record Pods(Workload workload, Map<String, Sample> samples, Map<String, L
      * @param started seconds ago
      * @param changed how many seconds ago it became ready, or ceased to be
      */
-    private record Life(String phase, @Nullable Boolean ready, int started, int changed, boolean deleted) {
+    private record PodState(String phase, @Nullable Boolean ready, int started, int changed, boolean deleted) {
 
         private static final int HOUR = 3600;
 
-        static Life of(String letter) {
+        static PodState of(String letter) {
             return switch (letter) {
-                case "" -> new Life("Running", true, HOUR, HOUR, false);
-                case "!" -> new Life("Running", false, 20, 20, false);
-                case "j" -> new Life("Running", true, 60, 5, false); // just ready
-                case "w" -> new Life("Running", true, 60, 40, false); // warming up
-                case "y" -> new Life("Running", true, 120, 100, false); // young
-                case "n" -> new Life("Running", false, HOUR, HOUR - 10, false); // never ready
-                case "c" -> new Life("Running", false, HOUR, 600, false); // crashed
-                case "u" -> new Life("Running", null, HOUR, 0, false); // unknown
-                case "p" -> new Life("Pending", false, 5, 5, false);
-                case "x" -> new Life("Failed", false, HOUR, HOUR, false);
-                case "s" -> new Life("Succeeded", false, HOUR, HOUR, false);
-                case "d" -> new Life("Running", true, HOUR, HOUR, true);
+                case "" -> new PodState("Running", true, HOUR, HOUR, false);
+                case "!" -> new PodState("Running", false, 20, 20, false);
+                case "j" -> new PodState("Running", true, 60, 5, false); // just ready
+                case "w" -> new PodState("Running", true, 60, 40, false); // warming up
+                case "y" -> new PodState("Running", true, 120, 100, false); // young
+                case "n" -> new PodState("Running", false, HOUR, HOUR - 10, false); // never ready
+                case "c" -> new PodState("Running", false, HOUR, 600, false); // crashed
+                case "u" -> new PodState("Running", null, HOUR, 0, false); // unknown
+                case "p" -> new PodState("Pending", false, 5, 5, false);
+                case "x" -> new PodState("Failed", false, HOUR, HOUR, false);
+                case "s" -> new PodState("Succeeded", false, HOUR, HOUR, false);
+                case "d" -> new PodState("Running", true, HOUR, HOUR, true);
                 default -> throw new IllegalArgumentException(letter);
             };
         }
     }
 
-    private static Pod pod(String name, Life life, @Nullable String request) {
+    private static Pod pod(String name, PodState state, @Nullable String request) {
         ContainerBuilder container =
                 new ContainerBuilder().withName("app").withNewResources().endResources();
         if (!"-".equals(request)) {
@@ -104,22 +104,22 @@ public record Pods(Workload workload, Map<String, Sample> samples, Map<String, L
         PodBuilder pod = new PodBuilder()
                 .withNewMetadata()
                 .withName(name)
-                .withDeletionTimestamp(life.deleted() ? NOW.toString() : null)
+                .withDeletionTimestamp(state.deleted() ? NOW.toString() : null)
                 .endMetadata()
                 .withNewSpec()
                 .withContainers(container.build())
                 .endSpec()
                 .withNewStatus()
-                .withPhase(life.phase())
-                .withStartTime(NOW.minusSeconds(life.started()).toString())
+                .withPhase(state.phase())
+                .withStartTime(NOW.minusSeconds(state.started()).toString())
                 .endStatus();
-        if (life.ready() != null) {
+        if (state.ready() != null) {
             pod.editStatus()
                     .withConditions(new PodConditionBuilder()
                             .withType("Ready")
-                            .withStatus(life.ready() ? "True" : "False")
+                            .withStatus(state.ready() ? "True" : "False")
                             .withLastTransitionTime(
-                                    NOW.minusSeconds(life.changed()).toString())
+                                    NOW.minusSeconds(state.changed()).toString())
                             .build())
                     .endStatus();
         }

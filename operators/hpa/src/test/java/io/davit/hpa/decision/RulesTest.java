@@ -36,7 +36,7 @@ class RulesTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("cases")
-    void decidesAsTheRuleSays(String rule, String text) {
+    void computesTheExpectedReplicas(String rule, String text) {
         Case given = Case.of(text);
 
         DesiredReplicas decision = given.decide();
@@ -73,7 +73,7 @@ class RulesTest {
             String metrics,
             String autoscaler,
             String behavior,
-            String present,
+            String current,
             String pods,
             String past,
             int replicas,
@@ -89,7 +89,7 @@ class RulesTest {
         }
 
         DesiredReplicas decide() {
-            String[] counts = present.split("/");
+            String[] counts = current.split("/");
             int current = Integer.parseInt(counts[0]);
             Pods measured = Pods.of(current, Integer.parseInt(counts[counts.length - 1]), pods);
             List<String> options = List.of(autoscaler.split(" "));
@@ -107,7 +107,7 @@ class RulesTest {
                     measured.workload(),
                     measured,
                     history(current),
-                    HpaSettings.USUAL,
+                    HpaSettings.DEFAULT,
                     options.contains("safe") ? Mode.SAFE : Mode.USUAL,
                     options.contains("zero"),
                     Pods.NOW);
@@ -188,7 +188,7 @@ class RulesTest {
             if (past.equals("new")) {
                 return ScalingHistory.NONE;
             }
-            List<Recommendation> asked = new ArrayList<>();
+            List<Recommendation> recommendations = new ArrayList<>();
             List<Change> changes = new ArrayList<>();
             for (String each : past.isEmpty() ? new String[0] : past.split(" ")) {
                 String[] pair = each.split("@");
@@ -196,13 +196,13 @@ class RulesTest {
                 if (pair[0].startsWith("+") || pair[0].startsWith("-")) {
                     changes.add(new Change(Pods.NOW.minusSeconds(Integer.parseInt(pair[1])), value));
                 } else {
-                    asked.add(new Recommendation(Pods.NOW.minusSeconds(Integer.parseInt(pair[1])), value));
+                    recommendations.add(new Recommendation(Pods.NOW.minusSeconds(Integer.parseInt(pair[1])), value));
                 }
             }
-            if (asked.isEmpty()) {
-                asked.add(new Recommendation(Pods.NOW.minusSeconds(4000), current));
+            if (recommendations.isEmpty()) {
+                recommendations.add(new Recommendation(Pods.NOW.minusSeconds(4000), current));
             }
-            return new ScalingHistory(asked, changes);
+            return new ScalingHistory(recommendations, changes);
         }
     }
 }

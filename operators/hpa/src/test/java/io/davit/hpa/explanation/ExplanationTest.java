@@ -17,12 +17,12 @@ class ExplanationTest {
     private static String explain(String spec, Pods pods) {
         HorizontalPodAutoscalerSpec parsed = Serialization.unmarshal(spec, HorizontalPodAutoscalerSpec.class);
         DesiredReplicas decision = DesiredReplicas.of(
-                parsed, pods.workload(), pods, ScalingHistory.NONE, HpaSettings.USUAL, Mode.USUAL, false, Pods.NOW);
-        return Explanation.of(decision, Tolerances.of(parsed.getBehavior(), HpaSettings.USUAL));
+                parsed, pods.workload(), pods, ScalingHistory.NONE, HpaSettings.DEFAULT, Mode.USUAL, false, Pods.NOW);
+        return Explanation.of(decision, Tolerances.of(parsed.getBehavior(), HpaSettings.DEFAULT));
     }
 
     @Test
-    void tellsEachMetricWithItsPodsAndEachLimitInOrder() {
+    void reportsEachMetricWithItsPodsAndEachLimitInOrder() {
         String text = explain("""
                 minReplicas: 2
                 maxReplicas: 5
@@ -69,7 +69,7 @@ class ExplanationTest {
     }
 
     @Test
-    void tellsWhyNothingChanges() {
+    void reportsWhyNothingChanges() {
         String text = explain("""
                 maxReplicas: 5
                 metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 80}}}]

@@ -115,13 +115,13 @@ class ConsumerLagTest {
         Credential user = KEYRING.client("scaler", List.of());
 
         assertThat(orders(
-                        encrypted(new Endpoint.Tls(TLS.authorities(), user.certificatePem(), user.keyPem())),
+                        encrypt(new Endpoint.Tls(TLS.authorities(), user.certificatePem(), user.keyPem())),
                         broker.mutualTls))
                 .isEqualTo(ORDERS);
-        assertThatThrownBy(() -> orders(encrypted(TLS), broker.mutualTls)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> orders(encrypt(TLS), broker.mutualTls)).isInstanceOf(IOException.class);
     }
 
-    private static KafkaSecurity encrypted(Endpoint.Tls tls) {
+    private static KafkaSecurity encrypt(Endpoint.Tls tls) {
         return new KafkaSecurity(tls, null, "", "");
     }
 
@@ -130,18 +130,18 @@ class ConsumerLagTest {
         BrokerAddress otherName = new BrokerAddress(
                 "other.invalid", BrokerAddress.parse(broker.sasl).port());
 
-        assertThatThrownBy(() -> orders(encrypted(Endpoint.Tls.DEFAULT), broker.sasl))
+        assertThatThrownBy(() -> orders(encrypt(Endpoint.Tls.DEFAULT), broker.sasl))
                 .hasMessageContaining("unable to find valid certification path");
         assertThatThrownBy(() -> BrokerConnection.open(
-                        otherName, InetAddress.getLoopbackAddress(), encrypted(TLS), Duration.ofSeconds(30)))
+                        otherName, InetAddress.getLoopbackAddress(), encrypt(TLS), Duration.ofSeconds(30)))
                 .hasMessageContaining("matching other.invalid");
     }
 
     @Test
     void namesTheSettingThatDoesNotMatchTheListener() {
         assertThatThrownBy(() -> orders(PLAINTEXT, broker.sasl)).hasMessageContaining("kafka.tls");
-        assertThatThrownBy(() -> orders(encrypted(TLS), broker.plaintext)).hasMessageContaining("kafka.tls");
-        assertThatThrownBy(() -> orders(encrypted(TLS), broker.sasl)).hasMessageContaining("kafka.sasl");
+        assertThatThrownBy(() -> orders(encrypt(TLS), broker.plaintext)).hasMessageContaining("kafka.tls");
+        assertThatThrownBy(() -> orders(encrypt(TLS), broker.sasl)).hasMessageContaining("kafka.sasl");
     }
 
     @Test

@@ -119,7 +119,7 @@ class DirectMetricsTest {
     }
 
     @Test
-    void givesTheSpeedOfCounters() throws MissingException {
+    void computesTheRateOfCounters() throws MissingException {
         MetricIdentifier requests = new MetricIdentifier("http_server_requests_seconds_count", null);
         String format = """
                 # TYPE http_server_requests_seconds summary
@@ -156,7 +156,7 @@ class DirectMetricsTest {
     }
 
     @Test
-    void saysWhyPodsHaveNoMetrics() {
+    void reportsWhyPodsHaveNoMetrics() {
         MetricIdentifier jobs = new MetricIdentifier("jobs", null);
         status = 404;
         assertThatThrownBy(() -> value(scraped("/"), jobs)).hasMessageContaining("HTTP status 404");
@@ -167,7 +167,7 @@ class DirectMetricsTest {
     }
 
     @Test
-    void saysWhyPrometheusHasNoAnswer() {
+    void reportsWhyAPrometheusQueryFailed() {
         assertThatThrownBy(() -> jobs("http://127.0.0.1:" + FreePort.next()))
                 .hasMessage("unable to fetch metrics from Prometheus: connection refused");
         page = "<html>";
@@ -209,7 +209,7 @@ class DirectMetricsTest {
                 new Workload("default", 4, 4, ALL, List.of()),
                 queried(url()),
                 ScalingHistory.NONE,
-                HpaSettings.USUAL,
+                HpaSettings.DEFAULT,
                 Mode.USUAL,
                 false,
                 now);

@@ -84,13 +84,13 @@ class PrometheusTest {
         client = new Prometheus("http://" + address, Duration.ofSeconds(10), null, null, null, Map.of());
         Await.atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(100))
-                .untilAsserted(() -> assertThat(hasBegun())
+                .untilAsserted(() -> assertThat(hasStarted())
                         .as(() -> "Prometheus is ready; its log: "
                                 + contentOf(folder.resolve("prometheus.log").toFile()))
                         .isTrue());
     }
 
-    private static boolean hasBegun() {
+    private static boolean hasStarted() {
         try {
             return !client.query("default", "lag offset 200ms").series().isEmpty();
         } catch (MissingException e) {
@@ -130,7 +130,7 @@ class PrometheusTest {
     }
 
     @Test
-    void givesEachPodItsValue() throws MissingException {
+    void returnsAValuePerPod() throws MissingException {
         Map<String, Sample> samples = ofPods("sum(requests / 4) by (pod, namespace)");
 
         assertThat(samples).containsOnlyKeys("web-0", "web-1");
@@ -140,7 +140,7 @@ class PrometheusTest {
     }
 
     @Test
-    void givesOneValueOfAnObjectAndSeveralOfWhatIsOutside() throws MissingException {
+    void returnsOneObjectValueAndSeveralExternalValues() throws MissingException {
         assertThat(ofObject("sum(requests{pod=~\"web-.*\",namespace=\"default\"})")
                         .milli())
                 .isEqualTo(80_000);
@@ -149,7 +149,7 @@ class PrometheusTest {
     }
 
     @Test
-    void saysWhatIsWrongWithAQuery() {
+    void reportsAnInvalidQuery() {
         assertThatThrownBy(() -> ofPods("sum(requests"))
                 .hasMessageStartingWith("unable to fetch metrics from Prometheus: bad_data: ")
                 .hasMessageContaining("parse error");

@@ -31,7 +31,7 @@ class RecordingTest {
                 measured.workload(),
                 measured,
                 before.history(),
-                HpaSettings.USUAL,
+                HpaSettings.DEFAULT,
                 Mode.USUAL,
                 false,
                 now);
@@ -59,7 +59,7 @@ class RecordingTest {
     }
 
     @Test
-    void saysTheSameWhileNothingChanges() {
+    void isStableWhileNothingChanges() {
         Recording first = with(Recording.NONE, "3*1000", Pods.NOW);
 
         assertThat(with(first, "3*1000", LATER).text()).isEqualTo(first.text());
@@ -76,7 +76,7 @@ class RecordingTest {
     }
 
     @Test
-    void isEmptyWhereNobodyWantsItOrNobodyCanReadIt() {
+    void isEmptyIfDisabledOrUnreadable() {
         String text = with(Recording.NONE, "3*1000", Pods.NOW).text();
 
         assertThat(readLater("{\"asked\":[[1]],\"changed\":[],\"load\":{}}")).isEqualTo(Recording.NONE);

@@ -25,7 +25,7 @@ class SimulationTest {
             maxReplicas: 10
             metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 80}}}]
             """;
-    private static final HorizontalPodAutoscalerSpec USUAL = spec(SPEC);
+    private static final HorizontalPodAutoscalerSpec DEFAULT_SPEC = spec(SPEC);
     private static final Map<String, Long> REQUESTS = Map.of("Resource/cpu", 200L);
 
     private static HorizontalPodAutoscalerSpec spec(String yaml) {
@@ -33,16 +33,16 @@ class SimulationTest {
     }
 
     private static Curve run(HorizontalPodAutoscalerSpec spec, String load) {
-        return Simulation.run(spec, Mode.USUAL, HpaSettings.USUAL, Loads.generated(load, USUAL, REQUESTS));
+        return Simulation.run(spec, Mode.USUAL, HpaSettings.DEFAULT, Loads.generate(load, DEFAULT_SPEC, REQUESTS));
     }
 
     @Test
     void followsTheLoad() {
-        Curve curve = run(USUAL, "steps");
+        Curve curve = run(DEFAULT_SPEC, "steps");
 
         assertThat(curve.length()).isEqualTo(Duration.ofHours(2));
         assertThat(curve.peak()).isBetween(9, 10);
-        assertThat(curve.moments().getLast().replicas()).isBetween(2, 3);
+        assertThat(curve.points().getLast().replicas()).isBetween(2, 3);
         assertThat(curve.flaps()).isZero();
         assertThat(curve.shortOfCapacity()).isBetween(Duration.ofSeconds(30), Duration.ofMinutes(5));
     }
@@ -50,10 +50,10 @@ class SimulationTest {
     @Test
     void showsWhatAShorterWindowCosts() {
         Curve hasty = run(spec(SPEC + "behavior: {scaleDown: {stabilizationWindowSeconds: 0}}"), "spike");
-        Comparison comparison = new Comparison(run(USUAL, "spike"), hasty);
+        Comparison comparison = new Comparison(run(DEFAULT_SPEC, "spike"), hasty);
 
-        assertThat(hasty.flaps()).isGreaterThan(comparison.present().flaps());
-        assertThat(hasty.replicaHours()).isLessThan(comparison.present().replicaHours());
+        assertThat(hasty.flaps()).isGreaterThan(comparison.current().flaps());
+        assertThat(hasty.replicaHours()).isLessThan(comparison.current().replicaHours());
         assertThat(comparison.sentence())
                 .matches(
                         "With the change, the autoscaler would reverse \\d+ scaling actions instead of 0, peak at .* replica-hours instead of .*");
@@ -72,9 +72,9 @@ class SimulationTest {
             })
     void knowsEachKindOfMetric(String metric) {
         HorizontalPodAutoscalerSpec spec = spec("minReplicas: 1\nmaxReplicas: 10\nmetrics: [%s]".formatted(metric));
-        Map<String, Load> load = Loads.generated("steps", spec, Map.of("ContainerResource/app/cpu", 500L));
+        Map<String, Load> load = Loads.generate("steps", spec, Map.of("ContainerResource/app/cpu", 500L));
 
-        assertThat(Simulation.run(spec, Mode.USUAL, HpaSettings.USUAL, load).peak())
+        assertThat(Simulation.run(spec, Mode.USUAL, HpaSettings.DEFAULT, load).peak())
                 .isBetween(8, 10);
     }
 
@@ -85,14 +85,15 @@ class SimulationTest {
                 List.of("Resource/cpu"),
                 REQUESTS);
 
-        assertThat(Simulation.run(USUAL, Mode.USUAL, HpaSettings.USUAL, load).peak())
+        assertThat(Simulation.run(DEFAULT_SPEC, Mode.USUAL, HpaSettings.DEFAULT, load)
+                        .peak())
                 .as("1000m / (80 % of 200m)")
                 .isEqualTo(7);
     }
 
     @Test
     void changesFieldsOfASpec() {
-        ObjectNode spec = new ObjectMapper().convertValue(USUAL, ObjectNode.class);
+        ObjectNode spec = new ObjectMapper().convertValue(DEFAULT_SPEC, ObjectNode.class);
 
         SpecChange.parse("behavior.scaleDown.stabilizationWindowSeconds=60").apply(spec);
         SpecChange.parse("metrics[0].resource.target.averageUtilization=50").apply(spec);

@@ -23,7 +23,7 @@ class RequestAdviceTest {
     }
 
     @Test
-    void isWhatNineTenthsOfTheTimeNeededAndAMargin() {
+    void recommendsThe90thPercentilePlusAMargin() {
         RequestAdvice advice =
                 RequestAdvice.cpu(used(1000, minute -> minute % 100 + 1), 1).orElseThrow();
 
@@ -32,7 +32,7 @@ class RequestAdviceTest {
     }
 
     @Test
-    void isSurerTheMoreIsKnown() {
+    void confidenceGrowsWithMoreSamples() {
         assertThat(RequestAdvice.cpu(used(1441, unused -> 100), 1).orElseThrow().upper())
                 .hasToString("230m"); // a day doubles it
         assertThat(RequestAdvice.cpu(used(7 * 1440 + 1, unused -> 100), 1)
@@ -42,14 +42,14 @@ class RequestAdviceTest {
     }
 
     @Test
-    void forgetsWhatWasLongAgo() {
+    void oldSamplesDecay() {
         List<Sample> quieter = used(8 * 1440, minute -> minute < 4 * 1440 ? 1000 : 100);
 
         assertThat(RequestAdvice.cpu(quieter, 1).orElseThrow().target()).hasToString("115m");
     }
 
     @Test
-    void takesTheMostThatADayNeededOfMemory() {
+    void usesDailyPeaksForMemory() {
         long mebi = 1000L * 1024 * 1024;
 
         assertThat(RequestAdvice.memory(used(1440, minute -> (minute == 7 ? 1000 : 300) * mebi), 1)
@@ -59,7 +59,7 @@ class RequestAdviceTest {
     }
 
     @Test
-    void sharesWhatAPodGetsAtLeast() {
+    void dividesThePodMinimumAmongContainers() {
         assertThat(RequestAdvice.cpu(used(10, unused -> 0), 1).orElseThrow().target())
                 .hasToString("25m");
         assertThat(RequestAdvice.memory(used(10, unused -> 0), 2).orElseThrow().target())

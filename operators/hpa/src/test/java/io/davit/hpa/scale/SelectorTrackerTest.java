@@ -41,7 +41,7 @@ class SelectorTrackerTest {
     }
 
     @Test
-    void forgetsWhatIsNoMore() {
+    void forgetsDeletedAutoscalers() {
         put("shop/one", "app=web");
         put("shop/one", "app=db");
         put("shop/two", "app=web");

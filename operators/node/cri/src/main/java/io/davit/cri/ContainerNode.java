@@ -37,28 +37,28 @@ public final class ContainerNode implements Controller {
 
     private static final Logger LOG = LoggerFactory.getLogger(ContainerNode.class);
     private static final Key STATUS = new Key(null, "status");
-    private static final Duration SOON = Duration.ofMillis(250);
-    private static final int QUICK_TRIES = 40;
+    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
+    private static final int QUICK_ATTEMPTS = 40;
 
     private final NodeSettings settings;
-    private final List<X509Certificate> authorities;
+    private final List<X509Certificate> caCertificates;
     private final Runnable ready;
-    private final Consumer<InetSocketAddress> relayed;
+    private final Consumer<InetSocketAddress> onRelayAddress;
 
     /**
-     * @param authorities the CAs that sign the API server's client certificate
+     * @param caCertificates the CAs that sign the API server's client certificate
      * @param ready called whenever the node becomes ready
-     * @param relayed receives the address at which pods reach an API server that listens on loopback
+     * @param onRelayAddress receives the address at which pods reach an API server that listens on loopback
      */
     public ContainerNode(
             NodeSettings settings,
-            List<X509Certificate> authorities,
+            List<X509Certificate> caCertificates,
             Runnable ready,
-            Consumer<InetSocketAddress> relayed) {
+            Consumer<InetSocketAddress> onRelayAddress) {
         this.settings = settings;
-        this.authorities = authorities;
+        this.caCertificates = caCertificates;
         this.ready = ready;
-        this.relayed = relayed;
+        this.onRelayAddress = onRelayAddress;
     }
 
     @Override
@@ -87,14 +87,14 @@ public final class ContainerNode implements Controller {
         private final PressureMonitor pressure = new PressureMonitor(settings);
         private final NodeStatusReporter report;
         private final Optional<StaticPods> staticPods;
-        private boolean begun;
+        private boolean started;
         private int unready = 1;
 
         Work(Cluster cluster) {
             this.cluster = cluster;
             CriClient cri = new CriClient(settings.socket());
             cluster.onStop(cri);
-            this.network = new NodeNetwork(cluster, settings, cri, relayed);
+            this.network = new NodeNetwork(cluster, settings, cri, onRelayAddress);
             cluster.onStop(network);
             this.node = new NodeContext(
                     cluster,
@@ -111,7 +111,9 @@ public final class ContainerNode implements Controller {
             this.pods = new NodePods(node, runtime, nodes);
             this.evictor = new PodEvictor(node, runtime, pods, pressure, runtime.access(this)::usage);
             KubeletServer server = KubeletServer.start(
-                    new KubeletApi(this, runtime.access(this), settings.name()), authorities, settings.listening());
+                    new KubeletApi(this, runtime.access(this), settings.name()),
+                    caCertificates,
+                    settings.listenAddress());
             cluster.onStop(server);
             this.report = new NodeStatusReporter(node, pressure, server, runtime.version());
             this.staticPods = settings.staticPods().map(directory -> new StaticPods(cluster, directory));
@@ -129,23 +131,24 @@ public final class ContainerNode implements Controller {
         }
 
         private Result heartbeat() throws IOException {
-            if (!begun) {
-                begun = true;
-                runtime.begin();
+            if (!started) {
+                started = true;
+                runtime.startWatching();
             }
-            Optional<Node> own = nodes.get(new Key(null, settings.name()));
-            Optional<String> problem = report.report(own, cluster.now());
+            Optional<Node> ownNode = nodes.get(new Key(null, settings.name()));
+            Optional<String> problem = report.report(ownNode, cluster.now());
             if (problem.isEmpty() && unready > 0) {
                 ready.run();
             }
             unready = problem.isEmpty() ? 0 : unready + 1;
-            if (unready == QUICK_TRIES) {
+            if (unready == QUICK_ATTEMPTS) {
                 LOG.warn("Node {} is not ready: {}", settings.name(), problem.orElse(""));
             }
-            if (staticPods.isPresent() && own.isPresent()) {
-                staticPods.get().sync(own.get(), pods.all());
+            if (staticPods.isPresent() && ownNode.isPresent()) {
+                staticPods.get().sync(ownNode.get(), pods.all());
             }
-            return Result.requeueAfter(unready > 0 && unready < QUICK_TRIES ? SOON : NodeStatusReporter.INTERVAL);
+            return Result.requeueAfter(
+                    unready > 0 && unready < QUICK_ATTEMPTS ? RETRY_DELAY : NodeStatusReporter.INTERVAL);
         }
 
         /** Deletes the data of a released volume. A volume that is merely missing keeps its data. */
@@ -203,7 +206,7 @@ public final class ContainerNode implements Controller {
         }
 
         @Override
-        public void changed(Pod pod) {
+        public void requeue(Pod pod) {
             cluster.enqueue(Key.of(pod));
         }
     }

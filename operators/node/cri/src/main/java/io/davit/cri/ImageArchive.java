@@ -48,7 +48,7 @@ public final class ImageArchive {
         List<String> unnamed =
                 imported.stream().filter(each -> each.startsWith(UNNAMED)).toList();
         try {
-            return named(
+            return tagImages(
                     file,
                     imported.stream().filter(each -> !each.startsWith(UNNAMED)).toList(),
                     unnamed,
@@ -76,15 +76,17 @@ public final class ImageArchive {
     }
 
     /** Tags the images with fully qualified names, which the runtime requires. */
-    private List<String> named(Path file, List<String> own, List<String> unnamed, String name) {
+    private List<String> tagImages(Path file, List<String> existingNames, List<String> unnamed, String name) {
         Map<String, String> sources = new LinkedHashMap<>();
-        own.forEach(each -> sources.put(ImageReference.of(each).toString(), each));
+        existingNames.forEach(each -> sources.put(ImageReference.of(each).toString(), each));
         if (!name.isEmpty()) {
-            if (own.size() + unnamed.size() != 1) {
-                throw new NodeException(
-                        "--name needs a file with one image, and " + file + " has " + (own.size() + unnamed.size()));
+            if (existingNames.size() + unnamed.size() != 1) {
+                throw new NodeException("--name needs a file with one image, and " + file + " has "
+                        + (existingNames.size() + unnamed.size()));
             }
-            sources.put(ImageReference.of(name).toString(), own.isEmpty() ? unnamed.getFirst() : own.getFirst());
+            sources.put(
+                    ImageReference.of(name).toString(),
+                    existingNames.isEmpty() ? unnamed.getFirst() : existingNames.getFirst());
         }
         if (sources.isEmpty()) {
             throw new NodeException(file + " has no image with a name: give it one with --name");

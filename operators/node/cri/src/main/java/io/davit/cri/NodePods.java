@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 /** Manages the node's pods: admits them, terminates them, and cleans up deleted ones. */
 final class NodePods {
 
-    private static final Duration MAKING_ROOM = Duration.ofMillis(500);
-    private static final Duration RESIZE_RETRY = Duration.ofSeconds(10);
+    private static final Duration PREEMPTION_POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration RESIZE_RETRY_DELAY = Duration.ofSeconds(10);
 
     /** How long an evicted pod that does not stop can delay the next eviction. */
     private static final Duration EVICTION_TIMEOUT = Duration.ofMinutes(1);
@@ -55,54 +55,55 @@ final class NodePods {
      * Pods to terminate. Each is terminated in its own reconciliation, so that nothing restarts it
      * concurrently.
      */
-    private final Map<Owner, Termination> ending = new ConcurrentHashMap<>();
+    private final Map<Owner, Termination> terminating = new ConcurrentHashMap<>();
 
     /** @param deadline when the containers are killed */
-    private record Termination(TerminationReason why, Instant deadline) {}
+    private record Termination(TerminationReason reason, Instant deadline) {}
 
     NodePods(NodeContext node, CriRuntime runtime, Cache<Node> nodes) {
         this.node = node;
         this.runtime = runtime;
-        this.pods = node.cluster().watch(Pod.class, pod -> isHere(pod) ? Key.of(pod) : null);
+        this.pods = node.cluster().watch(Pod.class, pod -> isOnThisNode(pod) ? Key.of(pod) : null);
         this.resizer = new PodResizer(node, runtime);
         this.podAdmitter = new PodAdmitter(pods, nodes);
         this.podSynchronizer = PodSynchronizer.ofNode(node.cluster(), runtime);
     }
 
     Optional<Pod> get(Key key) {
-        return pods.get(key).filter(this::isHere);
+        return pods.get(key).filter(this::isOnThisNode);
     }
 
     List<Pod> all() {
-        return pods.all().stream().filter(this::isHere).toList();
+        return pods.all().stream().filter(this::isOnThisNode).toList();
     }
 
     Result reconcile(Key key) throws IOException {
         Pod pod = get(key).orElse(null);
         String uid = pod == null ? "" : pod.getMetadata().getUid();
         runtime.removeOthers(key, uid);
-        ending.keySet()
+        terminating
+                .keySet()
                 .removeIf(owner -> owner.pod().equals(key) && !owner.uid().equals(uid));
         if (pod == null) {
             return Result.done();
         }
         String address = node.settings().address();
-        if (IpAddresses.hasEnded(pod)) {
+        if (IpAddresses.isFinished(pod)) {
             runtime.finish(pod);
-            ending.remove(Owner.of(pod));
-            return podSynchronizer.attend(pod, address, UnaryOperator.identity());
+            terminating.remove(Owner.of(pod));
+            return podSynchronizer.sync(pod, address, UnaryOperator.identity());
         }
-        Optional<Duration> left = timeLeft(pod);
+        Optional<Duration> left = remainingTime(pod);
         if (left.filter(time -> !time.isPositive()).isPresent()) {
             terminate(pod, DEADLINE);
         }
-        Termination termination = ending.get(Owner.of(pod));
+        Termination termination = terminating.get(Owner.of(pod));
         if (termination != null) {
             Instant deadline = Optional.ofNullable(pod.getMetadata().getDeletionTimestamp())
                     .map(Instant::parse)
                     .filter(termination.deadline()::isAfter)
                     .orElse(termination.deadline());
-            return podSynchronizer.end(pod, address, termination.why(), deadline);
+            return podSynchronizer.terminate(pod, address, termination.reason(), deadline);
         }
         Optional<Rejection> forbidden = forbiddenSysctl(pod);
         if (forbidden.isPresent()) {
@@ -110,9 +111,11 @@ final class NodePods {
         }
         Optional<Rejection> rejection = podAdmitter.check(pod);
         if (rejection.isPresent()) {
-            return makeRoom(pod) ? Result.requeueAfter(MAKING_ROOM) : podSynchronizer.reject(pod, rejection.get());
+            return preemptFor(pod)
+                    ? Result.requeueAfter(PREEMPTION_POLL_INTERVAL)
+                    : podSynchronizer.reject(pod, rejection.get());
         }
-        Optional<Duration> retry = PodResizer.isUnfinished(pod) ? Optional.of(RESIZE_RETRY) : Optional.empty();
+        Optional<Duration> retry = PodResizer.isUnfinished(pod) ? Optional.of(RESIZE_RETRY_DELAY) : Optional.empty();
         return new Result(Stream.of(sync(pod).after(), left, retry)
                 .flatMap(Optional::stream)
                 .min(Comparator.naturalOrder()));
@@ -127,7 +130,7 @@ final class NodePods {
         Optional<Rejection> pending = podAdmitter.resize(pod);
         Pod granted = pending.isPresent() ? AllocatedResources.applyTo(pod) : pod;
         try {
-            return podSynchronizer.attend(granted, node.settings().address(), status -> {
+            return podSynchronizer.sync(granted, node.settings().address(), status -> {
                 PodStatus next = ContainerStatusDetails.addTo(status, pod);
                 resizer.resize(granted, next, pending);
                 return next;
@@ -142,48 +145,51 @@ final class NodePods {
                 .map(name -> new Rejection("SysctlForbidden", "forbidden sysctl: \"" + name + "\" not allowlisted"));
     }
 
-    private boolean makeRoom(Pod refused) {
-        Map<String, Long> missing = podAdmitter.missing(refused);
-        if (!CriticalPods.is(refused) || missing.isEmpty()) {
+    private boolean preemptFor(Pod rejected) {
+        Map<String, Long> missing = podAdmitter.missing(rejected);
+        if (!CriticalPods.is(rejected) || missing.isEmpty()) {
             return false;
         }
-        if (ending.isEmpty()) {
-            CriticalPodPreemption.victims(refused, missing, running())
-                    .forEach(victim -> terminate(victim, CriticalPodPreemption.end()));
+        if (terminating.isEmpty()) {
+            CriticalPodPreemption.victims(rejected, missing, running())
+                    .forEach(victim -> terminate(victim, CriticalPodPreemption.terminationReason()));
         }
-        return !ending.isEmpty();
+        return !terminating.isEmpty();
     }
 
     /** Returns whether the resources of an evicted pod are still to be freed. */
     boolean isEvicting() {
         Instant overdue = node.cluster().now().minus(EVICTION_TIMEOUT);
-        return ending.values().stream()
-                .anyMatch(each -> TerminationReason.isEviction(each.why().reason())
+        return terminating.values().stream()
+                .anyMatch(each -> TerminationReason.isEviction(each.reason().reason())
                         && each.deadline().isAfter(overdue));
     }
 
     /** Starts terminating a pod with its grace period, which an eviction shortens to one second. */
-    synchronized void terminate(Pod pod, TerminationReason why) {
-        long grace = TerminationReason.isEviction(why.reason())
+    synchronized void terminate(Pod pod, TerminationReason reason) {
+        long grace = TerminationReason.isEviction(reason.reason())
                 ? 1
                 : Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L);
         Instant deadline = node.cluster().now().plusSeconds(Math.min(grace, Integer.MAX_VALUE));
-        Termination before = ending.get(Owner.of(pod));
+        Termination before = terminating.get(Owner.of(pod));
         if (before == null || deadline.isBefore(before.deadline())) {
-            ending.put(Owner.of(pod), new Termination(why, deadline));
+            terminating.put(Owner.of(pod), new Termination(reason, deadline));
             podSynchronizer.record(
-                    pod, why.equals(DEADLINE) ? Events.Type.NORMAL : Events.Type.WARNING, why.reason(), why.message());
+                    pod,
+                    reason.equals(DEADLINE) ? Events.Type.NORMAL : Events.Type.WARNING,
+                    reason.reason(),
+                    reason.message());
             node.cluster().enqueue(Key.of(pod));
         }
     }
 
     List<Pod> running() {
         return all().stream()
-                .filter(pod -> pod.getStatus().getStartTime() != null && !IpAddresses.hasEnded(pod))
+                .filter(pod -> pod.getStatus().getStartTime() != null && !IpAddresses.isFinished(pod))
                 .toList();
     }
 
-    private Optional<Duration> timeLeft(Pod pod) {
+    private Optional<Duration> remainingTime(Pod pod) {
         Long seconds = pod.getSpec().getActiveDeadlineSeconds();
         String start = pod.getStatus().getStartTime();
         return seconds == null || start == null
@@ -192,7 +198,7 @@ final class NodePods {
                         node.cluster().now(), Instant.parse(start).plusSeconds(seconds)));
     }
 
-    private boolean isHere(Pod pod) {
+    private boolean isOnThisNode(Pod pod) {
         return node.settings().name().equals(pod.getSpec().getNodeName());
     }
 }

@@ -106,15 +106,15 @@ public final class NodeSetup {
         } catch (IOException e) {
             throw NodeException.of("cannot use the node's directory", e);
         }
-        Closeable own = lockFile(directory.resolve("lock"), "in " + directory);
+        Closeable directoryLock = lockFile(directory.resolve("lock"), "in " + directory);
         try {
             Closeable runtime = lockRuntime(socket);
             return () -> {
                 runtime.close();
-                own.close();
+                directoryLock.close();
             };
         } catch (IOException | NodeException e) {
-            own.close();
+            directoryLock.close();
             throw e;
         }
     }
@@ -123,12 +123,12 @@ public final class NodeSetup {
         return lockFile(Path.of(socket.toRealPath() + ".davit.lock"), "with the runtime at " + socket);
     }
 
-    private static Closeable lockFile(Path path, String where) {
+    private static Closeable lockFile(Path path, String location) {
         try {
             FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (file.tryLock() == null) {
                 file.close();
-                throw new NodeException("a node agent is running " + where + ": stop it first");
+                throw new NodeException("a node agent is running " + location + ": stop it first");
             }
             return file;
         } catch (IOException e) {

@@ -41,7 +41,7 @@ final class NodeStatusReporter {
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private static final String MANAGER = "?fieldManager=kubelet";
-    private static final int MOST_IMAGES = 50;
+    private static final int MAX_IMAGES = 50;
 
     private final NodeContext node;
     private final NodeSettings settings;
@@ -50,9 +50,9 @@ final class NodeStatusReporter {
     private final KubeletServer server;
     private final NodeSystemInfo info;
     private boolean registered;
-    private @Nullable NodeStatus sent;
+    private @Nullable NodeStatus lastStatus;
     private List<ContainerImage> images = List.of();
-    private Instant renewed = Instant.EPOCH;
+    private Instant lastRenewal = Instant.EPOCH;
 
     NodeStatusReporter(NodeContext node, PressureMonitor pressure, KubeletServer server, String runtimeVersion) {
         this.node = node;
@@ -83,15 +83,16 @@ final class NodeStatusReporter {
         return resources(settings, settings.eviction());
     }
 
-    private static Map<String, Quantity> resources(NodeSettings settings, EvictionThresholds kept) {
-        long memory = HostInfo.memory();
+    private static Map<String, Quantity> resources(NodeSettings settings, EvictionThresholds retained) {
+        long memory = HostInfo.totalMemory();
         long disk = settings.directory().toFile().getTotalSpace();
         return Map.of(
                 "cpu", new Quantity(Integer.toString(Runtime.getRuntime().availableProcessors())),
                 "memory",
-                        new Quantity(Math.max(0, memory - kept.bytes(EvictionThresholds.MEMORY, memory)) / 1024 + "Ki"),
+                        new Quantity(Math.max(0, memory - retained.bytes(EvictionThresholds.MEMORY, memory)) / 1024
+                                + "Ki"),
                 "ephemeral-storage",
-                        new Quantity(Math.max(0, disk - kept.bytes(EvictionThresholds.DISK, disk)) / 1024 + "Ki"),
+                        new Quantity(Math.max(0, disk - retained.bytes(EvictionThresholds.DISK, disk)) / 1024 + "Ki"),
                 "pods", new Quantity(Integer.toString(settings.maxPods())));
     }
 
@@ -100,17 +101,17 @@ final class NodeStatusReporter {
      *
      * @return why the node is not ready
      */
-    Optional<String> report(Optional<Node> present, Instant now) {
+    Optional<String> report(Optional<Node> existing, Instant now) {
         Optional<String> problem = problem();
-        if (present.isPresent()) {
-            update(present.get(), status(present.get().getStatus().getConditions(), problem, now));
+        if (existing.isPresent()) {
+            update(existing.get(), status(existing.get().getStatus().getConditions(), problem, now));
         } else if (!registered) {
             register(status(List.of(), problem, now));
         } else {
             return Optional.of("its Node does not exist");
         }
         registered = true;
-        if (!now.isBefore(renewed.plus(INTERVAL.dividedBy(2)))) {
+        if (!now.isBefore(lastRenewal.plus(INTERVAL.dividedBy(2)))) {
             try {
                 NodeLease.renew(api, settings.name(), INTERVAL, now);
             } catch (KubernetesClientException e) {
@@ -118,7 +119,7 @@ final class NodeStatusReporter {
                 LoggerFactory.getLogger(NodeStatusReporter.class)
                         .warn("Cannot renew the node's Lease: {}", e.getMessage());
             }
-            renewed = now;
+            lastRenewal = now;
         }
         return problem;
     }
@@ -129,12 +130,12 @@ final class NodeStatusReporter {
                     .sorted(Comparator.comparingLong(CriClient.Image::size)
                             .reversed()
                             .thenComparing(CriClient.Image::id))
-                    .limit(MOST_IMAGES)
+                    .limit(MAX_IMAGES)
                     .map(image -> new ContainerImage(image.names(), image.size()))
                     .toList();
             return node.network()
                     .problem()
-                    .map(why -> "network is not ready: " + why)
+                    .map(reason -> "network is not ready: " + reason)
                     .or(node.cri()::problem);
         } catch (CriException e) {
             return Optional.of("container runtime is down: " + e.getMessage());
@@ -142,7 +143,7 @@ final class NodeStatusReporter {
     }
 
     private void register(NodeStatus status) {
-        Node made = new NodeBuilder()
+        Node created = new NodeBuilder()
                 .withNewMetadata()
                 .withName(settings.name())
                 .addToLabels(Map.of(
@@ -155,13 +156,13 @@ final class NodeStatusReporter {
                 .endMetadata()
                 .withStatus(status)
                 .build();
-        api.send("POST", Kind.of(Node.class).path(null) + MANAGER, "application/json", made);
+        api.send("POST", Kind.of(Node.class).path(null) + MANAGER, "application/json", created);
     }
 
-    private void update(Node present, NodeStatus status) {
-        boolean same = status.equals(sent)
-                && status.getConditions().equals(present.getStatus().getConditions())
-                && present.getMetadata()
+    private void update(Node existing, NodeStatus status) {
+        boolean same = status.equals(lastStatus)
+                && status.getConditions().equals(existing.getStatus().getConditions())
+                && existing.getMetadata()
                         .getAnnotations()
                         .entrySet()
                         .containsAll(annotations().entrySet());
@@ -172,7 +173,7 @@ final class NodeStatusReporter {
                     Kind.of(Node.class).path(null, settings.name()) + "/status" + MANAGER,
                     "application/merge-patch+json",
                     patch);
-            sent = status;
+            lastStatus = status;
         }
     }
 
@@ -185,7 +186,7 @@ final class NodeStatusReporter {
     }
 
     private NodeStatus status(List<NodeCondition> before, Optional<String> problem, Instant now) {
-        List<NodeCondition> own = List.of(
+        List<NodeCondition> kubeletConditions = List.of(
                 pressure.has(EvictionThresholds.MEMORY, now)
                         ? condition(
                                 "MemoryPressure",
@@ -201,11 +202,12 @@ final class NodeStatusReporter {
                         ? condition("DiskPressure", true, "KubeletHasDiskPressure", "kubelet has disk pressure")
                         : condition("DiskPressure", false, "KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
                 condition("PIDPressure", false, "KubeletHasSufficientPID", "kubelet has sufficient PID available"),
-                problem.map(why -> condition("Ready", false, "KubeletNotReady", why))
+                problem.map(reason -> condition("Ready", false, "KubeletNotReady", reason))
                         .orElseGet(() -> condition("Ready", true, "KubeletReady", "kubelet is posting ready status")));
         List<NodeCondition> all = new ArrayList<>(before);
-        all.removeIf(other -> own.stream().anyMatch(each -> each.getType().equals(other.getType())));
-        own.forEach(each -> all.add(timed(each, before, now)));
+        all.removeIf(other ->
+                kubeletConditions.stream().anyMatch(each -> each.getType().equals(other.getType())));
+        kubeletConditions.forEach(each -> all.add(withTimestamps(each, before, now)));
         NodeStatusBuilder status = new NodeStatusBuilder()
                 .addNewAddress(settings.address(), "InternalIP")
                 .addNewAddress(settings.name(), "Hostname")
@@ -215,7 +217,7 @@ final class NodeStatusReporter {
                 .withImages(images)
                 .withNodeInfo(info)
                 .withDaemonEndpoints(new NodeDaemonEndpoints(new DaemonEndpoint(server.port())));
-        if (settings.listening().getAddress().isLoopbackAddress()) {
+        if (settings.listenAddress().getAddress().isLoopbackAddress()) {
             status.addNewAddress("localhost", "InternalDNS");
         }
         return status.build();
@@ -226,14 +228,14 @@ final class NodeStatusReporter {
     }
 
     /** Keeps the timestamps of an unchanged condition, because the Lease is the heartbeat. */
-    private static NodeCondition timed(NodeCondition wanted, List<NodeCondition> before, Instant now) {
+    private static NodeCondition withTimestamps(NodeCondition desired, List<NodeCondition> before, Instant now) {
         String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
         Optional<NodeCondition> same = before.stream()
-                .filter(each -> each.getType().equals(wanted.getType())
-                        && each.getStatus().equals(wanted.getStatus()))
+                .filter(each -> each.getType().equals(desired.getType())
+                        && each.getStatus().equals(desired.getStatus()))
                 .findFirst();
-        return same.filter(each -> wanted.getMessage().equals(each.getMessage()))
-                .orElseGet(() -> new NodeConditionBuilder(wanted)
+        return same.filter(each -> desired.getMessage().equals(each.getMessage()))
+                .orElseGet(() -> new NodeConditionBuilder(desired)
                         .withLastHeartbeatTime(time)
                         .withLastTransitionTime(
                                 same.map(NodeCondition::getLastTransitionTime).orElse(time))

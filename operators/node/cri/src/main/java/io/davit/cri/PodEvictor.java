@@ -49,7 +49,7 @@ final class PodEvictor {
     Result reconcile() throws IOException {
         Instant now = node.cluster().now();
         boolean evicting = pods.isEvicting(); // before measuring, so that the measurement includes what was freed
-        Optional<PressureMonitor.Crossed> memory = pressure.memory(now);
+        Optional<PressureMonitor.Crossed> memory = pressure.memoryPressure(now);
         Optional<PressureMonitor.Crossed> disk = pressure.disk(now);
         reclaimed &= disk.isPresent();
         if (evicting) {
@@ -92,7 +92,7 @@ final class PodEvictor {
             DiskUsage disk = DiskUsage.onAllFilesystems(node);
             for (Pod pod : limited) {
                 Optional<TerminationReason> exceeded = disk.of(pod).exceededLimit(pod);
-                exceeded.ifPresent(why -> pods.terminate(pod, why));
+                exceeded.ifPresent(reason -> pods.terminate(pod, reason));
                 evicted |= exceeded.isPresent();
             }
         }
@@ -100,6 +100,7 @@ final class PodEvictor {
     }
 
     private void evict(PressureMonitor.Crossed crossed, Optional<Pod> victim) {
-        victim.ifPresent(pod -> pods.terminate(pod, crossed.shortage().end(pod, usage.get(), crossed.available())));
+        victim.ifPresent(pod ->
+                pods.terminate(pod, crossed.shortage().terminationReason(pod, usage.get(), crossed.available())));
     }
 }

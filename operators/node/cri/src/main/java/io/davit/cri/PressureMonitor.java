@@ -21,20 +21,20 @@ import java.util.concurrent.ConcurrentHashMap;
 final class PressureMonitor {
 
     /** How long a pressure condition stays set after the pressure ends, to prevent flapping. */
-    private static final Duration TRANSITION = Duration.ofMinutes(5);
+    private static final Duration TRANSITION_PERIOD = Duration.ofMinutes(5);
 
     /** An eviction threshold that has been crossed. */
     record Crossed(ResourcePressure shortage, String available) {}
 
     private final NodeSettings settings;
-    private final Map<String, Instant> last = new ConcurrentHashMap<>();
+    private final Map<String, Instant> lastObserved = new ConcurrentHashMap<>();
 
     PressureMonitor(NodeSettings settings) {
         this.settings = settings;
     }
 
-    Optional<Crossed> memory(Instant now) {
-        return measure(EvictionThresholds.MEMORY, "memory", HostInfo.availableMemory(), HostInfo.memory(), now);
+    Optional<Crossed> memoryPressure(Instant now) {
+        return measure(EvictionThresholds.MEMORY, "memory", HostInfo.availableMemory(), HostInfo.totalMemory(), now);
     }
 
     Optional<Crossed> disk(Instant now) {
@@ -44,18 +44,17 @@ final class PressureMonitor {
     }
 
     boolean has(String signal, Instant now) {
-        return now.isBefore(last.getOrDefault(signal, Instant.EPOCH).plus(TRANSITION));
+        return now.isBefore(lastObserved.getOrDefault(signal, Instant.EPOCH).plus(TRANSITION_PERIOD));
     }
 
     private Optional<Crossed> measure(String signal, String resource, long available, long capacity, Instant now) {
-        long least = settings.eviction().bytes(signal, capacity);
-        if (available >= least) {
+        long min = settings.eviction().bytes(signal, capacity);
+        if (available >= min) {
             return Optional.empty();
         }
-        last.put(signal, now);
+        lastObserved.put(signal, now);
         return Optional.of(new Crossed(
-                new ResourcePressure(
-                        resource, Optional.of(Quantity.ofBytes(least).toString())),
+                new ResourcePressure(resource, Optional.of(Quantity.ofBytes(min).toString())),
                 available / 1024 + "Ki"));
     }
 }

@@ -46,10 +46,10 @@ final class RuntimeOwnership {
      * recognized by their pods' files.
      */
     static boolean hasForeign(Path directory, List<SandboxItem> sandboxes) {
-        String own = id(directory);
+        String ownId = id(directory);
         NodeDirectory files = new NodeDirectory(directory);
         return sandboxes.stream()
-                        .anyMatch(each -> !each.labels().getOrDefault(ID, own).equals(own))
+                        .anyMatch(each -> !each.labels().getOrDefault(ID, ownId).equals(ownId))
                 || (!sandboxes.isEmpty()
                         && sandboxes.stream()
                                 .noneMatch(each ->
@@ -58,10 +58,10 @@ final class RuntimeOwnership {
 
     /** Returns the other data directory that owns sandboxes, if it still exists. */
     static Optional<Path> otherOwner(Path directory, List<SandboxItem> sandboxes) {
-        String own = id(directory);
+        String ownId = id(directory);
         return sandboxes.stream()
                 .map(SandboxItem::labels)
-                .filter(labels -> !labels.getOrDefault(ID, own).equals(own))
+                .filter(labels -> !labels.getOrDefault(ID, ownId).equals(ownId))
                 .flatMap(labels -> Stream.ofNullable(labels.get(DIRECTORY))
                         .map(Path::of)
                         .filter(other -> id(other).equals(labels.get(ID))))

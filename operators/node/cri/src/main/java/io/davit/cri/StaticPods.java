@@ -38,7 +38,7 @@ final class StaticPods {
     private final Path directory;
 
     /** The last error for each file, so that it is logged only once. */
-    private final Map<String, String> complaints = new HashMap<>();
+    private final Map<String, String> errors = new HashMap<>();
 
     StaticPods(Cluster cluster, Path directory) {
         this.cluster = cluster;
@@ -46,9 +46,9 @@ final class StaticPods {
     }
 
     /** Syncs the mirror pods with the manifests. An unreadable file leaves its pod unchanged. */
-    void sync(Node node, List<Pod> here) throws IOException {
+    void sync(Node node, List<Pod> nodePods) throws IOException {
         Map<String, Pod> mirrors = new HashMap<>();
-        here.stream()
+        nodePods.stream()
                 .filter(pod -> annotation(pod, FILE) != null && annotation(pod, MIRROR) != null)
                 .forEach(pod -> mirrors.put(annotation(pod, FILE), pod));
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "[!.]*.{yaml,yml,json}")) {
@@ -56,11 +56,11 @@ final class StaticPods {
                 String name = file.getFileName().toString();
                 try {
                     sync(mirrors.remove(name), read(file, node));
-                    complaints.remove(name);
+                    errors.remove(name);
                 } catch (IOException | RuntimeException e) {
-                    String complaint = String.valueOf(e.getMessage());
-                    if (!complaint.equals(complaints.put(name, complaint))) {
-                        LOG.warn("The static pod {} cannot be used: {}", file, complaint);
+                    String error = String.valueOf(e.getMessage());
+                    if (!error.equals(errors.put(name, error))) {
+                        LOG.warn("The static pod {} cannot be used: {}", file, error);
                     }
                 }
             }
@@ -68,16 +68,16 @@ final class StaticPods {
         mirrors.values().forEach(this::delete);
     }
 
-    private void sync(@Nullable Pod present, Pod wanted) {
-        if (present == null) {
+    private void sync(@Nullable Pod existing, Pod desired) {
+        if (existing == null) {
             cluster.api()
                     .send(
                             "POST",
-                            Kind.of(Pod.class).path(wanted.getMetadata().getNamespace()) + "?fieldManager=kubelet",
+                            Kind.of(Pod.class).path(desired.getMetadata().getNamespace()) + "?fieldManager=kubelet",
                             "application/json",
-                            wanted);
-        } else if (!Objects.equals(annotation(present, MIRROR), annotation(wanted, MIRROR))) {
-            delete(present);
+                            desired);
+        } else if (!Objects.equals(annotation(existing, MIRROR), annotation(desired, MIRROR))) {
+            delete(existing);
         }
     }
 

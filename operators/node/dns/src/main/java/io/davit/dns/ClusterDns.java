@@ -53,7 +53,7 @@ public final class ClusterDns implements Controller, AutoCloseable {
     public Reconciler start(Cluster cluster) {
         NetworkInformers live = NetworkInformers.of(cluster, KINDS, network);
         live.state(); // this call starts the indexing
-        server.answerWhen(live::isComplete);
+        server.setReadinessCheck(live::isComplete);
         return key -> Result.done();
     }
 

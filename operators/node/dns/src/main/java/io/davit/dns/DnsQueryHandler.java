@@ -36,9 +36,9 @@ import org.xbill.DNS.Type;
 final class DnsQueryHandler {
 
     /** The TTL in seconds, as in kubeadm's CoreDNS configuration. */
-    private static final long LIFE = 30;
+    private static final long TTL_SECONDS = 30;
 
-    private static final int PAYLOAD = 1232;
+    private static final int UDP_PAYLOAD_SIZE = 1232;
     private static final String ZONE = ClusterDnsZone.DOMAIN + ".";
 
     private final ClusterDnsZone names;
@@ -69,50 +69,50 @@ final class DnsQueryHandler {
         if (forwards()) {
             response.getHeader().setFlag(Flags.RA);
         }
-        Record question = query.getQuestion();
-        if (question != null) {
-            response.addRecord(question, Section.QUESTION);
+        Record request = query.getQuestion();
+        if (request != null) {
+            response.addRecord(request, Section.QUESTION);
         }
-        response.getHeader().setRcode(rcode(header, question, ready, response));
+        response.getHeader().setRcode(rcode(header, request, ready, response));
         if (query.getOPT() != null) {
-            response.addRecord(new OPTRecord(PAYLOAD, 0, 0), Section.ADDITIONAL);
+            response.addRecord(new OPTRecord(UDP_PAYLOAD_SIZE, 0, 0), Section.ADDITIONAL);
         }
         return Optional.of(response);
     }
 
-    private int rcode(Header header, @Nullable Record question, boolean ready, Message response) {
+    private int rcode(Header header, @Nullable Record request, boolean ready, Message response) {
         if (header.getOpcode() != Opcode.QUERY) {
             return Rcode.NOTIMP;
         }
-        if (question == null) {
+        if (request == null) {
             return Rcode.FORMERR;
         }
         if (!ready) {
             return Rcode.SERVFAIL;
         }
-        if (question.getDClass() != DClass.IN) {
+        if (request.getDClass() != DClass.IN) {
             return Rcode.REFUSED;
         }
-        DnsResponse answer = names.answer(question.getName().toString(), type(question.getType()));
-        if (answer.outcome() == DnsResponse.Outcome.ELSEWHERE) {
-            return forwards() ? forward(question, response) : Rcode.REFUSED;
+        DnsResponse result = names.resolve(request.getName().toString(), type(request.getType()));
+        if (result.outcome() == DnsResponse.Outcome.ELSEWHERE) {
+            return forwards() ? forward(request, response) : Rcode.REFUSED;
         }
         response.getHeader().setFlag(Flags.AA);
-        answer.records().forEach(each -> response.addRecord(record(each), Section.ANSWER));
-        answer.additional().forEach(each -> response.addRecord(record(each), Section.ADDITIONAL));
+        result.records().forEach(each -> response.addRecord(record(each), Section.ANSWER));
+        result.additional().forEach(each -> response.addRecord(record(each), Section.ADDITIONAL));
         if (forwards()
-                && question.getType() != Type.CNAME
-                && !answer.records().isEmpty()
-                && answer.records().getLast() instanceof DnsRecord.Alias alias
+                && request.getType() != Type.CNAME
+                && !result.records().isEmpty()
+                && result.records().getLast() instanceof DnsRecord.Alias alias
                 && !alias.target().endsWith(ZONE)) {
             // C library resolvers do not follow a CNAME themselves.
-            return forward(Record.newRecord(name(alias.target()), question.getType(), DClass.IN), response);
+            return forward(Record.newRecord(name(alias.target()), request.getType(), DClass.IN), response);
         }
-        if (answer.records().isEmpty()) {
+        if (result.records().isEmpty()) {
             // The SOA record gives the negative caching TTL.
             zone().forEach(each -> response.addRecord(record(each), Section.AUTHORITY));
         }
-        return answer.outcome() == DnsResponse.Outcome.KNOWN ? Rcode.NOERROR : Rcode.NXDOMAIN;
+        return result.outcome() == DnsResponse.Outcome.KNOWN ? Rcode.NOERROR : Rcode.NXDOMAIN;
     }
 
     /** Returns whether a response may block on an upstream server. */
@@ -120,19 +120,19 @@ final class DnsQueryHandler {
         return !upstream.servers().isEmpty();
     }
 
-    private int forward(Record question, Message response) {
-        Message found = upstream.ask(question).orElse(null);
-        if (found == null) {
+    private int forward(Record request, Message response) {
+        Message message = upstream.forward(request).orElse(null);
+        if (message == null) {
             return Rcode.SERVFAIL;
         }
         for (int section : List.of(Section.ANSWER, Section.AUTHORITY)) {
-            found.getSection(section).forEach(each -> response.addRecord(each, section));
+            message.getSection(section).forEach(each -> response.addRecord(each, section));
         }
-        return found.getRcode();
+        return message.getRcode();
     }
 
     private List<DnsRecord> zone() {
-        return names.answer(ZONE, RecordType.SOA).records();
+        return names.resolve(ZONE, RecordType.SOA).records();
     }
 
     private static RecordType type(int type) {
@@ -155,18 +155,27 @@ final class DnsQueryHandler {
             case DnsRecord.Address found -> {
                 InetAddress address = InetAddress.ofLiteral(found.address());
                 yield address instanceof Inet4Address
-                        ? new ARecord(name, DClass.IN, LIFE, address)
-                        : new AAAARecord(name, DClass.IN, LIFE, address);
+                        ? new ARecord(name, DClass.IN, TTL_SECONDS, address)
+                        : new AAAARecord(name, DClass.IN, TTL_SECONDS, address);
             }
-            case DnsRecord.Alias alias -> new CNAMERecord(name, DClass.IN, LIFE, name(alias.target()));
+            case DnsRecord.Alias alias -> new CNAMERecord(name, DClass.IN, TTL_SECONDS, name(alias.target()));
             case DnsRecord.Location at ->
-                new SRVRecord(name, DClass.IN, LIFE, 0, at.weight(), at.port(), name(at.target()));
-            case DnsRecord.Pointer pointer -> new PTRRecord(name, DClass.IN, LIFE, name(pointer.target()));
-            case DnsRecord.Text text -> new TXTRecord(name, DClass.IN, LIFE, text.text());
-            case DnsRecord.Server server -> new NSRecord(name, DClass.IN, LIFE, name(server.target()));
+                new SRVRecord(name, DClass.IN, TTL_SECONDS, 0, at.weight(), at.port(), name(at.target()));
+            case DnsRecord.Pointer pointer -> new PTRRecord(name, DClass.IN, TTL_SECONDS, name(pointer.target()));
+            case DnsRecord.Text text -> new TXTRecord(name, DClass.IN, TTL_SECONDS, text.text());
+            case DnsRecord.Server server -> new NSRecord(name, DClass.IN, TTL_SECONDS, name(server.target()));
             case DnsRecord.Zone zone ->
                 new SOARecord(
-                        name, DClass.IN, LIFE, name(zone.server()), name(zone.mailbox()), 1, 7200, 1800, 86_400, LIFE);
+                        name,
+                        DClass.IN,
+                        TTL_SECONDS,
+                        name(zone.server()),
+                        name(zone.mailbox()),
+                        1,
+                        7200,
+                        1800,
+                        86_400,
+                        TTL_SECONDS);
         };
     }
 

@@ -26,19 +26,19 @@ final class DnsServer implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(DnsServer.class.getName());
 
-    private static final int LARGEST = 65_535;
-    private static final int SMALL = 512;
-    private static final int PATIENCE = 10_000;
-    private static final int CONNECTIONS = 100;
-    private static final int FORWARDED = 1_000;
-    private static final int TRIES = 20;
+    private static final int MAX_MESSAGE_SIZE = 65_535;
+    private static final int DEFAULT_UDP_SIZE = 512;
+    private static final int TIMEOUT = 10_000;
+    private static final int MAX_CONNECTIONS = 100;
+    private static final int MAX_FORWARDED = 1_000;
+    private static final int MAX_ATTEMPTS = 20;
 
     private final DatagramSocket datagrams;
     private final ServerSocket connections;
     private final DnsQueryHandler dnsQueryHandler;
-    private final Semaphore waiting = new Semaphore(FORWARDED);
-    private final Semaphore free = new Semaphore(CONNECTIONS);
-    private volatile BooleanSupplier known = () -> false;
+    private final Semaphore forwardPermits = new Semaphore(MAX_FORWARDED);
+    private final Semaphore free = new Semaphore(MAX_CONNECTIONS);
+    private volatile BooleanSupplier readinessCheck = () -> false;
     private volatile boolean ready;
 
     private DnsServer(DatagramSocket datagrams, ServerSocket connections, DnsQueryHandler dnsQueryHandler) {
@@ -56,17 +56,17 @@ final class DnsServer implements AutoCloseable {
 
     static DnsServer open(InetSocketAddress address, DnsQueryHandler dnsQueryHandler) throws IOException {
         int port = address.getPort();
-        for (int tries = 1; ; tries++) {
-            ServerSocket connections = new ServerSocket(port, CONNECTIONS, address.getAddress());
+        for (int attempts = 1; ; attempts++) {
+            ServerSocket connections = new ServerSocket(port, MAX_CONNECTIONS, address.getAddress());
             try {
                 DatagramSocket datagrams = new DatagramSocket(connections.getLocalSocketAddress());
                 DnsServer server = new DnsServer(datagrams, connections, dnsQueryHandler);
-                Thread.ofVirtual().name("dns-udp").start(server::datagrams);
-                Thread.ofVirtual().name("dns-tcp").start(server::connections);
+                Thread.ofVirtual().name("dns-udp").start(server::serveDatagrams);
+                Thread.ofVirtual().name("dns-tcp").start(server::serveConnections);
                 return server;
             } catch (BindException e) {
                 connections.close();
-                if (port != 0 || tries == TRIES) {
+                if (port != 0 || attempts == MAX_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -78,28 +78,28 @@ final class DnsServer implements AutoCloseable {
     }
 
     /** Sets the readiness check. Until it first passes, clients get a temporary failure. */
-    void answerWhen(BooleanSupplier known) {
-        this.known = known;
+    void setReadinessCheck(BooleanSupplier readinessCheck) {
+        this.readinessCheck = readinessCheck;
     }
 
     private boolean isReady() {
         if (!ready) {
-            ready = known.getAsBoolean();
+            ready = readinessCheck.getAsBoolean();
         }
         return ready;
     }
 
-    private void datagrams() {
-        byte[] buffer = new byte[LARGEST];
+    private void serveDatagrams() {
+        byte[] buffer = new byte[MAX_MESSAGE_SIZE];
         while (!datagrams.isClosed()) {
             try {
                 DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
                 datagrams.receive(packet);
-                byte[] question = Arrays.copyOf(buffer, packet.getLength());
+                byte[] request = Arrays.copyOf(buffer, packet.getLength());
                 if (!dnsQueryHandler.forwards()) {
-                    reply(question, packet.getSocketAddress());
-                } else if (waiting.tryAcquire()) {
-                    Thread.ofVirtual().name("dns-query").start(() -> replyLater(question, packet.getSocketAddress()));
+                    reply(request, packet.getSocketAddress());
+                } else if (forwardPermits.tryAcquire()) {
+                    Thread.ofVirtual().name("dns-query").start(() -> replyAsync(request, packet.getSocketAddress()));
                 }
             } catch (IOException e) {
                 if (!datagrams.isClosed()) {
@@ -109,24 +109,24 @@ final class DnsServer implements AutoCloseable {
         }
     }
 
-    private void replyLater(byte[] question, SocketAddress client) {
+    private void replyAsync(byte[] request, SocketAddress client) {
         try {
-            reply(question, client);
+            reply(request, client);
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "Failed to respond to a UDP query", e);
         } finally {
-            waiting.release();
+            forwardPermits.release();
         }
     }
 
-    private void reply(byte[] question, SocketAddress client) throws IOException {
-        byte[] answer = answer(question, false);
-        if (answer != null) {
-            datagrams.send(new DatagramPacket(answer, answer.length, client));
+    private void reply(byte[] request, SocketAddress client) throws IOException {
+        byte[] response = respond(request, false);
+        if (response != null) {
+            datagrams.send(new DatagramPacket(response, response.length, client));
         }
     }
 
-    private void connections() {
+    private void serveConnections() {
         while (!connections.isClosed()) {
             try {
                 Socket client = connections.accept();
@@ -146,20 +146,20 @@ final class DnsServer implements AutoCloseable {
 
     private void serve(Socket client) {
         try (client) {
-            client.setSoTimeout(PATIENCE);
+            client.setSoTimeout(TIMEOUT);
             DataInputStream in = new DataInputStream(client.getInputStream());
             DataOutputStream out = new DataOutputStream(client.getOutputStream());
             while (!connections.isClosed()) {
-                byte[] question = new byte[in.readUnsignedShort()];
-                in.readFully(question);
-                byte[] answer = answer(question, true);
-                if (answer == null) {
+                byte[] request = new byte[in.readUnsignedShort()];
+                in.readFully(request);
+                byte[] response = respond(request, true);
+                if (response == null) {
                     return;
                 }
-                byte[] framed = new byte[answer.length + 2];
-                framed[0] = (byte) (answer.length >> 8);
-                framed[1] = (byte) answer.length;
-                System.arraycopy(answer, 0, framed, 2, answer.length);
+                byte[] framed = new byte[response.length + 2];
+                framed[0] = (byte) (response.length >> 8);
+                framed[1] = (byte) response.length;
+                System.arraycopy(response, 0, framed, 2, response.length);
                 out.write(framed);
             }
         } catch (IOException e) {
@@ -173,14 +173,16 @@ final class DnsServer implements AutoCloseable {
      * Returns the response, or null if the bytes are not a query. An oversized UDP response is truncated, so that the
      * client retries over TCP.
      */
-    private byte @Nullable [] answer(byte[] question, boolean connected) {
+    private byte @Nullable [] respond(byte[] request, boolean overTcp) {
         try {
-            Message query = new Message(question);
+            Message query = new Message(request);
             OPTRecord options = query.getOPT();
-            int room = connected ? LARGEST : options == null ? SMALL : Math.max(SMALL, options.getPayloadSize());
+            int maxSize = overTcp
+                    ? MAX_MESSAGE_SIZE
+                    : options == null ? DEFAULT_UDP_SIZE : Math.max(DEFAULT_UDP_SIZE, options.getPayloadSize());
             return dnsQueryHandler
                     .to(query, isReady())
-                    .map(each -> each.toWire(room))
+                    .map(each -> each.toWire(maxSize))
                     .orElse(null);
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.DEBUG, "Received a malformed message", e);

@@ -25,7 +25,7 @@ public final class PodDns implements AutoCloseable {
             throws IOException {
         DnsServer server = DnsServer.open(
                 address, new DnsQueryHandler(new ClusterDnsZone(network), new UpstreamServers(upstream)));
-        server.answerWhen(() -> true);
+        server.setReadinessCheck(() -> true);
         return new PodDns(server);
     }
 

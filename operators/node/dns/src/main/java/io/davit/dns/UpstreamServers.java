@@ -18,12 +18,12 @@ record UpstreamServers(List<InetSocketAddress> servers) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** Returns the first usable response, or empty if no server gave one. */
-    Optional<Message> ask(Record question) {
+    Optional<Message> forward(Record request) {
         for (InetSocketAddress server : servers) {
             SimpleResolver resolver = new SimpleResolver(server);
             resolver.setTimeout(TIMEOUT);
             try {
-                Message response = resolver.send(Message.newQuery(question));
+                Message response = resolver.send(Message.newQuery(request));
                 if (response.getRcode() == Rcode.NOERROR || response.getRcode() == Rcode.NXDOMAIN) {
                     return Optional.of(response);
                 }

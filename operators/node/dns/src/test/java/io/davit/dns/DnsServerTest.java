@@ -38,7 +38,7 @@ class DnsServerTest {
                 .endMetadata()
                 .build());
         server = DnsServer.open(0, new DnsQueryHandler(new ClusterDnsZone(network)));
-        server.answerWhen(() -> true);
+        server.setReadinessCheck(() -> true);
     }
 
     @AfterEach
@@ -62,7 +62,7 @@ class DnsServerTest {
                 .build());
     }
 
-    private Message ask(String name, int type, boolean connected) throws IOException {
+    private Message query(String name, int type, boolean connected) throws IOException {
         SimpleResolver client = new SimpleResolver(server.address());
         client.setTimeout(Duration.ofSeconds(20));
         client.setTCP(connected);
@@ -70,28 +70,29 @@ class DnsServerTest {
     }
 
     @Test
-    void answersForTheClusterAndRefusesTheRest() throws IOException {
+    void resolvesClusterNamesAndRefusesOthers() throws IOException {
         service("web", "10.0.0.7");
 
-        assertThat(ask("web.shop.svc.cluster.local.", Type.A, false).getSection(Section.ANSWER))
+        assertThat(query("web.shop.svc.cluster.local.", Type.A, false).getSection(Section.ANSWER))
                 .extracting(Record::rdataToString)
                 .containsExactly("10.0.0.7");
-        assertThat(ask("_http._tcp.web.shop.svc.cluster.local.", Type.SRV, true).getSection(Section.ANSWER))
+        assertThat(query("_http._tcp.web.shop.svc.cluster.local.", Type.SRV, true)
+                        .getSection(Section.ANSWER))
                 .extracting(Record::rdataToString)
                 .containsExactly("0 100 80 web.shop.svc.cluster.local.");
-        Message none = ask("db.shop.svc.cluster.local.", Type.A, false);
+        Message none = query("db.shop.svc.cluster.local.", Type.A, false);
         assertThat(none.getRcode()).isEqualTo(Rcode.NXDOMAIN);
         assertThat(none.getSection(Section.AUTHORITY))
                 .singleElement()
                 .extracting(Record::getType)
                 .isEqualTo(Type.SOA);
-        assertThat(ask("web.shop.svc.cluster.local.", Type.AAAA, false).getRcode())
+        assertThat(query("web.shop.svc.cluster.local.", Type.AAAA, false).getRcode())
                 .isEqualTo(Rcode.NOERROR);
-        assertThat(ask("example.com.", Type.A, false).getRcode()).isEqualTo(Rcode.REFUSED);
+        assertThat(query("example.com.", Type.A, false).getRcode()).isEqualTo(Rcode.REFUSED);
     }
 
     @Test
-    void longAnswersComeOverTcp() throws IOException {
+    void longAnswersUseTcp() throws IOException {
         service("peers", "None");
         EndpointSliceBuilder slice = new EndpointSliceBuilder()
                 .withNewMetadata()
@@ -108,33 +109,34 @@ class DnsServerTest {
         }
         network.put(slice.build());
 
-        assertThat(ask("peers.shop.svc.cluster.local.", Type.A, false).getSection(Section.ANSWER))
+        assertThat(query("peers.shop.svc.cluster.local.", Type.A, false).getSection(Section.ANSWER))
                 .hasSize(200);
     }
 
     @Test
-    void clientsWaitUntilTheClusterIsKnown() throws IOException {
+    void clientsWaitUntilCachesSync() throws IOException {
         try (DnsServer early = DnsServer.open(0, new DnsQueryHandler(new ClusterDnsZone(network)))) {
             SimpleResolver client = new SimpleResolver(early.address());
-            Message answer = client.send(Message.newQuery(
+            Message response = client.send(Message.newQuery(
                     Record.newRecord(Name.fromString("web.shop.svc.cluster.local."), Type.A, DClass.IN)));
-            assertThat(answer.getRcode()).isEqualTo(Rcode.SERVFAIL);
+            assertThat(response.getRcode()).isEqualTo(Rcode.SERVFAIL);
         }
     }
 
     @Test
-    void goesOnAfterBytesThatAreNoQuestion() throws IOException {
+    void survivesMalformedQueries() throws IOException {
         service("web", "10.0.0.7");
         try (DatagramSocket client = new DatagramSocket()) {
             client.send(new DatagramPacket(new byte[] {1, 2, 3}, 3, server.address()));
             client.send(new DatagramPacket(new byte[0], 0, server.address()));
         }
 
-        assertThat(ask("web.shop.svc.cluster.local.", Type.A, false).getRcode()).isEqualTo(Rcode.NOERROR);
+        assertThat(query("web.shop.svc.cluster.local.", Type.A, false).getRcode())
+                .isEqualTo(Rcode.NOERROR);
     }
 
     @Test
-    void aPortIsTakenOnce() {
+    void rejectsAPortInUse() {
         assertThatThrownBy(() ->
                         DnsServer.open(server.address().getPort(), new DnsQueryHandler(new ClusterDnsZone(network))))
                 .isInstanceOf(BindException.class);

@@ -39,15 +39,15 @@ class PodDnsTest {
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (DatagramSocket upstream = new DatagramSocket(any);
                 PodDns dns = PodDns.open(any, network, List.of((InetSocketAddress) upstream.getLocalSocketAddress()))) {
-            Thread.ofVirtual().start(() -> answerAll(upstream));
+            Thread.ofVirtual().start(() -> respondToAll(upstream));
 
-            assertThat(ask(dns, "www.example.")).containsExactly("192.0.2.7");
-            assertThat(ask(dns, "db.shop.svc.cluster.local.")).containsExactly("db.example.", "192.0.2.7");
-            assertThat(ask(dns, "absent.shop.svc.cluster.local.")).isEmpty();
+            assertThat(query(dns, "www.example.")).containsExactly("192.0.2.7");
+            assertThat(query(dns, "db.shop.svc.cluster.local.")).containsExactly("db.example.", "192.0.2.7");
+            assertThat(query(dns, "absent.shop.svc.cluster.local.")).isEmpty();
         }
     }
 
-    private static List<String> ask(PodDns dns, String name) throws IOException {
+    private static List<String> query(PodDns dns, String name) throws IOException {
         Message query = Message.newQuery(Record.newRecord(Name.fromString(name), Type.A, DClass.IN));
         return new SimpleResolver(dns.address())
                 .send(query).getSection(Section.ANSWER).stream()
@@ -55,7 +55,7 @@ class PodDnsTest {
                         .toList();
     }
 
-    private static void answerAll(DatagramSocket socket) {
+    private static void respondToAll(DatagramSocket socket) {
         try {
             while (true) {
                 DatagramPacket packet = new DatagramPacket(new byte[512], 512);

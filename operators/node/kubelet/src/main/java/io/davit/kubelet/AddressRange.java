@@ -16,16 +16,17 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class AddressRange {
 
-    private static final int BLOCK = Simulation.ADDRESSES.network().number().intValue();
-    private static final int ALL = 1 << (Integer.SIZE - Simulation.ADDRESSES.length());
+    private static final int BASE_ADDRESS =
+            Simulation.ADDRESSES.network().number().intValue();
+    private static final int TOTAL_ADDRESSES = 1 << (Integer.SIZE - Simulation.ADDRESSES.length());
 
     /** Enough for the default limit of 110 pods per node. */
-    private static final int LEAST = 128;
+    private static final int MIN_SIZE = 128;
 
     /** The number of reserved addresses: the first, the last and the node's. */
-    private static final int OTHERS = 3;
+    private static final int RESERVED_ADDRESSES = 3;
 
-    static final int MOST = ALL / LEAST;
+    static final int MAX_RANGES = TOTAL_ADDRESSES / MIN_SIZE;
 
     private final int first;
     private final int size;
@@ -52,18 +53,18 @@ final class AddressRange {
         Map<String, String> byAddress = new ConcurrentHashMap<>();
         List<AddressRange> ranges = new ArrayList<>();
         int start = 0;
-        for (int room : pods) {
-            int size = LEAST;
-            while (size - OTHERS < room && size < ALL) {
+        for (int capacity : pods) {
+            int size = MIN_SIZE;
+            while (size - RESERVED_ADDRESSES < capacity && size < TOTAL_ADDRESSES) {
                 size *= 2;
             }
             start = (start + size - 1) / size * size;
-            if (start + size > ALL || size - OTHERS < room) {
+            if (start + size > TOTAL_ADDRESSES || size - RESERVED_ADDRESSES < capacity) {
                 throw new IllegalArgumentException(
                         "%,d addresses are not enough for all nodes and pods: reduce the number of nodes or their pod capacity"
-                                .formatted(ALL));
+                                .formatted(TOTAL_ADDRESSES));
             }
-            ranges.add(new AddressRange(BLOCK + start, size, byAddress));
+            ranges.add(new AddressRange(BASE_ADDRESS + start, size, byAddress));
             start += size;
         }
         return ranges;
@@ -81,12 +82,12 @@ final class AddressRange {
     /** Returns the pod's address, which is stable for its lifetime. */
     synchronized String of(String uid) {
         return byPod.computeIfAbsent(uid, any -> {
-            int usable = size - OTHERS;
+            int usable = size - RESERVED_ADDRESSES;
             for (int i = 0; i < usable; i++) {
-                int place = (next + i) % usable;
-                String address = text(first + 2 + place);
+                int offset = (next + i) % usable;
+                String address = text(first + 2 + offset);
                 if (byAddress.putIfAbsent(address, uid) == null) {
-                    next = place + 1;
+                    next = offset + 1;
                     return address;
                 }
             }
@@ -95,7 +96,7 @@ final class AddressRange {
     }
 
     /** Reserves an address that a pod already has. */
-    synchronized void keep(String uid, String address) {
+    synchronized void reserve(String uid, String address) {
         byPod.put(uid, address);
         byAddress.put(address, uid);
     }

@@ -1,6 +1,6 @@
 package io.davit.kubelet;
 
-import io.davit.kubelet.ContainerRuntime.Ended;
+import io.davit.kubelet.ContainerRuntime.Exited;
 import io.davit.kubelet.ContainerRuntime.Preparing;
 import io.davit.kubelet.ContainerRuntime.Running;
 import io.davit.kubelet.ContainerRuntime.StartFailed;
@@ -30,15 +30,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ContainerLifecycle {
 
-    private static final Duration SOON = Duration.ofMillis(500);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
-    private static final Duration HEALTHY = Duration.ofMinutes(10);
+    private static final Duration MIN_RETRY_DELAY = Duration.ofMillis(500);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
+    private static final Duration BACKOFF_RESET_AFTER = Duration.ofMinutes(10);
     private static final String PULL_FAILED = "ErrImagePull";
     private static final String BAD_NAME = "InvalidImageName";
     private static final String FAILED = "Failed";
     private static final String NEVER_PULL = "ErrImageNeverPull";
-    private static final int KILLED = 137;
+    private static final int SIGKILL_EXIT_CODE = 137;
 
     private final Pod pod;
     private final ContainerRuntime runtime;
@@ -60,7 +60,7 @@ final class ContainerLifecycle {
     }
 
     /** Returns the status of a container that has not started. */
-    static ContainerStatus waiting(Container container, String reason) {
+    static ContainerStatus waitingStatus(Container container, String reason) {
         return new ContainerStatusBuilder()
                 .withName(container.getName())
                 .withImage(container.getImage())
@@ -68,7 +68,7 @@ final class ContainerLifecycle {
                 .withReady(false)
                 .withStarted(false)
                 .withRestartCount(0)
-                .withState(waiting(reason, null))
+                .withState(waitingStatus(reason, null))
                 .build();
     }
 
@@ -77,57 +77,56 @@ final class ContainerLifecycle {
         ContainerStatus status = reported;
         boolean wasReady = Boolean.TRUE.equals(reported.getReady());
         while (true) {
-            Optional<ContainerStateTerminated> end = end(status);
+            Optional<ContainerStateTerminated> end = lastTermination(status);
             if (status.getState().getRunning() != null) {
                 switch (runtime.inspect(pod, container, status, now)) {
                     case Running running -> {
                         running.change().ifPresent(podSyncResult::requeueAt);
                         if (wasReady) { // or has just been started
-                            running.complaint()
-                                    .ifPresent(complaint ->
-                                            podSyncResult.addEvent(ProbeFailure.event("Readiness", complaint)));
+                            running.error()
+                                    .ifPresent(error -> podSyncResult.addEvent(ProbeFailure.event("Readiness", error)));
                         }
                         return new ContainerStatusBuilder(status)
                                 .withStarted(running.started())
                                 .withReady(running.ready())
                                 .build();
                     }
-                    case Ended ended -> status = ended(status, ended);
+                    case Exited exited -> status = terminatedStatus(status, exited);
                     case Unhealthy unhealthy -> {
                         ProbeFailure failure = new ProbeFailure(pod, container, unhealthy);
-                        Ended killed = failure.end(runtime);
+                        Exited killed = failure.stopContainer(runtime);
                         if (killed.at().isAfter(now)) {
                             podSyncResult.requeueAt(killed.at());
                             return status;
                         }
                         failure.recordEvents(podSyncResult, restarts);
-                        status = ended(status, killed);
+                        status = terminatedStatus(status, killed);
                     }
                 }
             } else if (end.isPresent() && !isRestarted(end.get(), restarts)) {
                 return status;
             } else if (end.isPresent()
-                    && !pause(status, end.get()).isZero()
+                    && !backoff(status, end.get()).isZero()
                     && now.isBefore(restart(status, end.get()))) {
-                return backingOff(container, status, end.get());
+                return backOffStatus(container, status, end.get());
             } else {
-                ContainerStatus begun = start(container, status, end);
-                if (begun.getState().getRunning() == null) {
-                    return begun;
+                ContainerStatus started = start(container, status, end);
+                if (started.getState().getRunning() == null) {
+                    return started;
                 }
-                status = begun;
+                status = started;
                 wasReady = true;
             }
         }
     }
 
     /** Stops a running container of a terminating pod. Its readiness is still reported, for connection draining. */
-    ContainerStatus stop(Container container, ContainerStatus status, Instant asked, Instant deadline) {
+    ContainerStatus stop(Container container, ContainerStatus status, Instant requestedAt, Instant deadline) {
         if (status.getState().getRunning() == null) {
             return status;
         }
-        tellForRuntime(PodEvent.normal("Killing", "Stopping container " + container.getName()));
-        Ended end = runtime.stop(pod, container, asked, deadline);
+        recordRuntimeEvent(PodEvent.normal("Killing", "Stopping container " + container.getName()));
+        Exited end = runtime.stop(pod, container, requestedAt, deadline);
         if (end.at().isAfter(now)) {
             podSyncResult.requeueAt(end.at());
             return runtime.inspect(pod, container, status, now) instanceof Running running
@@ -136,7 +135,7 @@ final class ContainerLifecycle {
                             .build()
                     : status;
         }
-        return ended(status, end);
+        return terminatedStatus(status, end);
     }
 
     /** Returns the final status of a container that was waiting when its pod terminated. */
@@ -144,9 +143,9 @@ final class ContainerLifecycle {
         if (status.getState().getWaiting() == null) {
             return status;
         }
-        ContainerStateTerminated last = end(status)
+        ContainerStateTerminated last = lastTermination(status)
                 .orElseGet(() -> new ContainerStateTerminatedBuilder()
-                        .withExitCode(KILLED)
+                        .withExitCode(SIGKILL_EXIT_CODE)
                         .withReason("ContainerStatusUnknown")
                         .withMessage("The container could not be located when the pod was terminated")
                         .build());
@@ -157,9 +156,9 @@ final class ContainerLifecycle {
 
     private ContainerStatus start(
             Container container, ContainerStatus status, Optional<ContainerStateTerminated> before) {
-        Optional<String> lack = references.variables(container);
-        if (lack.isPresent()) {
-            return refused(container, status, new StartFailed("CreateContainerConfigError", lack.get()));
+        Optional<String> missing = references.variables(container);
+        if (missing.isPresent()) {
+            return rejected(container, status, new StartFailed("CreateContainerConfigError", missing.get()));
         }
         int attempt = before.isPresent() ? status.getRestartCount() + 1 : status.getRestartCount();
         return switch (runtime.start(pod, container, attempt, now)) {
@@ -167,14 +166,14 @@ final class ContainerLifecycle {
                 podSyncResult.requeueAt(preparing.done());
                 yield status;
             }
-            case StartFailed startFailed -> refused(container, status, startFailed);
+            case StartFailed startFailed -> rejected(container, status, startFailed);
             case Started started -> {
-                tellForRuntime(PodEvent.normal(
+                recordRuntimeEvent(PodEvent.normal(
                         "Pulled",
                         "Container image \"%s\" already present on machine and can be accessed by the pod"
                                 .formatted(container.getImage())));
-                tellForRuntime(PodEvent.normal("Created", "Container created"));
-                tellForRuntime(PodEvent.normal("Started", "Container started"));
+                recordRuntimeEvent(PodEvent.normal("Created", "Container created"));
+                recordRuntimeEvent(PodEvent.normal("Started", "Container started"));
                 yield new ContainerStatusBuilder(status)
                         .withContainerID(started.id())
                         .withImage(container.getImage())
@@ -192,7 +191,7 @@ final class ContainerLifecycle {
         };
     }
 
-    private void tellForRuntime(PodEvent podEvent) {
+    private void recordRuntimeEvent(PodEvent podEvent) {
         if (!runtime.recordsEvents()) {
             podSyncResult.addEvent(podEvent);
         }
@@ -202,17 +201,17 @@ final class ContainerLifecycle {
      * Returns the next retry time. What the pod waits for may be created any moment, so the delay starts short and
      * doubles.
      */
-    static Instant nextTry(Pod pod, Instant now, Duration longest) {
+    static Instant nextAttempt(Pod pod, Instant now, Duration maxBackoff) {
         Instant start = pod.getStatus() == null || pod.getStatus().getStartTime() == null
                 ? now
                 : Instant.parse(pod.getStatus().getStartTime());
         long waited = Duration.between(start, now).toMillis();
-        return now.plusMillis(Math.clamp(waited, SOON.toMillis(), longest.toMillis()));
+        return now.plusMillis(Math.clamp(waited, MIN_RETRY_DELAY.toMillis(), maxBackoff.toMillis()));
     }
 
-    private ContainerStatus refused(Container container, ContainerStatus status, StartFailed startFailed) {
+    private ContainerStatus rejected(Container container, ContainerStatus status, StartFailed startFailed) {
         boolean pull = startFailed.reason().equals(PULL_FAILED);
-        podSyncResult.requeueAt(pull ? now.plus(FIRST_PAUSE) : nextTry(pod, now, FIRST_PAUSE));
+        podSyncResult.requeueAt(pull ? now.plus(INITIAL_BACKOFF) : nextAttempt(pod, now, INITIAL_BACKOFF));
         boolean again = pull
                 && status.getState().getWaiting() != null
                 && (PULL_FAILED.equals(status.getState().getWaiting().getReason())
@@ -223,12 +222,12 @@ final class ContainerLifecycle {
             podSyncResult.addEvent(PodEvent.normal("BackOff", backoff));
             podSyncResult.addEvent(PodEvent.warning(FAILED, "Error: ImagePullBackOff"));
             return new ContainerStatusBuilder(status)
-                    .withState(waiting("ImagePullBackOff", backoff + ": ErrImagePull: " + startFailed.message()))
+                    .withState(waitingStatus("ImagePullBackOff", backoff + ": ErrImagePull: " + startFailed.message()))
                     .build();
         }
         if (pull) {
-            tellForRuntime(PodEvent.normal("Pulling", "Pulling image \"%s\"".formatted(container.getImage())));
-            tellForRuntime(PodEvent.warning(
+            recordRuntimeEvent(PodEvent.normal("Pulling", "Pulling image \"%s\"".formatted(container.getImage())));
+            recordRuntimeEvent(PodEvent.warning(
                     FAILED, "Failed to pull image \"%s\": %s".formatted(container.getImage(), startFailed.message())));
         } else if (startFailed.reason().equals(BAD_NAME)) {
             podSyncResult.addEvent(PodEvent.warning("InspectFailed", startFailed.message()));
@@ -242,11 +241,11 @@ final class ContainerLifecycle {
                 PodEvent.warning(FAILED, "Error: " + (named ? startFailed.reason() : startFailed.message())));
         return new ContainerStatusBuilder(status)
                 .withLastState(status.getState().getTerminated() == null ? status.getLastState() : status.getState())
-                .withState(waiting(startFailed.reason(), startFailed.message()))
+                .withState(waitingStatus(startFailed.reason(), startFailed.message()))
                 .build();
     }
 
-    private static ContainerStatus ended(ContainerStatus status, Ended end) {
+    private static ContainerStatus terminatedStatus(ContainerStatus status, Exited end) {
         ContainerStateTerminated terminated = new ContainerStateTerminated();
         terminated.setContainerID(status.getContainerID());
         terminated.setExitCode(end.exitCode());
@@ -262,7 +261,7 @@ final class ContainerLifecycle {
                 .build();
     }
 
-    private ContainerStatus backingOff(Container container, ContainerStatus status, ContainerStateTerminated end) {
+    private ContainerStatus backOffStatus(Container container, ContainerStatus status, ContainerStateTerminated end) {
         Instant restart = restart(status, end);
         podSyncResult.requeueAt(restart);
         String name = container.getName();
@@ -275,17 +274,17 @@ final class ContainerLifecycle {
             podSyncResult.addEvent(PodEvent.warning(
                     "BackOff", "Back-off restarting failed container %s in pod %s".formatted(name, of)));
         }
-        String pause = shown(pause(status, end));
+        String backoff = format(backoff(status, end));
         return new ContainerStatusBuilder(status)
                 .withLastState(new ContainerStateBuilder().withTerminated(end).build())
-                .withState(waiting(
+                .withState(waitingStatus(
                         "CrashLoopBackOff",
-                        "back-off %s restarting failed container=%s pod=%s".formatted(pause, name, of)))
+                        "back-off %s restarting failed container=%s pod=%s".formatted(backoff, name, of)))
                 .build();
     }
 
     /** Returns the container's last termination, if it has run and is not running now. */
-    private static Optional<ContainerStateTerminated> end(ContainerStatus status) {
+    private static Optional<ContainerStateTerminated> lastTermination(ContainerStatus status) {
         ContainerState state = status.getState();
         if (state.getRunning() != null) {
             return Optional.empty();
@@ -300,25 +299,27 @@ final class ContainerLifecycle {
     }
 
     private static Instant restart(ContainerStatus status, ContainerStateTerminated end) {
-        return Instant.parse(end.getFinishedAt()).plus(pause(status, end));
+        return Instant.parse(end.getFinishedAt()).plus(backoff(status, end));
     }
 
     /** Returns the restart backoff, which is zero for the first restart and after a long run. */
-    static Duration pause(ContainerStatus status, ContainerStateTerminated end) {
+    static Duration backoff(ContainerStatus status, ContainerStateTerminated end) {
         Duration ran = Duration.between(Instant.parse(end.getStartedAt()), Instant.parse(end.getFinishedAt()));
         int restarts = status.getRestartCount();
-        if (restarts == 0 || ran.compareTo(HEALTHY) >= 0) {
+        if (restarts == 0 || ran.compareTo(BACKOFF_RESET_AFTER) >= 0) {
             return Duration.ZERO;
         }
-        Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(restarts - 1, 5));
-        return pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause;
+        Duration backoff = INITIAL_BACKOFF.multipliedBy(1L << Math.min(restarts - 1, 5));
+        return backoff.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : backoff;
     }
 
-    private static String shown(Duration pause) {
-        return pause.toMinutes() == 0 ? pause.toSeconds() + "s" : pause.toMinutes() + "m" + pause.toSecondsPart() + "s";
+    private static String format(Duration backoff) {
+        return backoff.toMinutes() == 0
+                ? backoff.toSeconds() + "s"
+                : backoff.toMinutes() + "m" + backoff.toSecondsPart() + "s";
     }
 
-    private static ContainerState waiting(String reason, @Nullable String message) {
+    private static ContainerState waitingStatus(String reason, @Nullable String message) {
         return new ContainerStateBuilder()
                 .withNewWaiting()
                 .withReason(reason)

@@ -13,7 +13,7 @@ import java.util.Optional;
 public interface ContainerRuntime {
 
     /** Returns access to the logs, exec and ports of the containers in one cluster. */
-    PodAccess access(ClusterView around);
+    PodAccess access(ClusterView cluster);
 
     /** Returns the name and version, such as {@code containerd://2.1.0}. */
     String version();
@@ -50,11 +50,11 @@ public interface ContainerRuntime {
     /**
      * Stops a container gracefully.
      *
-     * @param asked when the pod's deletion began
+     * @param requestedAt when the pod's deletion began
      * @param deadline when the container is killed
      * @return its termination, whose time may be in the future
      */
-    Ended stop(Pod pod, Container container, Instant asked, Instant deadline);
+    Exited stop(Pod pod, Container container, Instant requestedAt, Instant deadline);
 
     /** Starts the {@code preStop} hook of a sidecar that must wait for other containers before it is stopped. */
     default void preStop(Pod pod, Container container, Instant deadline) {}
@@ -86,30 +86,29 @@ public interface ContainerRuntime {
     /**
      * @param started whether its startup probe has passed
      * @param ready whether its readiness probe passes
-     * @param complaint the failure message of its readiness probe
+     * @param error the failure message of its readiness probe
      * @param change when the state may change next; empty if unknown
      */
-    record Running(boolean started, boolean ready, Optional<String> complaint, Optional<Instant> change)
-            implements State {}
+    record Running(boolean started, boolean ready, Optional<String> error, Optional<Instant> change) implements State {}
 
     /**
      * The container is running, but must be killed because a probe failed.
      *
      * @param name {@code Startup} or {@code Liveness}
      * @param failures the number of probe failures
-     * @param complaint the failure message
+     * @param error the failure message
      * @param at the time of the last failure
      */
-    record Unhealthy(String name, Probe probe, int failures, String complaint, Instant at) implements State {}
+    record Unhealthy(String name, Probe probe, int failures, String error, Instant at) implements State {}
 
     /** @param reason {@code Completed}, {@code Error} or {@code OOMKilled} */
-    record Ended(int exitCode, String reason, Instant at, Optional<String> message) implements State {
-        public Ended(int exitCode, String reason, Instant at) {
+    record Exited(int exitCode, String reason, Instant at, Optional<String> message) implements State {
+        public Exited(int exitCode, String reason, Instant at) {
             this(exitCode, reason, at, Optional.empty());
         }
 
-        public static Ended with(int exitCode, Instant at) {
-            return new Ended(exitCode, exitCode == 0 ? "Completed" : "Error", at);
+        public static Exited with(int exitCode, Instant at) {
+            return new Exited(exitCode, exitCode == 0 ? "Completed" : "Error", at);
         }
     }
 }

@@ -20,10 +20,10 @@ import java.util.function.Supplier;
 final class Evictions {
 
     /** The delay before each eviction. It gives the node time to reclaim resources. */
-    private static final Duration PAUSE = Duration.ofSeconds(10);
+    private static final Duration EVICTION_DELAY = Duration.ofSeconds(10);
 
     /** By node, when the pressure began or the last pod was evicted. */
-    private final Map<String, Instant> last = new ConcurrentHashMap<>();
+    private final Map<String, Instant> lastEvictions = new ConcurrentHashMap<>();
 
     private final Cache<Pod> pods;
     private final PodSynchronizer podSynchronizer;
@@ -43,13 +43,13 @@ final class Evictions {
         String name = node.getMetadata().getName();
         Optional<ResourcePressure> shortage = NodeFault.of(node).shortage(node);
         if (shortage.isEmpty()) {
-            last.remove(name);
-        } else if (!now.isBefore(last.computeIfAbsent(name, any -> now).plus(PAUSE))) {
-            last.put(name, now);
+            lastEvictions.remove(name);
+        } else if (!now.isBefore(lastEvictions.computeIfAbsent(name, any -> now).plus(EVICTION_DELAY))) {
+            lastEvictions.put(name, now);
             ResourceUsage used = usage.get();
             shortage.get()
                     .victim(running(name), used)
-                    .ifPresent(victim -> end(victim, shortage.get().end(victim, used)));
+                    .ifPresent(victim -> terminate(victim, shortage.get().terminationReason(victim, used)));
         }
     }
 
@@ -59,18 +59,18 @@ final class Evictions {
      * @param missing the shortfall by resource
      * @return whether enough resources will be freed
      */
-    boolean makeRoom(Pod refused, Map<String, Long> missing) {
-        if (!CriticalPods.is(refused) || missing.isEmpty()) {
+    boolean preemptFor(Pod rejected, Map<String, Long> missing) {
+        if (!CriticalPods.is(rejected) || missing.isEmpty()) {
             return false;
         }
         List<Pod> victims = CriticalPodPreemption.victims(
-                refused, missing, running(refused.getSpec().getNodeName()));
-        victims.forEach(victim -> end(victim, CriticalPodPreemption.end()));
+                rejected, missing, running(rejected.getSpec().getNodeName()));
+        victims.forEach(victim -> terminate(victim, CriticalPodPreemption.terminationReason()));
         return !victims.isEmpty();
     }
 
-    private void end(Pod pod, TerminationReason why) {
-        podSynchronizer.end(pod, addresses.of(pod), why);
+    private void terminate(Pod pod, TerminationReason reason) {
+        podSynchronizer.terminate(pod, addresses.of(pod), reason);
     }
 
     /** Returns the node's active pods that can be evicted. */

@@ -24,20 +24,20 @@ import java.util.stream.IntStream;
 public final class KubeletController implements Controller {
 
     /** The maximum number of nodes, limited by the address range. */
-    public static final int MOST = AddressRange.MOST;
+    public static final int MAX_NODES = AddressRange.MAX_RANGES;
 
     /** The maximum delay until a node notices that it should join or has recovered. */
-    private static final Duration JOINING = Duration.ofSeconds(5);
+    private static final Duration JOIN_POLL_INTERVAL = Duration.ofSeconds(5);
 
     /** The maximum delay until a node notices that preempted pods have terminated. */
-    private static final Duration MAKING_ROOM = Duration.ofMillis(500);
+    private static final Duration PREEMPTION_POLL_INTERVAL = Duration.ofMillis(500);
 
     private final List<NodeDefinition> all;
     private final ContainerRuntime runtime;
     private final NodeAccounts accounts;
 
     /** The nodes that have not joined. */
-    private final Set<String> waiting = ConcurrentHashMap.newKeySet();
+    private final Set<String> unjoined = ConcurrentHashMap.newKeySet();
 
     /** The nodes that were requested to join since their last heartbeat. */
     private final Set<String> joining = ConcurrentHashMap.newKeySet();
@@ -48,11 +48,11 @@ public final class KubeletController implements Controller {
         this.accounts = accounts;
         all.stream()
                 .filter(nodeDefinition -> NodePool.isSpare(nodeDefinition.manifest()))
-                .forEach(nodeDefinition -> waiting.add(nodeDefinition.name()));
+                .forEach(nodeDefinition -> unjoined.add(nodeDefinition.name()));
     }
 
     /** Returns default manifests for {@code node1}, {@code node2} and so on. */
-    public static List<Node> alike(int count) {
+    public static List<Node> defaultNodes(int count) {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(number -> new NodeBuilder()
                         .withNewMetadata()
@@ -102,16 +102,16 @@ public final class KubeletController implements Controller {
     /** Makes a pool's node join the cluster within seconds. */
     public void join(String node) {
         joining.add(node);
-        waiting.remove(node);
+        unjoined.remove(node);
     }
 
     /** Records that a pool's node has left, so that it can join again. */
     public void leave(String node) {
-        waiting.add(node);
+        unjoined.add(node);
     }
 
     boolean isWaiting(String node) {
-        return waiting.contains(node);
+        return unjoined.contains(node);
     }
 
     public NodeAccounts accounts() {
@@ -130,7 +130,7 @@ public final class KubeletController implements Controller {
      * Describes the nodes that have not yet registered with this process's kubelet endpoint. Only the leader registers
      * nodes, possibly from other manifests, so any node suffices on a standby.
      */
-    private Optional<String> unregistered(Cache<Node> nodes, KubeletEndpoint kubeletEndpoint, boolean leading) {
+    private Optional<String> describeUnregistered(Cache<Node> nodes, KubeletEndpoint kubeletEndpoint, boolean leading) {
         if (!leading && nodes.size() > 0) {
             return Optional.empty();
         }
@@ -139,7 +139,8 @@ public final class KubeletController implements Controller {
                 .filter(name -> !isWaiting(name))
                 .filter(name -> {
                     Optional<Node> node = nodes.get(new Key(null, name));
-                    return !isSilent(node) && node.filter(kubeletEndpoint::isIn).isEmpty();
+                    return !isUnresponsive(node)
+                            && node.filter(kubeletEndpoint::isAdvertisedBy).isEmpty();
                 })
                 .toList();
         return names.stream()
@@ -147,8 +148,8 @@ public final class KubeletController implements Controller {
                 .map(first -> "Node " + first + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : ""));
     }
 
-    private static boolean isSilent(Optional<Node> node) {
-        return node.filter(present -> NodeFault.of(present) == NodeFault.KUBELET)
+    private static boolean isUnresponsive(Optional<Node> node) {
+        return node.filter(existing -> NodeFault.of(existing) == NodeFault.KUBELET)
                 .isPresent();
     }
 
@@ -161,13 +162,13 @@ public final class KubeletController implements Controller {
     public Reconciler start(Cluster cluster) {
         Map<String, NodeDefinition> machines = new HashMap<>();
         all.forEach(nodeDefinition -> machines.put(nodeDefinition.name(), nodeDefinition));
-        Predicate<Pod> isHere = pod -> machines.containsKey(pod.getSpec().getNodeName());
-        Cache<Pod> pods = cluster.watch(Pod.class, pod -> isHere.test(pod) ? Key.of(pod) : null);
+        Predicate<Pod> isLocal = pod -> machines.containsKey(pod.getSpec().getNodeName());
+        Cache<Pod> pods = cluster.watch(Pod.class, pod -> isLocal.test(pod) ? Key.of(pod) : null);
         Cache<Node> nodes = cluster.watch(
                 Node.class,
                 node -> machines.containsKey(node.getMetadata().getName()) && isTroubled(node) ? Key.of(node) : null);
         NodeClients clients = new NodeClients(cluster, accounts);
-        KubeletEndpoint kubeletEndpoint = KubeletEndpoint.open(cluster, clients, runtime, pods, isHere);
+        KubeletEndpoint kubeletEndpoint = KubeletEndpoint.open(cluster, clients, runtime, pods, isLocal);
         NodeHeartbeats heartbeat =
                 new NodeHeartbeats(cluster, clients, nodes, runtime, kubeletEndpoint, machines.size());
         PodSynchronizer podSynchronizer = new PodSynchronizer(cluster, clients::of, runtime);
@@ -177,21 +178,21 @@ public final class KubeletController implements Controller {
                 pods, podSynchronizer, addresses, () -> kubeletEndpoint.access().usage());
         machines.keySet().forEach(name -> cluster.enqueue(new Key(null, name)));
         ControlPlaneCluster.of(cluster)
-                .addStartupCheck(() -> unregistered(nodes, kubeletEndpoint, cluster.isLeading()));
+                .addStartupCheck(() -> describeUnregistered(nodes, kubeletEndpoint, cluster.isLeading()));
         return key -> {
             NodeDefinition nodeDefinition = key.namespace() == null ? machines.get(key.name()) : null;
             if (nodeDefinition == null) {
                 return pods.get(key)
-                        .filter(isHere)
-                        .map(pod ->
-                                isSilent(nodes.get(new Key(null, pod.getSpec().getNodeName())))
-                                        ? Result.requeueAfter(JOINING)
-                                        : podAdmitter
-                                                .check(pod)
-                                                .map(rejection -> evictions.makeRoom(pod, podAdmitter.missing(pod))
-                                                        ? Result.requeueAfter(MAKING_ROOM)
-                                                        : podSynchronizer.reject(pod, rejection))
-                                                .orElseGet(() -> podSynchronizer.attend(pod, addresses.of(pod))))
+                        .filter(isLocal)
+                        .map(pod -> isUnresponsive(
+                                        nodes.get(new Key(null, pod.getSpec().getNodeName())))
+                                ? Result.requeueAfter(JOIN_POLL_INTERVAL)
+                                : podAdmitter
+                                        .check(pod)
+                                        .map(rejection -> evictions.preemptFor(pod, podAdmitter.missing(pod))
+                                                ? Result.requeueAfter(PREEMPTION_POLL_INTERVAL)
+                                                : podSynchronizer.reject(pod, rejection))
+                                        .orElseGet(() -> podSynchronizer.sync(pod, addresses.of(pod))))
                         .orElse(Result.done());
             }
             if (joining.remove(nodeDefinition.name())) {
@@ -199,7 +200,7 @@ public final class KubeletController implements Controller {
             }
             if (isWaiting(nodeDefinition.name()) && nodes.get(key).isEmpty()) {
                 heartbeat.forget(nodeDefinition);
-                return Result.requeueAfter(JOINING);
+                return Result.requeueAfter(JOIN_POLL_INTERVAL);
             }
             Result next = heartbeat.beat(nodeDefinition);
             nodes.get(key).ifPresent(node -> evictions.relieve(node, cluster.now()));

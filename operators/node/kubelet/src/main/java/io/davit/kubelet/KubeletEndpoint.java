@@ -38,24 +38,24 @@ import java.util.function.Predicate;
 record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
 
     private static final String CERTIFICATE = "davit.io/kubelet-certificate";
-    private static final String NAMED = "InternalDNS";
+    private static final String INTERNAL_DNS = "InternalDNS";
 
     /**
-     * @param isHere tests whether a pod is on a node of this process
+     * @param isLocal tests whether a pod is on a node of this process
      */
     static KubeletEndpoint open(
-            Cluster cluster, NodeClients clients, ContainerRuntime runtime, Cache<Pod> pods, Predicate<Pod> isHere) {
-        ClusterView around = new Around(cluster, clients, NetworkInformers.of(cluster), pods, isHere);
-        PodAccess access = runtime.access(around);
-        KubeletApi paths = new KubeletApi(around, access);
+            Cluster cluster, NodeClients clients, ContainerRuntime runtime, Cache<Pod> pods, Predicate<Pod> isLocal) {
+        ClusterView view = new NodeClusterView(cluster, clients, NetworkInformers.of(cluster), pods, isLocal);
+        PodAccess access = runtime.access(view);
+        KubeletApi paths = new KubeletApi(view, access);
         KubeletServer server =
-                KubeletServer.start(paths, authorities(cluster.client().getConfiguration()));
+                KubeletServer.start(paths, clientCas(cluster.client().getConfiguration()));
         cluster.onStop(server);
         return new KubeletEndpoint(server.port(), server.fingerprint(), access);
     }
 
-    private record Around(
-            Cluster cluster, NodeClients clients, NetworkInformers live, Cache<Pod> watched, Predicate<Pod> isHere)
+    private record NodeClusterView(
+            Cluster cluster, NodeClients clients, NetworkInformers live, Cache<Pod> watched, Predicate<Pod> isLocal)
             implements ClusterView {
 
         @Override
@@ -70,7 +70,7 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
 
         @Override
         public Optional<Pod> pod(String namespace, String name) {
-            return watched.get(new Key(namespace, name)).filter(isHere);
+            return watched.get(new Key(namespace, name)).filter(isLocal);
         }
 
         @Override
@@ -84,13 +84,13 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
         }
 
         @Override
-        public void changed(Pod pod) {
+        public void requeue(Pod pod) {
             cluster.enqueue(Key.of(pod));
         }
     }
 
     /** Returns the client CAs. As in other clusters, the API server's CA also signs its clients' certificates. */
-    private static List<X509Certificate> authorities(Config config) {
+    private static List<X509Certificate> clientCas(Config config) {
         try (InputStream in = CertUtils.getInputStreamFromDataOrFile(config.getCaCertData(), config.getCaCertFile())) {
             return in == null ? List.of() : Pem.certificates(in.readAllBytes());
         } catch (IOException | GeneralSecurityException e) {
@@ -102,7 +102,7 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
         return node.getMetadata().getName() + ".localhost";
     }
 
-    boolean isIn(Node node) {
+    boolean isAdvertisedBy(Node node) {
         Map<String, String> annotations = node.getMetadata().getAnnotations();
         NodeDaemonEndpoints endpoints = node.getStatus().getDaemonEndpoints();
         return annotations != null
@@ -115,7 +115,7 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
     /** Returns the Node with this endpoint advertised. */
     Node in(Node node) {
         List<NodeAddress> others = node.getStatus().getAddresses().stream()
-                .filter(address -> !address.getType().equals(NAMED))
+                .filter(address -> !address.getType().equals(INTERNAL_DNS))
                 .toList();
         return new NodeBuilder(node)
                 .editMetadata()
@@ -123,7 +123,7 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
                 .endMetadata()
                 .editStatus()
                 .withAddresses(others)
-                .addNewAddress(host(node), NAMED)
+                .addNewAddress(host(node), INTERNAL_DNS)
                 .withNewDaemonEndpoints()
                 .withNewKubeletEndpoint(port)
                 .endDaemonEndpoints()

@@ -23,7 +23,7 @@ record NodeDefinition(Node manifest, AddressRange addresses) {
     private static final String HOST_NAME = "kubernetes.io/hostname";
     private static final String SYSTEM = "kubernetes.io/os";
     private static final String ARCHITECTURE = "kubernetes.io/arch";
-    private static final Quantity ROOM = new Quantity("110");
+    private static final Quantity DEFAULT_MAX_PODS = new Quantity("110");
     private static final Map<String, Quantity> CAPACITY = Map.of(
             "cpu",
             new Quantity("32"),
@@ -32,19 +32,19 @@ record NodeDefinition(Node manifest, AddressRange addresses) {
             "ephemeral-storage",
             new Quantity("1Ti"),
             PODS,
-            ROOM);
+            DEFAULT_MAX_PODS);
 
     static List<NodeDefinition> of(List<Node> manifests) {
-        List<AddressRange> ranges =
-                AddressRange.of(manifests.stream().map(NodeDefinition::room).toList());
+        List<AddressRange> ranges = AddressRange.of(
+                manifests.stream().map(NodeDefinition::podCapacity).toList());
         return IntStream.range(0, ranges.size())
                 .mapToObj(i -> new NodeDefinition(manifests.get(i), ranges.get(i)))
                 .toList();
     }
 
     /** Returns the node's pod capacity. */
-    private static int room(Node manifest) {
-        Quantity pods = manifest.getStatus().getCapacity().getOrDefault(PODS, ROOM);
+    private static int podCapacity(Node manifest) {
+        Quantity pods = manifest.getStatus().getCapacity().getOrDefault(PODS, DEFAULT_MAX_PODS);
         return pods.getNumericalAmount()
                 .min(BigDecimal.valueOf(Integer.MAX_VALUE))
                 .intValue();
@@ -62,19 +62,19 @@ record NodeDefinition(Node manifest, AddressRange addresses) {
 
     /** Returns the labels to register with. The host name label is always the node's name. */
     Map<String, String> labels() {
-        Map<String, String> wanted = manifest.getMetadata().getLabels();
-        String system = wanted.getOrDefault(SYSTEM, "linux");
-        String architecture = wanted.getOrDefault(ARCHITECTURE, "amd64");
+        Map<String, String> desired = manifest.getMetadata().getLabels();
+        String system = desired.getOrDefault(SYSTEM, "linux");
+        String architecture = desired.getOrDefault(ARCHITECTURE, "amd64");
         Map<String, String> labels = new TreeMap<>(Map.of(SYSTEM, system, ARCHITECTURE, architecture));
         labels.put("beta." + SYSTEM, system);
         labels.put("beta." + ARCHITECTURE, architecture);
-        labels.putAll(wanted);
+        labels.putAll(desired);
         labels.put(HOST_NAME, name());
         return labels;
     }
 
     /** Returns the node with the capacity and features of its manifest. */
-    Node sized(Node node) {
+    Node withCapacity(Node node) {
         Map<String, Quantity> sizes = manifest.getStatus().getCapacity();
         return new NodeBuilder(node)
                 .editStatus()
@@ -93,7 +93,7 @@ record NodeDefinition(Node manifest, AddressRange addresses) {
      */
     Node register(String version, ContainerRuntime runtime, Instant now) {
         Map<String, String> labels = labels();
-        return sized(new NodeBuilder(manifest)
+        return withCapacity(new NodeBuilder(manifest)
                 .editMetadata()
                 .withLabels(labels)
                 .endMetadata()

@@ -52,18 +52,18 @@ enum NodeFault {
 
     /** Returns the node's fault. An unknown annotation value means no fault. */
     static NodeFault of(Node node) {
-        String said = Objects.requireNonNullElse(node.getMetadata().getAnnotations(), Map.<String, String>of())
+        String annotation = Objects.requireNonNullElse(node.getMetadata().getAnnotations(), Map.<String, String>of())
                 .getOrDefault(ANNOTATION, "")
                 .toUpperCase(Locale.ROOT);
         return List.of(values()).stream()
-                .filter(each -> each.name().equals(said))
+                .filter(each -> each.name().equals(annotation))
                 .findFirst()
                 .orElse(NONE);
     }
 
     /** Applies the fault to the conditions of a healthy node. */
-    List<NodeCondition> in(List<NodeCondition> well) {
-        return well.stream()
+    List<NodeCondition> in(List<NodeCondition> healthy) {
+        return healthy.stream()
                 .map(each -> each.getType().equals(condition)
                         ? new NodeConditionBuilder(each)
                                 .withStatus(status)

@@ -124,17 +124,17 @@ final class NodeFile {
                 .endStatus()
                 .build();
         String name = metadata.requiredText("name");
-        if (count.most() == 0) {
+        if (count.max() == 0) {
             add(node, name, metadata);
         }
-        for (int i = 1; i <= count.most(); i++) {
-            add(count.isPool() ? NodePool.member(node, name, i > count.least()) : node, name + i, metadata);
+        for (int i = 1; i <= count.max(); i++) {
+            add(count.isPool() ? NodePool.member(node, name, i > count.min()) : node, name + i, metadata);
         }
-        endWithoutNews(metadata, spec, status);
+        ignorePopulatedFields(metadata, spec, status);
     }
 
     private void add(Node node, String name, Section metadata) {
-        Names.dns1123Subdomain(name).forEach(wrong -> errors.invalid(metadata.at("name"), name, wrong));
+        Names.dns1123Subdomain(name).forEach(problem -> errors.invalid(metadata.at("name"), name, problem));
         if (!names.add(name)) {
             errors.duplicate(metadata.at("name"), name);
         }
@@ -145,39 +145,39 @@ final class NodeFile {
                 .build());
     }
 
-    private record Count(int least, int most) {
+    private record Count(int min, int max) {
 
         /** The count of a single, unnumbered node. */
-        static final Count ALONE = new Count(0, 0);
+        static final Count SINGLE = new Count(0, 0);
 
         boolean isPool() {
-            return least < most;
+            return min < max;
         }
     }
 
     private Count count(Section metadata, @Nullable String text) {
         if (text == null) {
-            return Count.ALONE;
+            return Count.SINGLE;
         }
         Matcher numbers = NUMBERS.matcher(text);
         if (numbers.matches()) {
-            int least = Integer.parseInt(numbers.group(1));
-            int most = numbers.group(2) == null ? least : Integer.parseInt(numbers.group(2));
-            if (most > 0 && least <= most) {
-                return new Count(least, most);
+            int min = Integer.parseInt(numbers.group(1));
+            int max = numbers.group(2) == null ? min : Integer.parseInt(numbers.group(2));
+            if (max > 0 && min <= max) {
+                return new Count(min, max);
             }
         }
         errors.invalid(
                 metadata.at("annotations").key(COUNT), text, "must be a positive integer or a range such as 1-5");
-        return Count.ALONE;
+        return Count.SINGLE;
     }
 
     private Map<String, String> labels(Section metadata) {
         Map<String, String> labels = metadata.textsByName("labels");
         labels.forEach((key, value) -> {
-            Labels.key(key).forEach(wrong -> errors.invalid(metadata.at("labels"), key, wrong));
+            Labels.key(key).forEach(problem -> errors.invalid(metadata.at("labels"), key, problem));
             Labels.value(value)
-                    .forEach(wrong -> errors.invalid(metadata.at("labels").key(key), value, wrong));
+                    .forEach(problem -> errors.invalid(metadata.at("labels").key(key), value, problem));
         });
         return labels;
     }
@@ -212,7 +212,7 @@ final class NodeFile {
     }
 
     /** Ignores the fields that a cluster populates and a simulated node reports itself, then rejects unknown fields. */
-    private static void endWithoutNews(Section metadata, Section spec, Section status) {
+    private static void ignorePopulatedFields(Section metadata, Section spec, Section status) {
         ignore(metadata, "creationTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid");
         ignore(metadata, "finalizers", "ownerReferences");
         ignore(spec, "configSource", "externalID", "podCIDR", "podCIDRs", "providerID");

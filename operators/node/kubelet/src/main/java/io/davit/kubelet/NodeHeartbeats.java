@@ -30,7 +30,7 @@ final class NodeHeartbeats {
 
     private static final String JSON = "application/json";
     private static final String MANAGER = "?fieldManager=kubelet";
-    private static final Duration USUAL = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
 
     /** Scales the interval with the number of nodes; a thousand would otherwise occupy a CPU core. */
     private static final Duration PER_NODE = Duration.ofMillis(100);
@@ -59,20 +59,20 @@ final class NodeHeartbeats {
         this.runtime = runtime;
         this.kubeletEndpoint = kubeletEndpoint;
         Duration slow = PER_NODE.multipliedBy(count);
-        this.interval = slow.compareTo(USUAL) > 0 ? slow : USUAL;
+        this.interval = slow.compareTo(DEFAULT_INTERVAL) > 0 ? slow : DEFAULT_INTERVAL;
     }
 
     /** Sends a heartbeat. A deleted Node is not registered again until the process restarts. */
     Result beat(NodeDefinition nodeDefinition) {
-        Node present = nodes.get(new Key(null, nodeDefinition.name())).orElse(null);
-        if (present != null && NodeFault.of(present) == NodeFault.KUBELET) {
+        Node existing = nodes.get(new Key(null, nodeDefinition.name())).orElse(null);
+        if (existing != null && NodeFault.of(existing) == NodeFault.KUBELET) {
             return Result.requeueAfter(interval);
         }
         if (registered.add(nodeDefinition.name())) {
-            begin(nodeDefinition, present);
-        } else if (present != null && !isRight(present)) {
-            report(nodeDefinition, present);
-        } else if (present == null) {
+            initializeNode(nodeDefinition, existing);
+        } else if (existing != null && !isRight(existing)) {
+            report(nodeDefinition, existing);
+        } else if (existing == null) {
             return Result.requeueAfter(interval);
         }
         NodeLease.renew(api(nodeDefinition), nodeDefinition.name(), interval, cluster.now());
@@ -84,15 +84,15 @@ final class NodeHeartbeats {
         registered.remove(nodeDefinition.name());
     }
 
-    private void begin(NodeDefinition nodeDefinition, @Nullable Node present) {
+    private void initializeNode(NodeDefinition nodeDefinition, @Nullable Node existing) {
         try {
-            if (present == null) {
+            if (existing == null) {
                 String version = cluster.client().getKubernetesVersion().getGitVersion();
                 Node node = kubeletEndpoint.in(nodeDefinition.register(version, runtime, cluster.now()));
                 ClusterClient api = nodeDefinition.isDescribed() ? cluster.api() : api(nodeDefinition);
                 api.send("POST", "/api/v1/nodes" + MANAGER, JSON, node);
             } else {
-                report(nodeDefinition, nodeDefinition.sized(describe(nodeDefinition, present)));
+                report(nodeDefinition, nodeDefinition.withCapacity(describe(nodeDefinition, existing)));
             }
         } catch (RuntimeException e) {
             registered.remove(nodeDefinition.name());
@@ -103,32 +103,32 @@ final class NodeHeartbeats {
     /**
      * Applies the node's manifest, which may have changed since the last start. Additions by other clients are kept.
      */
-    private Node describe(NodeDefinition nodeDefinition, Node present) {
+    private Node describe(NodeDefinition nodeDefinition, Node existing) {
         if (!nodeDefinition.isDescribed()) {
-            return present;
+            return existing;
         }
         List<Taint> taints = new ArrayList<>(nodeDefinition.manifest().getSpec().getTaints());
-        present.getSpec().getTaints().stream()
-                .filter(taint -> taints.stream().noneMatch(wanted -> isSame(wanted, taint)))
+        existing.getSpec().getTaints().stream()
+                .filter(taint -> taints.stream().noneMatch(desired -> isSame(desired, taint)))
                 .forEach(taints::add);
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").set("labels", cluster.api().toTree(nodeDefinition.labels()));
         patch.putObject("spec").set("taints", cluster.api().toTree(taints));
-        return cluster.api().merge(Node.class, present.getMetadata(), patch, "kubelet");
+        return cluster.api().merge(Node.class, existing.getMetadata(), patch, "kubelet");
     }
 
     private static boolean isSame(Taint one, Taint other) {
         return one.getKey().equals(other.getKey()) && one.getEffect().equals(other.getEffect());
     }
 
-    private void report(NodeDefinition nodeDefinition, Node present) {
-        Node well = kubeletEndpoint.in(new NodeBuilder(present)
+    private void report(NodeDefinition nodeDefinition, Node existing) {
+        Node healthy = kubeletEndpoint.in(new NodeBuilder(existing)
                 .editOrNewStatus()
-                .withConditions(wellAgain(present))
+                .withConditions(healthyConditions(existing))
                 .endStatus()
                 .build());
         String path = Kind.of(Node.class).path(null, nodeDefinition.name()) + "/status" + MANAGER;
-        api(nodeDefinition).send("PUT", path, JSON, well);
+        api(nodeDefinition).send("PUT", path, JSON, healthy);
     }
 
     private ClusterClient api(NodeDefinition nodeDefinition) {
@@ -136,11 +136,11 @@ final class NodeHeartbeats {
     }
 
     private boolean isRight(Node node) {
-        return isWell(node) && kubeletEndpoint.isIn(node);
+        return isUpToDate(node) && kubeletEndpoint.isAdvertisedBy(node);
     }
 
     /** Returns whether the node's own conditions are up to date, ignoring those that other clients added. */
-    private boolean isWell(Node node) {
+    private boolean isUpToDate(Node node) {
         return statuses(node.getStatus().getConditions()).containsAll(statuses(conditions(node)));
     }
 
@@ -154,16 +154,16 @@ final class NodeHeartbeats {
         return NodeFault.of(node).in(NodeDefinition.conditions(cluster.now()));
     }
 
-    private List<NodeCondition> wellAgain(Node node) {
+    private List<NodeCondition> healthyConditions(Node node) {
         return conditions(node).stream()
-                .map(wanted -> node.getStatus().getConditions().stream()
-                        .filter(each -> each.getType().equals(wanted.getType())
-                                && Objects.equals(each.getStatus(), wanted.getStatus()))
+                .map(desired -> node.getStatus().getConditions().stream()
+                        .filter(each -> each.getType().equals(desired.getType())
+                                && Objects.equals(each.getStatus(), desired.getStatus()))
                         .findFirst()
-                        .map(same -> new NodeConditionBuilder(wanted)
+                        .map(same -> new NodeConditionBuilder(desired)
                                 .withLastTransitionTime(same.getLastTransitionTime())
                                 .build())
-                        .orElse(wanted))
+                        .orElse(desired))
                 .toList();
     }
 }

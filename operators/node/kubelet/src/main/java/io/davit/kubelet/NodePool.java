@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
  * A pool of nodes that differ only in name. A minimum number always exist; the others {@linkplain KubeletController#join join} on
  * demand.
  *
- * @param least the minimum size
+ * @param min the minimum size
  * @param nodes every node that the pool can have, as it registers
  */
-public record NodePool(String name, int least, List<Node> nodes) {
+public record NodePool(String name, int min, List<Node> nodes) {
 
     /** Manifest annotations: the node's pool, and whether it joins only on demand. */
     private static final String POOL = "simulated.davit.io/pool";

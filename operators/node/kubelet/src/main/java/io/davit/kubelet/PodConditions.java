@@ -27,7 +27,8 @@ final class PodConditions {
     private static final String SANDBOX = "PodReadyToStartContainers";
     private static final String SCHEDULED = "PodScheduled";
     private static final String DISRUPTED = "DisruptionTarget";
-    private static final Set<String> OWN = Set.of(SANDBOX, INITIALIZED, READY, CONTAINERS_READY, SCHEDULED);
+    private static final Set<String> KUBELET_CONDITIONS =
+            Set.of(SANDBOX, INITIALIZED, READY, CONTAINERS_READY, SCHEDULED);
 
     private final Pod pod;
     private final List<PodCondition> before;
@@ -40,7 +41,7 @@ final class PodConditions {
     }
 
     /** The reason why a condition is false. */
-    private record Lack(String reason, @Nullable String message) {}
+    private record FalseReason(String reason, @Nullable String message) {}
 
     /**
      * Returns the pod's conditions.
@@ -51,16 +52,16 @@ final class PodConditions {
         PodConditions conditions = new PodConditions(pod, status.getConditions(), now);
         List<PodCondition> all = new ArrayList<>();
         status.getConditions().stream()
-                .filter(each -> !OWN.contains(each.getType()))
+                .filter(each -> !KUBELET_CONDITIONS.contains(each.getType()))
                 .forEach(all::add);
-        Optional<Lack> containers = containersLack(pod, status);
+        Optional<FalseReason> containers = containersNotReady(pod, status);
         boolean hasSandbox = !PodLifecycle.isFinal(status.getPhase()) && status.getPodIP() != null;
-        all.add(conditions.of(SANDBOX, hasSandbox ? Optional.empty() : Optional.of(new Lack("", null))));
+        all.add(conditions.of(SANDBOX, hasSandbox ? Optional.empty() : Optional.of(new FalseReason("", null))));
         all.add(conditions.of(INITIALIZED, initialized ? Optional.empty() : Optional.of(uninitialized(pod, status))));
         if (status.getPhase().equals("Succeeded")) {
             all.getLast().setReason("PodCompleted");
         }
-        all.add(conditions.of(READY, containers.or(() -> gatesLack(pod, status))));
+        all.add(conditions.of(READY, containers.or(() -> gatesNotReady(pod, status))));
         all.add(conditions.of(CONTAINERS_READY, containers));
         all.add(conditions.of(SCHEDULED, Optional.empty()));
         return all;
@@ -81,8 +82,8 @@ final class PodConditions {
         return all;
     }
 
-    private PodCondition of(String type, Optional<Lack> lack) {
-        String status = lack.isEmpty() ? "True" : "False";
+    private PodCondition of(String type, Optional<FalseReason> falseReason) {
+        String status = falseReason.isEmpty() ? "True" : "False";
         String since = before.stream()
                 .filter(each -> each.getType().equals(type) && status.equals(each.getStatus()))
                 .map(PodCondition::getLastTransitionTime)
@@ -92,21 +93,22 @@ final class PodConditions {
         return new PodConditionBuilder()
                 .withType(type)
                 .withStatus(status)
-                .withReason(lack.map(Lack::reason)
+                .withReason(falseReason
+                        .map(FalseReason::reason)
                         .filter(reason -> !reason.isEmpty())
                         .orElse(null))
-                .withMessage(lack.map(Lack::message).orElse(null))
+                .withMessage(falseReason.map(FalseReason::message).orElse(null))
                 .withLastTransitionTime(since)
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .build();
     }
 
-    private static Optional<Lack> containersLack(Pod pod, PodStatus status) {
+    private static Optional<FalseReason> containersNotReady(Pod pod, PodStatus status) {
         if (status.getPhase().equals("Succeeded")) {
-            return Optional.of(new Lack("PodCompleted", null));
+            return Optional.of(new FalseReason("PodCompleted", null));
         }
         if (status.getPhase().equals("Failed")) {
-            return Optional.of(new Lack("PodFailed", null));
+            return Optional.of(new FalseReason("PodFailed", null));
         }
         Set<String> ready = Stream.concat(
                         status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
@@ -119,30 +121,30 @@ final class PodConditions {
                 .toList();
         return unready.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Lack(
+                : Optional.of(new FalseReason(
                         "ContainersNotReady", "containers with unready status: [" + String.join(" ", unready) + "]"));
     }
 
-    private static Optional<Lack> gatesLack(Pod pod, PodStatus status) {
-        List<String> wrong = new ArrayList<>();
+    private static Optional<FalseReason> gatesNotReady(Pod pod, PodStatus status) {
+        List<String> problems = new ArrayList<>();
         for (PodReadinessGate gate : pod.getSpec().getReadinessGates()) {
             String type = gate.getConditionType();
             Optional<PodCondition> condition = status.getConditions().stream()
                     .filter(each -> each.getType().equals(type))
                     .findFirst();
             if (condition.isEmpty()) {
-                wrong.add("corresponding condition of pod readiness gate \"%s\" does not exist.".formatted(type));
+                problems.add("corresponding condition of pod readiness gate \"%s\" does not exist.".formatted(type));
             } else if (!condition.get().getStatus().equals("True")) {
-                wrong.add("the status of pod readiness gate \"%s\" is not \"True\", but %s"
+                problems.add("the status of pod readiness gate \"%s\" is not \"True\", but %s"
                         .formatted(type, condition.get().getStatus()));
             }
         }
-        return wrong.isEmpty()
+        return problems.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Lack("ReadinessGatesNotReady", String.join(", ", wrong)));
+                : Optional.of(new FalseReason("ReadinessGatesNotReady", String.join(", ", problems)));
     }
 
-    private static Lack uninitialized(Pod pod, PodStatus status) {
+    private static FalseReason uninitialized(Pod pod, PodStatus status) {
         List<String> incomplete = new ArrayList<>();
         List<Container> containers = pod.getSpec().getInitContainers();
         for (int i = 0; i < containers.size(); i++) {
@@ -151,7 +153,7 @@ final class PodConditions {
                 incomplete.add(containers.get(i).getName());
             }
         }
-        return new Lack(
+        return new FalseReason(
                 "ContainersNotInitialized",
                 "containers with incomplete status: [" + String.join(" ", incomplete) + "]");
     }

@@ -17,12 +17,12 @@ final class PodIpAllocator {
     PodIpAllocator(Map<String, NodeDefinition> machines, Cache<Pod> pods) {
         this.machines = machines;
         this.pods = pods;
-        pods.onChange(this::changed);
+        pods.onChange(this::onChange);
     }
 
     synchronized PodLifecycle.Addresses of(Pod pod) {
         if (!complete) {
-            pods.all().forEach(this::keep);
+            pods.all().forEach(this::reserve);
             complete = true;
         }
         AddressRange range = range(pod);
@@ -36,17 +36,17 @@ final class PodIpAllocator {
                         : range.of(pod.getMetadata().getUid()));
     }
 
-    private void keep(Pod pod) {
+    private void reserve(Pod pod) {
         AddressRange range = range(pod);
         if (range != null
                 && !IpAddresses.sharesNodesNetwork(pod)
                 && pod.getStatus() != null
                 && pod.getStatus().getPodIP() != null) {
-            range.keep(pod.getMetadata().getUid(), pod.getStatus().getPodIP());
+            range.reserve(pod.getMetadata().getUid(), pod.getStatus().getPodIP());
         }
     }
 
-    private synchronized void changed(ObjectChange<Pod> change) {
+    private synchronized void onChange(ObjectChange<Pod> change) {
         AddressRange range = range(change.object());
         if (change.after() == null && range != null) {
             range.free(change.object().getMetadata().getUid());

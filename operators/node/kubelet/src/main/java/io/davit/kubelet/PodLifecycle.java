@@ -34,7 +34,7 @@ final class PodLifecycle {
     private static final String NEVER = "Never";
     private static final String CREATING = "ContainerCreating";
     private static final String INITIALIZING = "PodInitializing";
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(122);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(122);
 
     private final Pod pod;
     private final PodSpec spec;
@@ -50,11 +50,11 @@ final class PodLifecycle {
         this.spec = pod.getSpec();
         this.now = now;
         this.runtime = runtime;
-        this.containers = new ContainerLifecycle(addressed(pod, addresses), runtime, references, now, podSyncResult);
+        this.containers = new ContainerLifecycle(withAddress(pod, addresses), runtime, references, now, podSyncResult);
     }
 
     /** Returns the pod with the address that it is about to get. */
-    private static Pod addressed(Pod pod, Addresses addresses) {
+    private static Pod withAddress(Pod pod, Addresses addresses) {
         if (pod.getStatus() != null && addresses.pod().equals(pod.getStatus().getPodIP())) {
             return pod;
         }
@@ -70,9 +70,9 @@ final class PodLifecycle {
      * The result of a pod sync.
      *
      * @param next when to sync again even if nothing changes
-     * @param over whether the pod is deleted and all its containers have stopped
+     * @param finished whether the pod is deleted and all its containers have stopped
      */
-    record Outcome(PodStatus status, List<PodEvent> news, Optional<Instant> next, boolean over) {}
+    record Outcome(PodStatus status, List<PodEvent> events, Optional<Instant> next, boolean finished) {}
 
     /** The addresses of the node and of the pod. */
     record Addresses(String node, String pod) {}
@@ -85,71 +85,71 @@ final class PodLifecycle {
             return new Outcome(reported, List.of(), Optional.empty(), deleted);
         }
         if (deleted) {
-            PodLifecycle life = new PodLifecycle(pod, addresses, runtime, references, now);
+            PodLifecycle lifecycle = new PodLifecycle(pod, addresses, runtime, references, now);
             Instant deadline = Instant.parse(pod.getMetadata().getDeletionTimestamp());
             long grace = Objects.requireNonNullElse(pod.getMetadata().getDeletionGracePeriodSeconds(), 0L);
             PodStatus status = reported.getContainerStatuses().isEmpty()
                     ? reported
-                    : life.terminate(reported, deadline.minusSeconds(grace), deadline);
-            return life.outcome(status, statuses(status).noneMatch(PodLifecycle::isRunning));
+                    : lifecycle.terminate(reported, deadline.minusSeconds(grace), deadline);
+            return lifecycle.outcome(status, statuses(status).noneMatch(PodLifecycle::isRunning));
         }
-        List<PodEvent> lacks = new ArrayList<>();
+        List<PodEvent> missingEvents = new ArrayList<>();
         if (reported.getPodIP() == null) {
-            references.volumes(pod).forEach(lack -> lacks.add(PodEvent.warning("FailedMount", lack)));
+            references.volumes(pod).forEach(missing -> missingEvents.add(PodEvent.warning("FailedMount", missing)));
         }
-        if (lacks.isEmpty()) {
+        if (missingEvents.isEmpty()) {
             switch (runtime.sandbox(pod, addresses.pod())) {
                 case ContainerRuntime.Prepared(String address) -> {
-                    Addresses given = new Addresses(addresses.node(), address);
-                    PodLifecycle life = new PodLifecycle(pod, given, runtime, references, now);
-                    return life.outcome(life.runContainers(reported, given), false);
+                    Addresses assigned = new Addresses(addresses.node(), address);
+                    PodLifecycle lifecycle = new PodLifecycle(pod, assigned, runtime, references, now);
+                    return lifecycle.outcome(lifecycle.runContainers(reported, assigned), false);
                 }
                 case ContainerRuntime.Unprepared(String reason, String message) ->
-                    lacks.add(PodEvent.warning(reason, message));
+                    missingEvents.add(PodEvent.warning(reason, message));
             }
         }
-        PodLifecycle life = new PodLifecycle(pod, addresses, runtime, references, now);
-        return life.outcome(life.waitForSandbox(reported, addresses, lacks), false);
+        PodLifecycle lifecycle = new PodLifecycle(pod, addresses, runtime, references, now);
+        return lifecycle.outcome(lifecycle.waitForSandbox(reported, addresses, missingEvents), false);
     }
 
-    private Outcome outcome(PodStatus status, boolean over) {
-        return new Outcome(status, podSyncResult.news(), podSyncResult.next(), over);
+    private Outcome outcome(PodStatus status, boolean finished) {
+        return new Outcome(status, podSyncResult.events(), podSyncResult.next(), finished);
     }
 
     /**
      * Terminates a pod on the node's initiative. It fails once its containers have exited, or were killed at the
      * deadline.
      */
-    static Outcome end(
+    static Outcome terminatePod(
             Pod pod,
             Addresses addresses,
             ContainerRuntime runtime,
             RequiredReferences references,
             Instant now,
-            TerminationReason why,
+            TerminationReason reason,
             Instant deadline) {
-        PodLifecycle life = new PodLifecycle(pod, addresses, runtime, references, now);
+        PodLifecycle lifecycle = new PodLifecycle(pod, addresses, runtime, references, now);
         PodStatus reported = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
-        PodStatus status = life.terminate(reported, now, deadline);
+        PodStatus status = lifecycle.terminate(reported, now, deadline);
         if (isFinal(status.getPhase())) {
             status.setPhase("Failed");
-            status.setReason(why.reason());
-            status.setMessage(why.message());
+            status.setReason(reason.reason());
+            status.setMessage(reason.message());
             status.setConditions(
-                    why.disruption().isEmpty()
+                    reason.disruption().isEmpty()
                             ? PodConditions.of(pod, status, wasInitialized(reported), now)
-                            : PodConditions.disrupted(pod, status, why.disruption(), now));
+                            : PodConditions.disrupted(pod, status, reason.disruption(), now));
         }
-        return life.outcome(status, false);
+        return lifecycle.outcome(status, false);
     }
 
     /**
      * Returns the status of a pod without a sandbox: it has no address yet, or has lost its containers with the
      * sandbox.
      */
-    private PodStatus waitForSandbox(PodStatus reported, Addresses addresses, List<PodEvent> lacks) {
-        lacks.forEach(podSyncResult::addEvent);
-        podSyncResult.requeueAt(ContainerLifecycle.nextTry(pod, now, LONGEST_PAUSE));
+    private PodStatus waitForSandbox(PodStatus reported, Addresses addresses, List<PodEvent> missingEvents) {
+        missingEvents.forEach(podSyncResult::addEvent);
+        podSyncResult.requeueAt(ContainerLifecycle.nextAttempt(pod, now, MAX_BACKOFF));
         if (reported.getPodIP() != null) {
             PodStatus status = new PodStatusBuilder(reported)
                     .withInitContainerStatuses(observe(spec.getInitContainers(), reported.getInitContainerStatuses()))
@@ -159,7 +159,7 @@ final class PodLifecycle {
             return status;
         }
         List<ContainerStatus> first = spec.getInitContainers().stream()
-                .map(container -> ContainerLifecycle.waiting(container, INITIALIZING))
+                .map(container -> ContainerLifecycle.waitingStatus(container, INITIALIZING))
                 .toList();
         PodStatus status = new PodStatusBuilder(reported)
                 .withPhase("Pending")
@@ -170,7 +170,7 @@ final class PodLifecycle {
                 .withInitContainerStatuses(first)
                 .withContainerStatuses(byName(spec.getContainers().stream()
                         .map(container ->
-                                ContainerLifecycle.waiting(container, first.isEmpty() ? CREATING : INITIALIZING))
+                                ContainerLifecycle.waitingStatus(container, first.isEmpty() ? CREATING : INITIALIZING))
                         .toList()))
                 .build();
         status.setConditions(PodConditions.of(pod, status, first.isEmpty(), now));
@@ -178,18 +178,18 @@ final class PodLifecycle {
     }
 
     private PodStatus runContainers(PodStatus reported, Addresses addresses) {
-        boolean begun = reported.getContainerStatuses().stream()
+        boolean started = reported.getContainerStatuses().stream()
                 .anyMatch(status -> !hasNeverRun(status)
                         && (spec.getRestartPolicy().equals(NEVER) || runtime.isInSandbox(pod, status)));
         boolean complete = isComplete(reported.getContainerStatuses());
         List<ContainerStatus> first = complete || hasFailedInit(reported.getInitContainerStatuses())
                 ? reported.getInitContainerStatuses()
-                : initialize(reported.getInitContainerStatuses(), begun);
-        boolean initialized = begun || complete || isInitialized(first);
+                : initialize(reported.getInitContainerStatuses(), started);
+        boolean initialized = started || complete || isInitialized(first);
         List<ContainerStatus> main = new ArrayList<>();
         for (Container container : spec.getContainers()) {
             ContainerStatus status = find(reported.getContainerStatuses(), container)
-                    .orElseGet(() -> ContainerLifecycle.waiting(
+                    .orElseGet(() -> ContainerLifecycle.waitingStatus(
                             container, spec.getInitContainers().isEmpty() ? CREATING : INITIALIZING));
             main.add(
                     initialized
@@ -197,20 +197,21 @@ final class PodLifecycle {
                             : observe(container, status));
         }
         if (isComplete(main) || hasFailedInit(first)) {
-            Instant asked = lastEnd(isComplete(main) ? main : failedInit(first).toList());
+            Instant requestedAt =
+                    lastEnd(isComplete(main) ? main : failedInit(first).toList());
             first = stopInReverse(
                     first,
                     false,
-                    asked,
-                    asked.plusSeconds(Objects.requireNonNullElse(spec.getTerminationGracePeriodSeconds(), 0L)));
+                    requestedAt,
+                    requestedAt.plusSeconds(Objects.requireNonNullElse(spec.getTerminationGracePeriodSeconds(), 0L)));
         }
         List<ContainerStatus> debugging = new ArrayList<>();
         for (EphemeralContainer each : spec.getEphemeralContainers()) {
-            Container container = PodContainers.plain(each);
+            Container container = PodContainers.toContainer(each);
             debugging.add(containers.advance(
                     container,
                     find(reported.getEphemeralContainerStatuses(), container)
-                            .orElseGet(() -> ContainerLifecycle.waiting(container, CREATING)),
+                            .orElseGet(() -> ContainerLifecycle.waitingStatus(container, CREATING)),
                     NEVER));
         }
         String phase = phase(first, initialized, main);
@@ -252,8 +253,8 @@ final class PodLifecycle {
                                 .isPresent());
     }
 
-    private static Instant lastEnd(List<ContainerStatus> ended) {
-        return ended.stream()
+    private static Instant lastEnd(List<ContainerStatus> terminated) {
+        return terminated.stream()
                 .map(status -> Instant.parse(status.getState().getTerminated().getFinishedAt()))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
@@ -263,32 +264,32 @@ final class PodLifecycle {
      * Runs the init containers in order. A regular one must succeed, and a sidecar must start, before the next one
      * starts.
      *
-     * @param begun whether app containers have run in this sandbox, in which case a restarting sidecar blocks nothing
+     * @param started whether app containers have run in this sandbox, in which case a restarting sidecar blocks nothing
      */
-    private List<ContainerStatus> initialize(List<ContainerStatus> reported, boolean begun) {
+    private List<ContainerStatus> initialize(List<ContainerStatus> reported, boolean started) {
         List<ContainerStatus> statuses = new ArrayList<>();
-        boolean mayBegin = true;
+        boolean canStart = true;
         for (Container container : spec.getInitContainers()) {
-            ContainerStatus status =
-                    find(reported, container).orElseGet(() -> ContainerLifecycle.waiting(container, INITIALIZING));
-            if (!begun && mustRunAgain(container, status)) {
+            ContainerStatus status = find(reported, container)
+                    .orElseGet(() -> ContainerLifecycle.waitingStatus(container, INITIALIZING));
+            if (!started && mustRerun(container, status)) {
                 int restarts = status.getRestartCount();
-                status = ContainerLifecycle.waiting(container, INITIALIZING);
+                status = ContainerLifecycle.waitingStatus(container, INITIALIZING);
                 status.setRestartCount(restarts + 1);
             }
-            status = mayBegin || begun
+            status = canStart || started
                     ? containers.advance(container, status, restarts(container))
                     : observe(container, status);
             statuses.add(
                     !isSidecar(container) && isDone(container, status)
                             ? new ContainerStatusBuilder(status).withReady(true).build()
                             : status);
-            mayBegin &= isDone(container, status);
+            canStart &= isDone(container, status);
         }
         return statuses;
     }
 
-    private boolean mustRunAgain(Container init, ContainerStatus status) {
+    private boolean mustRerun(Container init, ContainerStatus status) {
         return !isSidecar(init)
                 && isDone(init, status)
                 && !spec.getRestartPolicy().equals(NEVER)
@@ -322,33 +323,37 @@ final class PodLifecycle {
         if (main.stream().anyMatch(PodLifecycle::hasNeverRun)) {
             return "Pending";
         }
-        boolean ended = main.stream().allMatch(status -> status.getState().getTerminated() != null);
-        if (!ended || spec.getRestartPolicy().equals(ALWAYS) || first.stream().anyMatch(PodLifecycle::isRunning)) {
+        boolean finished = main.stream().allMatch(status -> status.getState().getTerminated() != null);
+        if (!finished
+                || spec.getRestartPolicy().equals(ALWAYS)
+                || first.stream().anyMatch(PodLifecycle::isRunning)) {
             return "Running";
         }
-        return ended(main);
+        return terminalPhase(main);
     }
 
-    private static String ended(List<ContainerStatus> main) {
+    private static String terminalPhase(List<ContainerStatus> main) {
         return main.stream().allMatch(status -> exit(status).orElse(1) == 0) ? "Succeeded" : "Failed";
     }
 
     /** Stops the app containers together, then the sidecars. The phase is final once none is running. */
-    private PodStatus terminate(PodStatus reported, Instant asked, Instant deadline) {
+    private PodStatus terminate(PodStatus reported, Instant requestedAt, Instant deadline) {
         List<ContainerStatus> main =
-                byName(stop(spec.getContainers(), reported.getContainerStatuses(), asked, deadline));
+                byName(stop(spec.getContainers(), reported.getContainerStatuses(), requestedAt, deadline));
         boolean blocked = main.stream().anyMatch(PodLifecycle::isRunning);
-        List<Container> debugging =
-                spec.getEphemeralContainers().stream().map(PodContainers::plain).toList();
+        List<Container> debugging = spec.getEphemeralContainers().stream()
+                .map(PodContainers::toContainer)
+                .toList();
         PodStatus status = new PodStatusBuilder(reported)
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .withContainerStatuses(main)
-                .withInitContainerStatuses(stopInReverse(reported.getInitContainerStatuses(), blocked, asked, deadline))
+                .withInitContainerStatuses(
+                        stopInReverse(reported.getInitContainerStatuses(), blocked, requestedAt, deadline))
                 .withEphemeralContainerStatuses(
-                        stop(debugging, reported.getEphemeralContainerStatuses(), asked, deadline))
+                        stop(debugging, reported.getEphemeralContainerStatuses(), requestedAt, deadline))
                 .build();
         if (statuses(status).noneMatch(PodLifecycle::isRunning)) {
-            status.setPhase(ended(main));
+            status.setPhase(terminalPhase(main));
             if (wasInitialized(reported)) {
                 status.setContainerStatuses(
                         main.stream().map(ContainerLifecycle::abandoned).toList());
@@ -386,7 +391,7 @@ final class PodLifecycle {
      * @param blocked whether app containers are still running
      */
     private List<ContainerStatus> stopInReverse(
-            List<ContainerStatus> reported, boolean blocked, Instant asked, Instant deadline) {
+            List<ContainerStatus> reported, boolean blocked, Instant requestedAt, Instant deadline) {
         List<ContainerStatus> statuses = new ArrayList<>();
         for (Container container : spec.getInitContainers().reversed()) {
             boolean waits = blocked || statuses.stream().anyMatch(PodLifecycle::isRunning);
@@ -394,18 +399,18 @@ final class PodLifecycle {
                 if (waits && isRunning(status)) {
                     runtime.preStop(pod, container, deadline);
                 }
-                statuses.addFirst(waits ? status : containers.stop(container, status, asked, deadline));
+                statuses.addFirst(waits ? status : containers.stop(container, status, requestedAt, deadline));
             });
         }
         return statuses;
     }
 
     private List<ContainerStatus> stop(
-            List<Container> all, List<ContainerStatus> reported, Instant asked, Instant deadline) {
+            List<Container> all, List<ContainerStatus> reported, Instant requestedAt, Instant deadline) {
         List<ContainerStatus> statuses = new ArrayList<>();
         for (Container container : all) {
             find(reported, container)
-                    .ifPresent(status -> statuses.add(containers.stop(container, status, asked, deadline)));
+                    .ifPresent(status -> statuses.add(containers.stop(container, status, requestedAt, deadline)));
         }
         return statuses;
     }

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /** Collects the results of one pod sync: the Events to record and the time of the next sync. */
 final class PodSyncResult {
 
-    private final List<PodEvent> news = new ArrayList<>();
+    private final List<PodEvent> events = new ArrayList<>();
     private @Nullable Instant next;
 
     void addEvent(PodEvent more) {
-        news.add(more);
+        events.add(more);
     }
 
     void requeueAt(Instant time) {
@@ -22,8 +22,8 @@ final class PodSyncResult {
         }
     }
 
-    List<PodEvent> news() {
-        return news;
+    List<PodEvent> events() {
+        return events;
     }
 
     Optional<Instant> next() {

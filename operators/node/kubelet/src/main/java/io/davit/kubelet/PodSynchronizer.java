@@ -47,8 +47,8 @@ public final class PodSynchronizer {
      * IPs.
      */
     public static PodSynchronizer ofNode(Cluster cluster, ContainerRuntime runtime) {
-        NodeClients.NodeClient own = new NodeClients.NodeClient(cluster.api(), cluster.events());
-        return new PodSynchronizer(cluster, any -> own, runtime);
+        NodeClients.NodeClient nodeClient = new NodeClients.NodeClient(cluster.api(), cluster.events());
+        return new PodSynchronizer(cluster, any -> nodeClient, runtime);
     }
 
     /**
@@ -56,20 +56,27 @@ public final class PodSynchronizer {
      *
      * @param details adds to the status before it is reported
      */
-    public Result attend(Pod pod, String nodeAddress, UnaryOperator<PodStatus> details) {
+    public Result sync(Pod pod, String nodeAddress, UnaryOperator<PodStatus> details) {
         PodLifecycle.Outcome outcome =
-                PodLifecycle.of(pod, reported(pod, nodeAddress), runtime, needs(pod), cluster.now());
+                PodLifecycle.of(pod, reportedAddresses(pod, nodeAddress), runtime, needs(pod), cluster.now());
         return report(
                 pod,
                 new PodLifecycle.Outcome(
-                        details.apply(outcome.status()), outcome.news(), outcome.next(), outcome.over()));
+                        details.apply(outcome.status()), outcome.events(), outcome.next(), outcome.finished()));
     }
 
     /** Continues to terminate a pod, and marks it as failed once its containers have stopped. */
-    public Result end(Pod pod, String nodeAddress, TerminationReason why, Instant deadline) {
+    public Result terminate(Pod pod, String nodeAddress, TerminationReason reason, Instant deadline) {
         return report(
                 pod,
-                PodLifecycle.end(pod, reported(pod, nodeAddress), runtime, needs(pod), cluster.now(), why, deadline));
+                PodLifecycle.terminatePod(
+                        pod,
+                        reportedAddresses(pod, nodeAddress),
+                        runtime,
+                        needs(pod),
+                        cluster.now(),
+                        reason,
+                        deadline));
     }
 
     /** Records an Event for a pod. */
@@ -77,20 +84,20 @@ public final class PodSynchronizer {
         client(pod).events().from(NAME).record(pod, type, reason, message);
     }
 
-    private static PodLifecycle.Addresses reported(Pod pod, String nodeAddress) {
-        String own = pod.getStatus() == null ? null : pod.getStatus().getPodIP();
-        return new PodLifecycle.Addresses(nodeAddress, own == null ? "" : own);
+    private static PodLifecycle.Addresses reportedAddresses(Pod pod, String nodeAddress) {
+        String podIp = pod.getStatus() == null ? null : pod.getStatus().getPodIP();
+        return new PodLifecycle.Addresses(nodeAddress, podIp == null ? "" : podIp);
     }
 
-    Result attend(Pod pod, PodLifecycle.Addresses addresses) {
+    Result sync(Pod pod, PodLifecycle.Addresses addresses) {
         return report(pod, PodLifecycle.of(pod, addresses, runtime, needs(pod), cluster.now()));
     }
 
     /** Kills a simulated pod and marks it as failed. */
-    void end(Pod pod, PodLifecycle.Addresses addresses, TerminationReason why) {
+    void terminate(Pod pod, PodLifecycle.Addresses addresses, TerminationReason reason) {
         Instant now = cluster.now();
-        record(pod, Events.Type.WARNING, why.reason(), why.message());
-        report(pod, PodLifecycle.end(pod, addresses, runtime, needs(pod), now, why, now));
+        record(pod, Events.Type.WARNING, reason.reason(), reason.message());
+        report(pod, PodLifecycle.terminatePod(pod, addresses, runtime, needs(pod), now, reason, now));
     }
 
     private RequiredReferences needs(Pod pod) {
@@ -119,8 +126,8 @@ public final class PodSynchronizer {
             if (changed) {
                 api(pod).send("PATCH", path(pod) + "/status?fieldManager=" + NAME, MERGE, patch(pod, outcome.status()));
             }
-            outcome.news().forEach(each -> record(pod, each.type(), each.reason(), each.message()));
-            if (outcome.over() && !changed) { // otherwise the status update requeues the pod
+            outcome.events().forEach(each -> record(pod, each.type(), each.reason(), each.message()));
+            if (outcome.finished() && !changed) { // otherwise the status update requeues the pod
                 delete(pod);
             }
         } catch (KubernetesClientException e) {
@@ -149,8 +156,8 @@ public final class PodSynchronizer {
     /** Deletes a pod whose containers have all stopped. It disappears unless it has finalizers. */
     private void delete(Pod pod) {
         ObjectMeta meta = pod.getMetadata();
-        boolean asked = meta.getDeletionGracePeriodSeconds() != null && meta.getDeletionGracePeriodSeconds() == 0;
-        if (asked) {
+        boolean requested = meta.getDeletionGracePeriodSeconds() != null && meta.getDeletionGracePeriodSeconds() == 0;
+        if (requested) {
             return;
         }
         DeleteOptions options = new DeleteOptions();

@@ -65,13 +65,13 @@ class NodeFileTest {
     }
 
     @Test
-    void makesAPoolOfARange() {
+    void createsAPoolOfARange() {
         KubeletController controller = KubeletController.impersonated(
                 KubeletController.read(ZONES.replace("\"3\"", "1-3")), new SimulatedRuntime());
 
         assertThat(controller.pools()).singleElement().satisfies(pool -> {
             assertThat(pool.name()).isEqualTo("a");
-            assertThat(pool.least()).isEqualTo(1);
+            assertThat(pool.min()).isEqualTo(1);
             assertThat(pool.nodes().stream().map(node -> node.getMetadata().getName()))
                     .containsExactly("a1", "a2", "a3");
         });
@@ -82,7 +82,7 @@ class NodeFileTest {
     }
 
     @Test
-    void takesWhatKubectlPrintsOfACluster() {
+    void acceptsKubectlOutput() {
         List<Node> nodes = registered("""
                 apiVersion: v1
                 items:
@@ -126,7 +126,7 @@ class NodeFileTest {
             {metadata: {name: a}, status: {capacity: {pods: 200000}}}           | 131,072 addresses are not enough
             {metadata: {name: [}}                           | it is not valid YAML
             """)
-    void saysWhatIsWrong(String text, String message) {
+    void reportsInvalidFiles(String text, String message) {
         String whole = text.startsWith("{metadata") ? text.replaceFirst("\\{", "{apiVersion: v1, kind: Node, ") : text;
 
         assertThatThrownBy(() -> KubeletController.read(whole))
@@ -135,7 +135,7 @@ class NodeFileTest {
     }
 
     @Test
-    void namesEachNodeOnce() {
+    void rejectsDuplicateNodeNames() {
         assertThatThrownBy(
                         () -> KubeletController.read(ZONES + "---\napiVersion: v1\nkind: Node\nmetadata: {name: a2}\n"))
                 .hasMessage("document 3.metadata.name: Duplicate value: \"a2\"");

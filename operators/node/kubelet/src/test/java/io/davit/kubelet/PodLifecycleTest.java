@@ -65,7 +65,7 @@ class PodLifecycleTest {
                 new SimulatedRuntime(),
                 new RequiredReferences("default", sources, true),
                 START.plus(time));
-        outcome.news().forEach(podEvent -> events.add(podEvent.reason() + ": " + podEvent.message()));
+        outcome.events().forEach(podEvent -> events.add(podEvent.reason() + ": " + podEvent.message()));
         return new PodBuilder(pod).withStatus(outcome.status()).build();
     }
 
@@ -88,14 +88,14 @@ class PodLifecycleTest {
     }
 
     @Test
-    void anImageWithoutAProperNameIsRefused() {
+    void rejectsAnInvalidImageName() {
         Pod pod = at(seconds(0), pod("", "containers: [{name: c, image: 'Web:1'}]"));
 
         assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("InvalidImageName");
     }
 
     @Test
-    void aServerStartsAndStays() {
+    void aServerStartsAndKeepsRunning() {
         Pod pod = at(seconds(0), pod("", ""));
 
         assertThat(pod.getStatus().getPhase()).isEqualTo("Running");
@@ -115,7 +115,7 @@ class PodLifecycleTest {
     }
 
     @Test
-    void aCrashingContainerIsStartedAgainLaterEachTime() {
+    void restartsACrashingContainerWithBackoff() {
         Pod pod = at(seconds(0), pod("simulated.davit.io/exit-code: '3'", ""));
         assertThat(outcome.next()).contains(START.plusSeconds(1));
 
@@ -154,7 +154,7 @@ class PodLifecycleTest {
     }
 
     @Test
-    void initContainersComeFirstOneByOne() {
+    void initContainersRunFirstAndInOrder() {
         Pod pod = at(seconds(0), pod("", """
                 initContainers:
                 - {name: one, image: i}
@@ -185,7 +185,7 @@ class PodLifecycleTest {
     }
 
     @Test
-    void aContainerThatFailsItsLivenessProbeIsStartedAgain() {
+    void restartsAContainerThatFailsItsLivenessProbe() {
         Pod pod = at(seconds(0), pod("simulated.davit.io/unhealthy-after: 12s", """
                 containers:
                 - name: c
@@ -219,7 +219,7 @@ class PodLifecycleTest {
     }
 
     @Test
-    void aSlowStartIsCutOffByTheStartupProbe() {
+    void theStartupProbeKillsASlowContainer() {
         String probe =
                 "{name: c, image: i, startupProbe: {periodSeconds: 2, failureThreshold: %d, tcpSocket: {port: 80}}}";
         Pod patient =
@@ -276,7 +276,7 @@ class PodLifecycleTest {
     }
 
     @Test
-    void remembersItsLastEndWhileAConfigMapIsMissing() {
+    void keepsTheLastTerminationWhileAConfigMapIsMissing() {
         configMaps.add("variables");
         Pod pod = at(seconds(0), pod("simulated.davit.io/exit-code: '3'", """
                 containers: [{name: c, image: i, envFrom: [{configMapRef: {name: variables}}]}]
@@ -293,7 +293,7 @@ class PodLifecycleTest {
     }
 
     @Test
-    void saysWhichAnnotationIsWrong() {
+    void reportsWhichAnnotationIsWrong() {
         Pod pod = at(seconds(0), pod("simulated.davit.io/run-for: long", ""));
 
         assertThat(container(pod).getState().getWaiting().getMessage())
@@ -302,7 +302,7 @@ class PodLifecycleTest {
     }
 
     @Test
-    void aDeletedPodIsOverWhenItsContainersHaveEnded() {
+    void aDeletedPodFinishesWhenItsContainersExit() {
         Pod running = at(seconds(0), pod("simulated.davit.io/stop-after: 4s", ""));
         Pod deleted = new PodBuilder(running)
                 .editMetadata()
@@ -312,11 +312,11 @@ class PodLifecycleTest {
                 .build();
 
         at(seconds(10), deleted);
-        assertThat(outcome.over()).isFalse();
+        assertThat(outcome.finished()).isFalse();
         assertThat(outcome.next()).contains(START.plusSeconds(14));
 
         Pod over = at(seconds(14), deleted);
-        assertThat(outcome.over()).isTrue();
+        assertThat(outcome.finished()).isTrue();
         assertThat(over.getStatus().getPhase()).isEqualTo("Succeeded");
         assertThat(events).contains("Killing: Stopping container c");
     }

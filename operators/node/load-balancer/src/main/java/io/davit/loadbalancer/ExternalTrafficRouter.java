@@ -35,7 +35,7 @@ final class ExternalTrafficRouter {
 
     /** Handles a connection to a load balancer address. */
     void toBalancer(SocketChannel client, InetSocketAddress address) {
-        take(
+        accept(
                 client,
                 from -> new Connections(live.state())
                         .way(from, address.getHostString() + ":" + address.getPort(), "", TCP));
@@ -43,7 +43,7 @@ final class ExternalTrafficRouter {
 
     /** Handles a connection to a node port. All nodes share one address here, so a node with an endpoint is chosen. */
     void toNodePort(SocketChannel client, int port) {
-        take(client, from -> {
+        accept(client, from -> {
             NetworkState network = live.state();
             List<String> nodes = network.nodes().stream()
                     .flatMap(node -> IpAddresses.of(node).stream().limit(1))
@@ -66,13 +66,13 @@ final class ExternalTrafficRouter {
         Way from(String client) throws IOException;
     }
 
-    private void take(SocketChannel client, Search search) {
+    private void accept(SocketChannel client, Search search) {
         try {
             String from =
                     ((InetSocketAddress) client.getRemoteAddress()).getAddress().getHostAddress();
             Way way = search.from(from);
-            Optional<Way.Branch> taken = endpointSelector.next(way, cluster.now());
-            Optional<Way.Place> place = taken.flatMap(Way.Branch::reached);
+            Optional<Way.Branch> branch = endpointSelector.next(way, cluster.now());
+            Optional<Way.Place> place = branch.flatMap(Way.Branch::reached);
             if (place.isPresent()) {
                 pods.join(client, place.get());
                 return;
@@ -81,13 +81,13 @@ final class ExternalTrafficRouter {
                     "rejected a connection from={} to={} because={}",
                     from,
                     way.to(),
-                    taken.flatMap(Way.Branch::end)
+                    branch.flatMap(Way.Branch::end)
                             .or(way::decisive)
                             .map(Step::because)
                             .orElse("the endpoint is not a pod"));
         } catch (IOException | RuntimeException e) {
             LOG.info("rejected a connection because={}", e.getMessage());
         }
-        PodConnector.refuse(client);
+        PodConnector.reject(client);
     }
 }

@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IngressController implements Controller {
 
-    private static final int HTTP = 80;
-    private static final int HTTPS = 443;
-    private static final Duration PAUSE = Duration.ofMinutes(1);
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+    private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
     private static final Key CLASS = new Key(null, "davit");
 
@@ -70,7 +70,7 @@ public final class IngressController implements Controller {
         cluster.enqueue(CLASS);
         Work work = new Work(cluster, ingresses, live);
         cluster.onStop(work::close);
-        return key -> key.equals(CLASS) ? ensureClass(cluster, classes) : work.attend(key);
+        return key -> key.equals(CLASS) ? ensureClass(cluster, classes) : work.sync(key);
     }
 
     /** The class is not marked as the default, so that it neither changes Ingresses nor competes with another class. */
@@ -104,13 +104,13 @@ public final class IngressController implements Controller {
             this.live = live;
         }
 
-        Result attend(Key key) {
+        Result sync(Key key) {
             Optional<Ingress> ingress = ingresses.get(key);
             closeIfUnused();
-            return ingress.isEmpty() ? Result.done() : attend(ingress.get());
+            return ingress.isEmpty() ? Result.done() : sync(ingress.get());
         }
 
-        private Result attend(Ingress ingress) {
+        private Result sync(Ingress ingress) {
             IngressMatcher matcher = IngressMatcher.builtIn(live.state());
             warn(ingress, matcher);
             try {
@@ -119,14 +119,14 @@ public final class IngressController implements Controller {
                 }
                 if (!matcher.serves(ingress) || matcher.blocked(ingress).isPresent()) {
                     withdrawAddress(ingress);
-                } else if (!told(ingress).equals(List.of(address))) {
+                } else if (!reportedAddresses(ingress).equals(List.of(address))) {
                     report(ingress, List.of(address));
-                    tell(ingress, Events.Type.NORMAL, "Sync", "Scheduled for sync");
+                    recordEvent(ingress, Events.Type.NORMAL, "Sync", "Scheduled for sync");
                 }
                 return Result.done();
             } catch (PortUnavailableException e) {
-                tell(ingress, Events.Type.WARNING, "SyncLoadBalancerFailed", String.valueOf(e.getMessage()));
-                return Result.requeueAfter(PAUSE);
+                recordEvent(ingress, Events.Type.WARNING, "SyncLoadBalancerFailed", String.valueOf(e.getMessage()));
+                return Result.requeueAfter(RETRY_DELAY);
             }
         }
 
@@ -134,20 +134,20 @@ public final class IngressController implements Controller {
             Optional<IngressRoute> blocked = matcher.blocked(ingress);
             List<String> ignored = IngressAnnotations.ignored(ingress);
             if (blocked.isPresent()) {
-                tell(
+                recordEvent(
                         ingress,
                         Events.Type.WARNING,
                         "UnsupportedAccessControl",
                         blocked.get() + ": install a controller that can, and select it with spec.ingressClassName");
             } else if (matcher.hasUnknownClass(ingress)) {
-                tell(
+                recordEvent(
                         ingress,
                         Events.Type.WARNING,
                         "IngressClassNotFound",
                         "IngressClass %s does not exist: install its controller, or use the class %s"
                                 .formatted(IngressMatcher.classOf(ingress), CLASS.name()));
             } else if (matcher.serves(ingress) && !ignored.isEmpty()) {
-                tell(
+                recordEvent(
                         ingress,
                         Events.Type.WARNING,
                         "AnnotationsIgnored",
@@ -157,7 +157,7 @@ public final class IngressController implements Controller {
 
         /** Server-side apply removes only this controller's own address, and keeps that of another. */
         private void withdrawAddress(Ingress ingress) {
-            if (!told(ingress).isEmpty()) {
+            if (!reportedAddresses(ingress).isEmpty()) {
                 report(ingress, List.of());
             }
         }
@@ -168,11 +168,11 @@ public final class IngressController implements Controller {
             }
             ReverseProxy opened = new ReverseProxy(new IngressRoutes(
                     cluster, live, direct ? IngressRoutes.direct(live) : new PodConnector(cluster.client())::tunnel));
-            int port = HTTP;
+            int port = HTTP_PORT;
             try {
-                opened.listen(address, HTTP);
-                port = HTTPS;
-                opened.listenSecurely(address, HTTPS);
+                opened.listen(address, HTTP_PORT);
+                port = HTTPS_PORT;
+                opened.listenSecurely(address, HTTPS_PORT);
                 server = opened;
             } catch (RuntimeException e) {
                 opened.close();
@@ -210,12 +210,12 @@ public final class IngressController implements Controller {
             cluster.api().applyStatus(Ingress.class, status, name());
         }
 
-        private void tell(Ingress ingress, Events.Type type, String reason, String message) {
+        private void recordEvent(Ingress ingress, Events.Type type, String reason, String message) {
             cluster.events().from(name()).record(ingress, type, reason, message);
         }
     }
 
-    private static List<String> told(Ingress ingress) {
+    private static List<String> reportedAddresses(Ingress ingress) {
         return ingress.getStatus() == null || ingress.getStatus().getLoadBalancer() == null
                 ? List.of()
                 : ingress.getStatus().getLoadBalancer().getIngress().stream()

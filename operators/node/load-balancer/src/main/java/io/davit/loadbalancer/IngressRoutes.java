@@ -47,7 +47,7 @@ final class IngressRoutes implements HttpRouter {
 
     /** Resolves a pod's port to the address to connect to. */
     interface Tunnels {
-        InetSocketAddress door(Way.Place place) throws IOException;
+        InetSocketAddress localAddress(Way.Place place) throws IOException;
     }
 
     /** Returns a resolver that connects directly to the pod IP. Simulated pods may be left from an earlier start. */
@@ -70,15 +70,15 @@ final class IngressRoutes implements HttpRouter {
             return new Rejection(route instanceof IngressRoute.NoMatch ? 404 : 503, route.toString());
         }
         Way way = new Connections(network).way(client, request, matcher);
-        Optional<Way.Branch> taken = endpointSelector.next(way, cluster.now());
-        Optional<Way.Place> place = taken.flatMap(Way.Branch::reached);
+        Optional<Way.Branch> branch = endpointSelector.next(way, cluster.now());
+        Optional<Way.Place> place = branch.flatMap(Way.Branch::reached);
         if (place.isPresent()) {
-            return new Backend(pods.door(place.get()), service.path());
+            return new Backend(pods.localAddress(place.get()), service.path());
         }
-        Optional<Step> end = taken.flatMap(Way.Branch::end).or(way::decisive);
-        boolean silent = end.filter(step -> step.result() == Step.Result.DROPS).isPresent();
+        Optional<Step> end = branch.flatMap(Way.Branch::end).or(way::decisive);
+        boolean dropped = end.filter(step -> step.result() == Step.Result.DROPS).isPresent();
         return new Rejection(
-                silent ? 504 : 503,
+                dropped ? 504 : 503,
                 end.map(Step::because).orElse("the endpoint of " + service.service() + " is not a pod"));
     }
 
@@ -105,14 +105,14 @@ final class IngressRoutes implements HttpRouter {
 
     private static Optional<Credential> credential(Key secret, Map<String, String> data) {
         try {
-            return Optional.of(Credential.fromPem(decoded(data, "tls.crt"), decoded(data, "tls.key")));
+            return Optional.of(Credential.fromPem(decode(data, "tls.crt"), decode(data, "tls.key")));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             LOG.info("no certificate in secret={} because={}", secret, e.getMessage());
             return Optional.empty();
         }
     }
 
-    private static byte[] decoded(Map<String, String> data, String name) {
+    private static byte[] decode(Map<String, String> data, String name) {
         return Base64.getMimeDecoder().decode(data.getOrDefault(name, ""));
     }
 }

@@ -35,8 +35,8 @@ public final class LoadBalancerController implements Controller {
     /** The Event source and field manager, as with cloud providers. */
     private static final String COMPONENT = "service-controller";
 
-    private static final int TRIES = 16;
-    private static final Duration PAUSE = Duration.ofMinutes(1);
+    private static final int MAX_ATTEMPTS = 16;
+    private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
     private final LoopbackRange range;
 
@@ -56,7 +56,7 @@ public final class LoadBalancerController implements Controller {
         Work work = new Work(cluster, cluster.watch(Service.class), router);
         cluster.onStop(work.nodePorts);
         cluster.onStop(work.balancers);
-        return work::attend;
+        return work::sync;
     }
 
     private final class Work {
@@ -73,7 +73,7 @@ public final class LoadBalancerController implements Controller {
             this.router = router;
         }
 
-        Result attend(Key key) {
+        Result sync(Key key) {
             Optional<Service> service =
                     services.get(key).filter(each -> each.getMetadata().getDeletionTimestamp() == null);
             boolean done = openNodePorts(key, service);
@@ -81,28 +81,28 @@ public final class LoadBalancerController implements Controller {
                 done &= balance(key, service.get());
             } else if (balancers.close(key)) {
                 service.ifPresent(left -> {
-                    tell(left, Events.Type.NORMAL, "DeletingLoadBalancer", "Deleting load balancer");
-                    tell(left, Events.Type.NORMAL, "DeletedLoadBalancer", "Deleted load balancer");
+                    recordEvent(left, Events.Type.NORMAL, "DeletingLoadBalancer", "Deleting load balancer");
+                    recordEvent(left, Events.Type.NORMAL, "DeletedLoadBalancer", "Deleted load balancer");
                 });
             }
-            return done ? Result.done() : Result.requeueAfter(PAUSE);
+            return done ? Result.done() : Result.requeueAfter(RETRY_DELAY);
         }
 
         private boolean openNodePorts(Key key, Optional<Service> service) {
-            Map<InetSocketAddress, Consumer<SocketChannel>> wanted = new HashMap<>();
+            Map<InetSocketAddress, Consumer<SocketChannel>> desired = new HashMap<>();
             service.stream()
                     .flatMap(LoadBalancerController::frontends)
                     .map(Frontend::nodePort)
                     .filter(port -> port > 0)
-                    .forEach(port -> wanted.put(
+                    .forEach(port -> desired.put(
                             new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                             client -> router.toNodePort(client, port)));
             try {
-                nodePorts.set(key, wanted);
+                nodePorts.set(key, desired);
                 return true;
             } catch (PortUnavailableException e) {
                 service.ifPresent(found ->
-                        tell(found, Events.Type.WARNING, "NodePortUnavailable", String.valueOf(e.getMessage())));
+                        recordEvent(found, Events.Type.WARNING, "NodePortUnavailable", String.valueOf(e.getMessage())));
                 return false;
             }
         }
@@ -111,13 +111,13 @@ public final class LoadBalancerController implements Controller {
             try {
                 String address = open(key, service);
                 if (!List.copyOf(IpAddresses.ofBalancer(service)).equals(List.of(address))) {
-                    tell(service, Events.Type.NORMAL, "EnsuringLoadBalancer", "Ensuring load balancer");
+                    recordEvent(service, Events.Type.NORMAL, "EnsuringLoadBalancer", "Ensuring load balancer");
                     report(service, address);
-                    tell(service, Events.Type.NORMAL, "EnsuredLoadBalancer", "Ensured load balancer");
+                    recordEvent(service, Events.Type.NORMAL, "EnsuredLoadBalancer", "Ensured load balancer");
                 }
                 return true;
             } catch (PortUnavailableException | IllegalArgumentException e) {
-                tell(
+                recordEvent(
                         service,
                         Events.Type.WARNING,
                         "SyncLoadBalancerFailed",
@@ -130,12 +130,12 @@ public final class LoadBalancerController implements Controller {
         private synchronized String open(Key key, Service service) throws PortUnavailableException {
             PortUnavailableException last = null;
             for (String address : candidates(key, service)) {
-                Map<InetSocketAddress, Consumer<SocketChannel>> wanted = new HashMap<>();
+                Map<InetSocketAddress, Consumer<SocketChannel>> desired = new HashMap<>();
                 frontends(service)
                         .map(each -> new InetSocketAddress(address, each.port().getPort()))
-                        .forEach(at -> wanted.put(at, client -> router.toBalancer(client, at)));
+                        .forEach(at -> desired.put(at, client -> router.toBalancer(client, at)));
                 try {
-                    balancers.set(key, wanted);
+                    balancers.set(key, desired);
                     return address;
                 } catch (PortUnavailableException e) {
                     if (!e.isUsed()) {
@@ -151,22 +151,22 @@ public final class LoadBalancerController implements Controller {
         }
 
         private List<String> candidates(Key key, Service service) {
-            String asked = service.getSpec().getLoadBalancerIP();
-            if (asked != null && !asked.isEmpty()) {
-                if (!range.contains(asked)) {
+            String requested = service.getSpec().getLoadBalancerIP();
+            if (requested != null && !requested.isEmpty()) {
+                if (!range.contains(requested)) {
                     throw new IllegalArgumentException(
-                            "spec.loadBalancerIP must be in %s, not %s".formatted(range, asked));
+                            "spec.loadBalancerIP must be in %s, not %s".formatted(range, requested));
                 }
-                return List.of(asked);
+                return List.of(requested);
             }
-            Set<String> taken = new HashSet<>(balancers.addressesBeside(key));
+            Set<String> used = new HashSet<>(balancers.addressesOfOtherServices(key));
             services.all().stream()
                     .filter(other -> !Key.of(other).equals(key))
-                    .forEach(other -> taken.addAll(IpAddresses.ofBalancer(other)));
-            Stream<String> own = IpAddresses.ofBalancer(service).stream().filter(range::contains);
-            return Stream.concat(own, range.ofBalancers().filter(each -> !taken.contains(each)))
+                    .forEach(other -> used.addAll(IpAddresses.ofBalancer(other)));
+            Stream<String> assigned = IpAddresses.ofBalancer(service).stream().filter(range::contains);
+            return Stream.concat(assigned, range.ofBalancers().filter(each -> !used.contains(each)))
                     .distinct()
-                    .limit(TRIES)
+                    .limit(MAX_ATTEMPTS)
                     .toList();
         }
 
@@ -187,7 +187,7 @@ public final class LoadBalancerController implements Controller {
             cluster.api().applyStatus(Service.class, status, COMPONENT);
         }
 
-        private void tell(Service service, Events.Type type, String reason, String message) {
+        private void recordEvent(Service service, Events.Type type, String reason, String message) {
             cluster.events().from(COMPONENT).record(service, type, reason, message);
         }
     }

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record LoopbackRange(Cidr block) {
 
-    public static final String USUAL = "127.7.0.0/24";
+    public static final String DEFAULT = "127.7.0.0/24";
 
-    private static final int LONGEST = 29;
-    private static final int SHORTEST = 8;
+    private static final int MAX_PREFIX_LENGTH = 29;
+    private static final int MIN_PREFIX_LENGTH = 8;
 
     /**
      * @throws IllegalArgumentException if the range is invalid
@@ -27,10 +27,10 @@ public record LoopbackRange(Cidr block) {
                 || !block.isNetwork()
                 || !block.network().isLoopback()
                 || !block.isV4()
-                || block.length() < SHORTEST
-                || block.length() > LONGEST) {
+                || block.length() < MIN_PREFIX_LENGTH
+                || block.length() > MAX_PREFIX_LENGTH) {
             throw new IllegalArgumentException(
-                    "must be a CIDR of at least 8 loopback addresses, such as " + USUAL + ", not " + text);
+                    "must be a CIDR of at least 8 loopback addresses, such as " + DEFAULT + ", not " + text);
         }
         return new LoopbackRange(block);
     }

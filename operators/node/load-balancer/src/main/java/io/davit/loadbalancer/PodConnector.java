@@ -22,14 +22,14 @@ final class PodConnector {
 
     private static final Logger LOG = LoggerFactory.getLogger(PodConnector.class);
 
-    private static final int CONNECTIONS = 1_000;
-    private static final int PATIENCE = 10_000;
+    private static final int MAX_CONNECTIONS = 1_000;
+    private static final int TIMEOUT = 10_000;
 
     /** How long a pod may keep responding after the client has finished sending. */
-    private static final Duration LAST_WORDS = Duration.ofSeconds(1);
+    private static final Duration HALF_CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     private final KubernetesClient client;
-    private final Semaphore free = new Semaphore(CONNECTIONS);
+    private final Semaphore free = new Semaphore(MAX_CONNECTIONS);
 
     PodConnector(KubernetesClient client) {
         this.client = client;
@@ -41,8 +41,8 @@ final class PodConnector {
             LOG.warn(
                     "Rejected a connection to pod {}: the limit of {} open connections is reached",
                     to.podKey(),
-                    CONNECTIONS);
-            refuse(from);
+                    MAX_CONNECTIONS);
+            reject(from);
             return;
         }
         Client typed = new Client(from);
@@ -67,14 +67,14 @@ final class PodConnector {
         public int read(ByteBuffer to) throws IOException {
             int read = socket.read(to);
             if (read < 0) {
-                Thread.ofVirtual().name("balancer-end").start(this::end);
+                Thread.ofVirtual().name("balancer-end").start(this::disconnect);
             }
             return read;
         }
 
-        private void end() {
+        private void disconnect() {
             try {
-                Thread.sleep(LAST_WORDS);
+                Thread.sleep(HALF_CLOSE_TIMEOUT);
                 forward.join().close();
             } catch (InterruptedException | IOException e) {
                 LOG.debug("failed to close a connection to a pod: {}", e.toString());
@@ -98,21 +98,21 @@ final class PodConnector {
 
     /** Returns a loopback address that forwards one connection to a pod's port. */
     InetSocketAddress tunnel(Place to) throws IOException {
-        ServerSocketChannel door = ServerSocketChannel.open();
-        door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
-        door.socket().setSoTimeout(PATIENCE);
+        ServerSocketChannel listener = ServerSocketChannel.open();
+        listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
+        listener.socket().setSoTimeout(TIMEOUT);
         Thread.ofVirtual().name("balancer-door").start(() -> {
-            try (door) {
-                join(door.socket().accept().getChannel(), to);
+            try (listener) {
+                join(listener.socket().accept().getChannel(), to);
             } catch (IOException e) {
                 LOG.debug("no connection arrived at the tunnel to pod {}: {}", to.podKey(), e.toString());
             }
         });
-        return (InetSocketAddress) door.getLocalAddress();
+        return (InetSocketAddress) listener.getLocalAddress();
     }
 
     /** Resets a connection, so that the client sees an error instead of an empty response. */
-    static void refuse(SocketChannel client) {
+    static void reject(SocketChannel client) {
         try (client) {
             client.setOption(StandardSocketOptions.SO_LINGER, 0);
         } catch (IOException e) {

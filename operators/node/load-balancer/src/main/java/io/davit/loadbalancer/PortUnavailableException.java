@@ -17,8 +17,8 @@ final class PortUnavailableException extends IOException {
     }
 
     static PortUnavailableException of(String host, int port, Throwable failure) {
-        String why = String.valueOf(cause(failure).getMessage());
-        String plain = why.toLowerCase(Locale.ROOT);
+        String reason = String.valueOf(cause(failure).getMessage());
+        String plain = reason.toLowerCase(Locale.ROOT);
         if (plain.contains("denied")) {
             return new PortUnavailableException(
                     "port %d of %s is privileged: allow it for all users with sysctl net.ipv4.ip_unprivileged_port_start=%d"
@@ -35,7 +35,7 @@ final class PortUnavailableException extends IOException {
         }
         boolean used = plain.contains("in use");
         return new PortUnavailableException(
-                "port %d of %s %s".formatted(port, host, used ? "is in use" : "cannot be opened: " + why),
+                "port %d of %s %s".formatted(port, host, used ? "is in use" : "cannot be opened: " + reason),
                 used,
                 failure);
     }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /** The local listening sockets of Services. */
 final class ServiceListeners implements AutoCloseable {
 
-    private static final long PAUSE = Duration.ofMillis(100).toNanos();
+    private static final long RETRY_DELAY_NANOS = Duration.ofMillis(100).toNanos();
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceListeners.class);
 
@@ -28,22 +28,22 @@ final class ServiceListeners implements AutoCloseable {
     /**
      * Opens exactly these ports for a Service, or changes nothing if one is unavailable.
      *
-     * @param wanted the connection handler for each port
+     * @param desired the connection handler for each port
      */
-    synchronized void set(Key service, Map<InetSocketAddress, Consumer<SocketChannel>> wanted)
+    synchronized void set(Key service, Map<InetSocketAddress, Consumer<SocketChannel>> desired)
             throws PortUnavailableException {
-        Map<InetSocketAddress, ServerSocketChannel> present = open.getOrDefault(service, Map.of());
+        Map<InetSocketAddress, ServerSocketChannel> existing = open.getOrDefault(service, Map.of());
         Map<InetSocketAddress, ServerSocketChannel> now = new HashMap<>();
         try {
-            for (InetSocketAddress address : wanted.keySet()) {
-                ServerSocketChannel known = present.get(address);
-                now.put(address, known != null ? known : listen(address, wanted.get(address)));
+            for (InetSocketAddress address : desired.keySet()) {
+                ServerSocketChannel listener = existing.get(address);
+                now.put(address, listener != null ? listener : listen(address, desired.get(address)));
             }
         } catch (PortUnavailableException e) {
-            now.values().stream().filter(each -> !present.containsValue(each)).forEach(ServiceListeners::close);
+            now.values().stream().filter(each -> !existing.containsValue(each)).forEach(ServiceListeners::close);
             throw e;
         }
-        present.forEach((address, socket) -> {
+        existing.forEach((address, socket) -> {
             if (!now.containsKey(address)) {
                 close(socket);
             }
@@ -65,7 +65,7 @@ final class ServiceListeners implements AutoCloseable {
     }
 
     /** Returns the addresses that other Services use. */
-    synchronized Set<String> addressesBeside(Key service) {
+    synchronized Set<String> addressesOfOtherServices(Key service) {
         return open.entrySet().stream()
                 .filter(each -> !each.getKey().equals(service))
                 .flatMap(each -> each.getValue().keySet().stream())
@@ -98,7 +98,7 @@ final class ServiceListeners implements AutoCloseable {
             } catch (IOException e) {
                 if (listening.isOpen()) {
                     LOG.debug("failed to accept a connection: {}", e.toString());
-                    LockSupport.parkNanos(PAUSE); // file descriptors may be exhausted
+                    LockSupport.parkNanos(RETRY_DELAY_NANOS); // file descriptors may be exhausted
                 }
             }
         }

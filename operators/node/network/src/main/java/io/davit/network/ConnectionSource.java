@@ -43,8 +43,8 @@ record ConnectionSource(Peer peer, @Nullable Pod pod, String namespace) {
     private static ConnectionSource at(Ip ip, String namespace, NetworkState network) {
         return network.podAt(ip.toString())
                 .map(ConnectionSource::of)
-                .or(() -> network.nodeAt(ip.toString())
-                        .map(found -> new ConnectionSource(Peer.of(found), null, namespace)))
+                .or(() ->
+                        network.nodeAt(ip.toString()).map(node -> new ConnectionSource(Peer.of(node), null, namespace)))
                 .orElseGet(() -> new ConnectionSource(new Peer.Outside(ip), null, namespace));
     }
 

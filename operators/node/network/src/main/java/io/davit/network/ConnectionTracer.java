@@ -106,24 +106,24 @@ final class ConnectionTracer {
 
     private List<Branch> byDns(Pod pod) {
         PodResolver resolver = PodResolver.of(pod);
-        PodResolver.Found found = resolver.find(target.host(), names);
+        PodResolver.Resolution found = resolver.find(target.host(), names);
         boolean outside = found.outcome() == Outcome.ELSEWHERE && isForeign(target.host());
         if (found.outcome() != Outcome.KNOWN && !outside) {
-            Optional<Pod> named = ConnectionSource.pod(target.host(), connectionSource.namespace(), network);
-            if (named.isPresent()) {
-                pass("Name", "pods have no short name in DNS: using the address of pod " + Key.of(named.get()));
-                return toPod(named.get());
+            Optional<Pod> targetPod = ConnectionSource.pod(target.host(), connectionSource.namespace(), network);
+            if (targetPod.isPresent()) {
+                pass("Name", "pods have no short name in DNS: using the address of pod " + Key.of(targetPod.get()));
+                return toPod(targetPod.get());
             }
         }
         if (!resolver.ofCluster() && !outside) {
-            return end(
+            return deadEnd(
                     Step.DNS,
                     "the pod uses its node's resolver, which cannot resolve cluster names: set its dnsPolicy to "
                             + (IpAddresses.sharesNodesNetwork(pod) ? "ClusterFirstWithHostNet" : "ClusterFirst"));
         }
-        Optional<String> silence = resolver.ofCluster() ? silence() : Optional.empty();
-        if (silence.isPresent()) {
-            return end(Step.DNS, silence.get());
+        Optional<String> dnsFailure = resolver.ofCluster() ? dnsFailure() : Optional.empty();
+        if (dnsFailure.isPresent()) {
+            return deadEnd(Step.DNS, dnsFailure.get());
         }
         if (outside) {
             if (target.isUrl() && hasIngressFor(target.host())) {
@@ -133,17 +133,17 @@ final class ConnectionTracer {
             return toOutside(null);
         }
         if (found.outcome() != Outcome.KNOWN) {
-            return end(Step.DNS, unknownName());
+            return deadEnd(Step.DNS, unknownName());
         }
-        return toFound(found);
+        return toResolved(found);
     }
 
-    private List<Branch> toFound(PodResolver.Found found) {
+    private List<Branch> toResolved(PodResolver.Resolution found) {
         if (!found.target().isEmpty()) {
             pass(Step.DNS, "%s is an alias for %s".formatted(found.name(), found.target()));
             return toOutside(null);
         }
-        pass(Step.DNS, "%s resolves to %s".formatted(found.name(), Way.some(found.addresses())));
+        pass(Step.DNS, "%s resolves to %s".formatted(found.name(), Way.abbreviate(found.addresses())));
         Service service =
                 ClusterDnsZone.owner(found.name()).flatMap(network::service).orElse(null);
         if (service != null && IpAddresses.ofCluster(service).containsAll(found.addresses())) {
@@ -157,20 +157,20 @@ final class ConnectionTracer {
     }
 
     /** Returns why the client cannot reach the cluster DNS; empty if it can, or if there is none. */
-    private Optional<String> silence() {
+    private Optional<String> dnsFailure() {
         Service dns = network.service(ClusterDnsZone.SERVER).orElse(null);
         if (dns == null) {
             return Optional.empty();
         }
-        EndpointCheck asking = new EndpointCheck(network, "UDP");
+        EndpointCheck dnsCheck = new EndpointCheck(network, "UDP");
         List<ServiceEndpoint> servers = Frontend.of(dns).stream()
                 .filter(each -> each.protocol().equals("UDP"))
                 .flatMap(each -> ServiceEndpoint.of(each, network.slicesOf(ClusterDnsZone.SERVER)).stream())
                 .toList();
-        if (servers.isEmpty() || servers.stream().anyMatch(each -> asking.isOpen(connectionSource.peer(), each))) {
+        if (servers.isEmpty() || servers.stream().anyMatch(each -> dnsCheck.isOpen(connectionSource.peer(), each))) {
             return Optional.empty();
         }
-        return asking.at(connectionSource.peer(), servers.getFirst())
+        return dnsCheck.at(connectionSource.peer(), servers.getFirst())
                 .end()
                 .map(step ->
                         "queries for %s do not reach the cluster DNS: %s".formatted(target.host(), step.because()));
@@ -182,30 +182,30 @@ final class ConnectionTracer {
         return labels.size() > 1
                 && !labels.contains("svc")
                 && !(labels.size() == 2 && network.hasNamespace(labels.get(1)))
-                && around(name).isEmpty();
+                && governingService(name).isEmpty();
     }
 
     /** Returns the Service that a name such as {@code web-0.peers} belongs to. */
-    private Optional<Service> around(String name) {
+    private Optional<Service> governingService(String name) {
         int dot = name.indexOf('.');
         return dot < 0 ? Optional.empty() : service(name.substring(dot + 1));
     }
 
     private String unknownName() {
-        Key wanted = key(target.host());
-        Service around = around(target.host()).orElse(null);
-        if (around != null && !network.hasNamespace(Objects.requireNonNullElse(wanted.namespace(), ""))) {
-            return "no ready endpoint of Service %s has the name %s".formatted(Key.of(around), wanted.name());
+        Key desired = key(target.host());
+        Service governing = governingService(target.host()).orElse(null);
+        if (governing != null && !network.hasNamespace(Objects.requireNonNullElse(desired.namespace(), ""))) {
+            return "no ready endpoint of Service %s has the name %s".formatted(Key.of(governing), desired.name());
         }
-        Service present = network.service(wanted).orElse(null);
-        if (present != null) {
+        Service existing = network.service(desired).orElse(null);
+        if (existing != null) {
             return "Service %s is headless, and none of its endpoints is ready: %s"
-                    .formatted(wanted, new MissingEndpoints(network).why(present));
+                    .formatted(desired, new MissingEndpoints(network).reason(existing));
         }
-        String others = network.namespacesWithService(wanted.name()).stream()
-                .map(namespace -> wanted.name() + "." + namespace)
+        String others = network.namespacesWithService(desired.name()).stream()
+                .map(namespace -> desired.name() + "." + namespace)
                 .collect(joining(", "));
-        return "there is no Service " + wanted + (others.isEmpty() ? "" : "; did you mean " + others);
+        return "there is no Service " + desired + (others.isEmpty() ? "" : "; did you mean " + others);
     }
 
     private Key key(String name) {
@@ -235,7 +235,7 @@ final class ConnectionTracer {
             return toOutside(null);
         }
         if (Frontend.isHeadless(service)) {
-            return end(
+            return deadEnd(
                     "Service",
                     "%s is headless: its endpoints can be found only through the cluster DNS".formatted(key(name)));
         }
@@ -243,7 +243,7 @@ final class ConnectionTracer {
                 ? toService(service, EntryPoint.CLUSTER_IP)
                 : entrance(service)
                         .map(entryPoint -> toService(service, entryPoint))
-                        .orElseGet(() -> end(
+                        .orElseGet(() -> deadEnd(
                                 "Service", "%s is of type ClusterIP: it has no external address".formatted(key(name))));
     }
 
@@ -273,7 +273,7 @@ final class ConnectionTracer {
                             ? EntryPoint.EXTERNAL_IP
                             : EntryPoint.LOAD_BALANCER;
             return entryPoint == EntryPoint.CLUSTER_IP && connectionSource.side() == Origin.OUTSIDE
-                    ? end(
+                    ? deadEnd(
                             "Service",
                             "%s is the ClusterIP of %s: it is not routable from outside the cluster"
                                     .formatted(address, Key.of(service)))
@@ -316,7 +316,7 @@ final class ConnectionTracer {
     private List<Branch> toPod(Pod pod) {
         String address = IpAddresses.of(pod).stream().findFirst().orElse(null);
         if (address == null) {
-            return end("Pod", Key.of(pod) + " has no address yet");
+            return deadEnd("Pod", Key.of(pod) + " has no address yet");
         }
         if (connectionSource.side() == Origin.OUTSIDE) {
             steps.add(new Step("Pod", Result.UNSURE, "pod IPs are usually not routable from outside the cluster"));
@@ -346,16 +346,16 @@ final class ConnectionTracer {
                         : "no container of pod %s has a port named %s".formatted(Key.of(pod), target.port()));
     }
 
-    private int number(String otherwise) {
+    private int number(String fallback) {
         if (target.number() == null) {
-            throw new ConnectionException(otherwise + ", as in " + target.host() + ":80");
+            throw new ConnectionException(fallback + ", as in " + target.host() + ":80");
         }
         return target.number();
     }
 
     /** @param ip null if only a name is known */
     private List<Branch> toOutside(@Nullable Ip ip) {
-        Peer there = new Peer.Outside(ip);
+        Peer existing = new Peer.Outside(ip);
         if (connectionSource.side() == Origin.OUTSIDE) {
             throw new ConnectionException(target.host() + " is not in the cluster");
         }
@@ -363,7 +363,7 @@ final class ConnectionTracer {
             pass("Address", ip + " is not a cluster address");
         }
         steps.add(endpointCheck.egress(
-                connectionSource.peer(), there, new DestinationPort(number("specify a port"), protocol, List.of())));
+                connectionSource.peer(), existing, new DestinationPort(number("specify a port"), protocol, List.of())));
         return List.of();
     }
 
@@ -390,7 +390,7 @@ final class ConnectionTracer {
     private List<Branch> toService(Service service, EntryPoint entryPoint) {
         Frontend frontend = frontend(service).orElse(null);
         if (frontend == null) {
-            return end(
+            return deadEnd(
                     "Service",
                     "%s has no port %s/%s, only %s"
                             .formatted(Key.of(service), target.port(), protocol, MissingEndpoints.ports(service)));
@@ -428,9 +428,9 @@ final class ConnectionTracer {
         return switch (ProxyDecision.of(
                 frontend, entryPoint, connectionSource.side(), connectionSource.address(), all, at)) {
             case ProxyDecision.Rejected ignored ->
-                end("Endpoints", "refused: " + new MissingEndpoints(network).why(frontend.service()));
+                deadEnd("Endpoints", "refused: " + new MissingEndpoints(network).reason(frontend.service()));
             case ProxyDecision.Dropped dropped -> {
-                steps.add(new Step("Endpoints", Result.DROPS, "no response: " + dropped.because()));
+                steps.add(new Step("Endpoints", Result.DROPS, "no response: " + dropped.reason()));
                 yield List.of();
             }
             case ProxyDecision.Sent sent -> {
@@ -444,14 +444,15 @@ final class ConnectionTracer {
 
     private String choice(Frontend frontend, ProxyDecision.Sent sent, int all) {
         List<String> parts = new ArrayList<>();
-        parts.add(Way.some(sent.to().stream().map(ServiceEndpoint::toString).toList())
-                + (sent.to().size() < all
-                        ? " (%d of %d endpoints)".formatted(sent.to().size(), all)
-                        : ""));
-        if (!sent.because().isEmpty()) {
-            parts.add(sent.because());
+        parts.add(
+                Way.abbreviate(sent.to().stream().map(ServiceEndpoint::toString).toList())
+                        + (sent.to().size() < all
+                                ? " (%d of %d endpoints)".formatted(sent.to().size(), all)
+                                : ""));
+        if (!sent.reason().isEmpty()) {
+            parts.add(sent.reason());
         }
-        if (sent.masked() && connectionSource.side() == Origin.OUTSIDE) {
+        if (sent.masqueraded() && connectionSource.side() == Origin.OUTSIDE) {
             parts.add("the source IP is masqueraded as a node's address");
         }
         if (frontend.affinity() > 0 && sent.to().size() > 1) {
@@ -476,8 +477,8 @@ final class ConnectionTracer {
         }
         IngressRoute route = matcher.route(new Request(secure, target.host(), target.path()));
         return switch (route) {
-            case IngressRoute.NoMatch noMatch -> end("Ingress", noMatch.because());
-            case IngressRoute.Blocked blocked -> end("Ingress", blocked.toString());
+            case IngressRoute.NoMatch noMatch -> deadEnd("Ingress", noMatch.because());
+            case IngressRoute.Blocked blocked -> deadEnd("Ingress", blocked.toString());
             case IngressRoute.ToResource resource -> {
                 steps.add(new Step("Ingress", Result.UNSURE, resource.toString()));
                 yield List.of();
@@ -488,11 +489,11 @@ final class ConnectionTracer {
 
     private List<Branch> behindIngress(IngressRoute.ToService route) {
         Service service = network.service(route.service()).orElse(null);
-        String asked = route.path().equals(target.path()) ? "" : ", as " + route.path();
+        String pathNote = route.path().equals(target.path()) ? "" : ", as " + route.path();
         if (service == null) {
-            return end("Ingress", route + ", which does not exist");
+            return deadEnd("Ingress", route + ", which does not exist");
         }
-        pass("Ingress", route + asked);
+        pass("Ingress", route + pathNote);
         List<Peer> controllers = controllers(route.ingress());
         Peer controller = controllers.isEmpty() ? new Peer.Outside(null) : controllers.getFirst();
         if (connectionSource.side() == Origin.POD) {
@@ -503,7 +504,7 @@ final class ConnectionTracer {
         }
         Frontend frontend = frontend(service, route.backend());
         if (frontend == null) {
-            return end(
+            return deadEnd(
                     "Service",
                     "%s does not have the port that the Ingress specifies, only %s"
                             .formatted(Key.of(service), MissingEndpoints.ports(service)));
@@ -511,7 +512,8 @@ final class ConnectionTracer {
         List<ServiceEndpoint> all = ServiceEndpoint.of(frontend, network.slicesOf(frontend.key()));
         if (!(ProxyDecision.of(frontend, EntryPoint.CLUSTER_IP, Origin.NODE, null, all, Viewpoint.ANY)
                 instanceof ProxyDecision.Sent sent)) {
-            return end("Endpoints", "the controller responds with 503: " + new MissingEndpoints(network).why(service));
+            return deadEnd(
+                    "Endpoints", "the controller responds with 503: " + new MissingEndpoints(network).reason(service));
         }
         pass(
                 "Endpoints",
@@ -556,12 +558,12 @@ final class ConnectionTracer {
                         .filter(Objects::nonNull);
     }
 
-    private void pass(String name, String because) {
-        steps.add(new Step(name, Result.PASSES, because));
+    private void pass(String name, String reason) {
+        steps.add(new Step(name, Result.PASSES, reason));
     }
 
-    private List<Branch> end(String name, String because) {
-        steps.add(new Step(name, Result.ENDS, because));
+    private List<Branch> deadEnd(String name, String reason) {
+        steps.add(new Step(name, Result.ENDS, reason));
         return List.of();
     }
 }

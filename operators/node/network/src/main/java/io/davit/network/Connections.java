@@ -58,11 +58,11 @@ public final class Connections {
      * @throws ConnectionException if the source or destination does not exist
      */
     public Way way(String from, String to, String namespace, String protocol) {
-        String known = protocol.toUpperCase(Locale.ROOT);
-        if (!PROTOCOLS.contains(known)) {
+        String normalized = protocol.toUpperCase(Locale.ROOT);
+        if (!PROTOCOLS.contains(normalized)) {
             throw new ConnectionException("the protocol must be TCP, UDP or SCTP, not " + protocol);
         }
-        return way(ConnectionSource.find(from, namespace, network), to, known);
+        return way(ConnectionSource.find(from, namespace, network), to, normalized);
     }
 
     /** Traces a TCP connection from a pod. */

@@ -56,7 +56,7 @@ final class EndpointCheck {
         List<Step> steps = new ArrayList<>();
         steps.add(egress(from, to, port));
         steps.add(step("Ingress policy", evaluator.ingress(from, to, port)));
-        steps.add(listening(pod, number));
+        steps.add(checkListening(pod, number));
         return new Way.Branch(
                 address + " (" + Key.of(pod) + ")", Optional.of(new Way.Place(Key.of(pod), number)), steps);
     }
@@ -76,18 +76,18 @@ final class EndpointCheck {
                 .noneMatch(step -> step.result().isEnd());
     }
 
-    private Step listening(Pod pod, int number) {
-        String trouble = trouble(pod);
-        if (trouble != null) {
-            return new Step("Port", Result.ENDS, "nothing is listening: " + trouble);
+    private Step checkListening(Pod pod, int number) {
+        String problem = podProblem(pod);
+        if (problem != null) {
+            return new Step("Port", Result.ENDS, "nothing is listening: " + problem);
         }
         List<ContainerPort> declared = DestinationPort.declared(pod).toList();
-        Optional<ContainerPort> found = declared.stream()
+        Optional<ContainerPort> containerPort = declared.stream()
                 .filter(port -> port.getContainerPort() == number
                         && DestinationPort.protocol(port).equals(protocol))
                 .findFirst();
-        if (found.isPresent()) {
-            String name = found.get().getName();
+        if (containerPort.isPresent()) {
+            String name = containerPort.get().getName();
             return new Step(
                     "Port",
                     Result.PASSES,
@@ -109,7 +109,7 @@ final class EndpointCheck {
     }
 
     /** Returns why a pod cannot respond, or null if it is running. */
-    static @Nullable String trouble(Pod pod) {
+    static @Nullable String podProblem(Pod pod) {
         String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         if (phase != null && !phase.equals("Running")) {
             return "the pod is " + phase;

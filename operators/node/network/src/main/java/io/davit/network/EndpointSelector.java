@@ -14,18 +14,18 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class EndpointSelector {
 
-    private static final int REMEMBERED = 10_000;
+    private static final int CACHE_SIZE = 10_000;
 
     private record Client(String name, String port) {}
 
-    private record Kept(String endpoint, Instant last) {}
+    private record Affinity(String endpoint, Instant lastUsed) {}
 
-    private final Map<Client, Kept> kept = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<Client, Affinity> affinities = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Client, Kept> eldest) {
-            return size() > REMEMBERED;
+        protected boolean removeEldestEntry(Map.Entry<Client, Affinity> eldest) {
+            return size() > CACHE_SIZE;
         }
     };
 
@@ -42,20 +42,20 @@ public final class EndpointSelector {
         return Optional.of(way.entry()
                 .map(Way.Entry::frontend)
                 .filter(frontend -> frontend.affinity() > 0)
-                .map(frontend -> remembered(way, frontend, any, now))
+                .map(frontend -> withSessionAffinity(way, frontend, any, now))
                 .orElse(any));
     }
 
-    private synchronized Way.Branch remembered(Way way, Frontend frontend, Way.Branch any, Instant now) {
+    private synchronized Way.Branch withSessionAffinity(Way way, Frontend frontend, Way.Branch any, Instant now) {
         Client client = new Client(way.from(), frontend.name());
-        Kept before = kept.get(client);
-        Way.Branch chosen = way.branches().stream()
+        Affinity before = affinities.get(client);
+        Way.Branch selected = way.branches().stream()
                 .filter(each -> before != null
                         && each.endpoint().equals(before.endpoint())
-                        && before.last().plusSeconds(frontend.affinity()).isAfter(now))
+                        && before.lastUsed().plusSeconds(frontend.affinity()).isAfter(now))
                 .findFirst()
                 .orElse(any);
-        kept.put(client, new Kept(chosen.endpoint(), now));
-        return chosen;
+        affinities.put(client, new Affinity(selected.endpoint(), now));
+        return selected;
     }
 }

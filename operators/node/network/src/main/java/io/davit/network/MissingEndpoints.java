@@ -24,7 +24,7 @@ final class MissingEndpoints {
         this.network = network;
     }
 
-    String why(Service service) {
+    String reason(Service service) {
         Key key = Key.of(service);
         Map<String, String> selector =
                 Objects.requireNonNullElse(service.getSpec().getSelector(), Map.<String, String>of());
@@ -34,7 +34,7 @@ final class MissingEndpoints {
         List<Pod> all = network.podsIn(key.namespace() == null ? "" : key.namespace());
         List<Pod> selected = all.stream()
                 .filter(pod -> labels(pod).entrySet().containsAll(selector.entrySet()))
-                .filter(pod -> !IpAddresses.hasEnded(pod))
+                .filter(pod -> !IpAddresses.isFinished(pod))
                 .toList();
         if (selected.isEmpty()) {
             return "the selector of Service %s, %s, matches no pod%s"
@@ -45,7 +45,7 @@ final class MissingEndpoints {
             return "no pod of Service %s is ready: %s"
                     .formatted(
                             key,
-                            Way.some(selected.stream()
+                            Way.abbreviate(selected.stream()
                                     .map(MissingEndpoints::state)
                                     .toList()));
         }
@@ -79,8 +79,8 @@ final class MissingEndpoints {
     }
 
     private static String state(Pod pod) {
-        String trouble = EndpointCheck.trouble(pod);
-        return Key.of(pod) + " (" + (trouble == null ? "not ready" : trouble) + ")";
+        String problem = EndpointCheck.podProblem(pod);
+        return Key.of(pod) + " (" + (problem == null ? "not ready" : problem) + ")";
     }
 
     private static boolean isReady(Pod pod) {

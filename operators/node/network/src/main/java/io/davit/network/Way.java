@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public record Way(String from, String to, List<Step> steps, List<Branch> branches, Optional<Entry> entry) {
 
-    private static final int NAMED = 3;
+    private static final int MAX_LISTED = 3;
 
     /** The node and Service port at which a connection enters. */
     public record Entry(Viewpoint node, Frontend frontend) {
@@ -120,22 +120,22 @@ public record Way(String from, String to, List<Step> steps, List<Branch> branche
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(summary()).append("\n\n");
-        Map<List<Step>, List<String>> alike = new LinkedHashMap<>();
+        Map<List<Step>, List<String>> groups = new LinkedHashMap<>();
         branches.forEach(each ->
-                alike.computeIfAbsent(each.steps(), any -> new ArrayList<>()).add(each.endpoint()));
-        if (alike.size() <= 1) {
+                groups.computeIfAbsent(each.steps(), any -> new ArrayList<>()).add(each.endpoint()));
+        if (groups.size() <= 1) {
             List<Step> all = new ArrayList<>(steps);
-            alike.keySet().forEach(all::addAll);
+            groups.keySet().forEach(all::addAll);
             return text.append(table(all)).toString();
         }
         text.append(table(steps));
-        alike.forEach((more, endpoints) ->
-                text.append("\nAt ").append(some(endpoints)).append(":\n").append(table(more)));
+        groups.forEach((more, endpoints) ->
+                text.append("\nAt ").append(abbreviate(endpoints)).append(":\n").append(table(more)));
         return text.toString();
     }
 
     private String summary() {
-        String why = decisive().map(step -> ": " + step.because()).orElse("");
+        String reason = decisive().map(step -> ": " + step.because()).orElse("");
         return switch (reach()) {
             case YES -> "%s reaches %s.".formatted(from, to);
             case SOMETIMES ->
@@ -147,16 +147,16 @@ public record Way(String from, String to, List<Step> steps, List<Branch> branche
                                         .filter(each -> each.end().isEmpty())
                                         .count(),
                                 branches.size(),
-                                why);
-            case UNSURE -> "%s may not reach %s%s.".formatted(from, to, why);
-            case NO -> "%s doesn't reach %s%s.".formatted(from, to, why);
+                                reason);
+            case UNSURE -> "%s may not reach %s%s.".formatted(from, to, reason);
+            case NO -> "%s doesn't reach %s%s.".formatted(from, to, reason);
         };
     }
 
     /** Lists the first few items and the number of the rest. */
-    static String some(List<String> all) {
-        return all.stream().limit(NAMED).collect(joining(", "))
-                + (all.size() > NAMED ? " and " + (all.size() - NAMED) + " more" : "");
+    static String abbreviate(List<String> all) {
+        return all.stream().limit(MAX_LISTED).collect(joining(", "))
+                + (all.size() > MAX_LISTED ? " and " + (all.size() - MAX_LISTED) + " more" : "");
     }
 
     private static String table(List<Step> steps) {

@@ -25,7 +25,7 @@ class ConnectionsTest {
 
     private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w+)\n(.*?)```");
 
-    record Case(String rule, NetworkState network, String from, String to, Reach reach, String because) {
+    record Case(String rule, NetworkState network, String from, String to, Reach reach, String reason) {
 
         @Override
         public String toString() {
@@ -76,7 +76,7 @@ class ConnectionsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
-    void goAsDocumented(Case each) {
+    void tracesConnectionsAsDocumented(Case each) {
         String[] to = each.to().split("/(?=UDP$)");
         Way way = new Connections(each.network()).way(each.from(), to[0], "shop", to.length > 1 ? to[1] : "TCP");
 
@@ -86,11 +86,11 @@ class ConnectionsTest {
                                 ? way.toString()
                                 : way.decisive().orElseThrow().because())
                 .as(way.toString())
-                .contains(each.because());
+                .contains(each.reason());
     }
 
     @Test
-    void whatDoesNotExistIsNamed() throws IOException {
+    void reportsMissingObjects() throws IOException {
         Connections connections = new Connections(
                 scene(new NetworkFixture(), page().split("(?m)^## ")[1]).network());
 
@@ -107,7 +107,7 @@ class ConnectionsTest {
     }
 
     @Test
-    void theWayIsToldStepByStep() throws IOException {
+    void describesEachStepOfTheTrace() throws IOException {
         NetworkFixture networkFixture =
                 scene(new NetworkFixture(), page().split("(?m)^## ")[1]).yaml("""
                 apiVersion: networking.k8s.io/v1

@@ -55,7 +55,7 @@ class FlagsApplicationTest {
     }
 
     @Test
-    void productionIsLeftAloneOnFridays() {
+    void deniesProductionChangesOnFridays() {
         client.resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withName("production")

@@ -19,12 +19,12 @@ final class CompileErrors {
     /** An error. Lines start at 1 and columns at 0; both are -1 if there is no position. */
     private record Fault(int line, int column, String message) {}
 
-    private static final int MOST = 100;
+    private static final int MAX_ERRORS = 100;
     private static final Set<String> OPERATORS = Set.of(
             "'=='", "'!='", "'in'", "'<'", "'<='", "'>='", "'>'", "'&&'", "'||'", "'['", "'.'", "'-'", "'?'", "'+'",
             "'*'", "'/'", "'%'");
-    private static final int DEEPEST = 240;
-    private static final int LONGEST_LINE = 16384;
+    private static final int MAX_DEPTH = 240;
+    private static final int MAX_LINE_LENGTH = 16384;
     private static final Pattern SYNTAX = Pattern.compile(
             "^(mismatched input|extraneous input|missing |no viable alternative|token recognition error).*");
     private static final Pattern RESERVED = Pattern.compile("no viable alternative at input '.(true|false|null)'");
@@ -48,20 +48,20 @@ final class CompileErrors {
             if (DEPTH.matcher(message).matches()) {
                 // cel-go has different messages for the two depth limits
                 String limit = DEPTH.matcher(message).replaceAll("expression recursion limit exceeded: $1");
-                faults.add(new Fault(-1, -1, nested() ? limit : "max recursion depth exceeded"));
+                faults.add(new Fault(-1, -1, isNestedTooDeeply() ? limit : "max recursion depth exceeded"));
                 continue;
             }
             if (message.startsWith("For input string")) {
                 message = "invalid " + literal(issue.getSourceLocation()) + " literal";
             }
             if (message.startsWith("token recognition error")) {
-                message = unescaped(message, issue.getSourceLocation());
+                message = unescape(message, issue.getSourceLocation());
             }
             message = RESERVED.matcher(message).replaceAll("mismatched input '$1' expecting IDENTIFIER");
             if (message.startsWith("unsupported syntax '")) {
                 message = message.replace("unsupported syntax", "unsupported syntax:");
             }
-            message = expecting(message);
+            message = rewriteExpectedTokens(message);
             if (SYNTAX.matcher(message).find()) {
                 message = "Syntax error: " + message;
             } else if (message.startsWith("The argument must be")) {
@@ -74,7 +74,7 @@ final class CompileErrors {
     }
 
     /** If any operator could follow, cel-go lists only the tokens that could end the expression. */
-    private static String expecting(String message) {
+    private static String rewriteExpectedTokens(String message) {
         int open = message.indexOf(" expecting {");
         if (!message.startsWith("mismatched input") || open < 0 || !message.endsWith("}")) {
             return message;
@@ -93,15 +93,15 @@ final class CompileErrors {
     }
 
     /** Returns whether the depth limit was exceeded by nested brackets rather than by a long chain. */
-    private boolean nested() {
+    private boolean isNestedTooDeeply() {
         int depth = 0;
-        int deepest = 0;
+        int maxDepth = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             depth += c == '(' || c == '[' || c == '{' ? 1 : c == ')' || c == ']' || c == '}' ? -1 : 0;
-            deepest = Math.max(deepest, depth);
+            maxDepth = Math.max(maxDepth, depth);
         }
-        return deepest >= DEEPEST;
+        return maxDepth >= MAX_DEPTH;
     }
 
     /** Returns the type of the number literal that starts at a location. */
@@ -119,7 +119,7 @@ final class CompileErrors {
     }
 
     /** Unescapes line breaks and tabs, which ANTLR escapes in Java but not in Go. */
-    private String unescaped(String message, CelSourceLocation location) {
+    private String unescape(String message, CelSourceLocation location) {
         int quote = message.indexOf('\'');
         String escaped = message.substring(quote + 1, message.length() - 1);
         String rest = rest(location);
@@ -273,7 +273,7 @@ final class CompileErrors {
     }
 
     String render() {
-        List<Fault> sorted = new ArrayList<>(faults.subList(0, Math.min(MOST, faults.size())));
+        List<Fault> sorted = new ArrayList<>(faults.subList(0, Math.min(MAX_ERRORS, faults.size())));
         sorted.sort(Comparator.comparingInt(Fault::line).thenComparingInt(Fault::column));
         String[] lines = text.split("\n", -1);
         StringBuilder all = new StringBuilder();
@@ -289,14 +289,14 @@ final class CompileErrors {
                 mark(all, lines[fault.line() - 1].replace('\t', ' '), fault.column());
             }
         }
-        if (faults.size() > MOST) {
-            all.append('\n').append(faults.size() - MOST).append(" more errors were truncated");
+        if (faults.size() > MAX_ERRORS) {
+            all.append('\n').append(faults.size() - MAX_ERRORS).append(" more errors were truncated");
         }
         return all.toString();
     }
 
     private static void mark(StringBuilder all, String line, int column) {
-        if (line.length() > LONGEST_LINE) {
+        if (line.length() > MAX_LINE_LENGTH) {
             return;
         }
         all.append("\n | ").append(line).append("\n | ");

@@ -113,22 +113,22 @@ final class LiteralValidator {
             return;
         }
         List<CelExpr> values = call.args().getFirst().list().elements();
-        long[] place = {expr.id()};
+        long[] exprId = {expr.id()};
         String fault = TextFormat.check(format, values.size(), (kind, argument) -> {
-            CelExpr bad = unfit(kind, values.get(argument));
+            CelExpr bad = findUnsupported(kind, values.get(argument));
             if (bad == null) {
                 return null;
             }
-            place[0] = bad.id();
+            exprId[0] = bad.id();
             return ast.getTypeOrThrow(bad.id()).name();
         });
         if (fault != null) {
-            compileErrors.add(ast.getSource(), place[0], fault);
+            compileErrors.add(ast.getSource(), exprId[0], fault);
         }
     }
 
     /** Returns the part of a value that a format clause does not support. */
-    private @Nullable CelExpr unfit(char kind, CelExpr value) {
+    private @Nullable CelExpr findUnsupported(char kind, CelExpr value) {
         if (!TextFormat.fits(kind, ast.getTypeOrThrow(value.id()))) {
             return value;
         }
@@ -137,7 +137,7 @@ final class LiteralValidator {
         }
         if (value.getKind() == CelExpr.ExprKind.Kind.LIST) {
             for (CelExpr element : value.list().elements()) {
-                CelExpr bad = unfit(kind, element);
+                CelExpr bad = findUnsupported(kind, element);
                 if (bad != null) {
                     return bad;
                 }
@@ -145,8 +145,8 @@ final class LiteralValidator {
         }
         if (value.getKind() == CelExpr.ExprKind.Kind.MAP) {
             for (CelExpr.CelMap.Entry entry : value.map().entries()) {
-                CelExpr bad = unfit(kind, entry.key());
-                bad = bad == null ? unfit(kind, entry.value()) : bad;
+                CelExpr bad = findUnsupported(kind, entry.key());
+                bad = bad == null ? findUnsupported(kind, entry.value()) : bad;
                 if (bad != null) {
                     return bad;
                 }
@@ -200,10 +200,10 @@ final class LiteralValidator {
         return optional && type instanceof OptionalType ? type.parameters().getFirst() : type;
     }
 
-    private void mismatch(CelExpr at, CelType expected, CelType found) {
+    private void mismatch(CelExpr at, CelType expected, CelType type) {
         compileErrors.add(
                 ast.getSource(),
                 at.id(),
-                "expected type '" + TypeNames.format(expected) + "' but found '" + TypeNames.format(found) + "'");
+                "expected type '" + TypeNames.format(expected) + "' but found '" + TypeNames.format(type) + "'");
     }
 }

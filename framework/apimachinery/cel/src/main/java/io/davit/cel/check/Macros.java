@@ -23,8 +23,8 @@ final class Macros {
 
     static final List<CelMacro> ALL = List.of(
             CelMacro.newGlobalMacro("has", 1, Macros::has),
-            CelMacro.newReceiverMacro("all", 3, (make, target, args) -> quantifier(make, target, args, true)),
-            CelMacro.newReceiverMacro("exists", 3, (make, target, args) -> quantifier(make, target, args, false)),
+            CelMacro.newReceiverMacro("all", 3, (factory, target, args) -> quantifier(factory, target, args, true)),
+            CelMacro.newReceiverMacro("exists", 3, (factory, target, args) -> quantifier(factory, target, args, false)),
             CelMacro.newReceiverMacro("existsOne", 3, Macros::exactlyOne),
             CelMacro.newReceiverMacro("exists_one", 3, Macros::exactlyOne),
             CelMacro.newReceiverMacro("transformList", 3, Macros::toList),
@@ -33,9 +33,10 @@ final class Macros {
             CelMacro.newReceiverMacro("transformMap", 4, Macros::toMap),
             CelMacro.newReceiverMacro("transformMapEntry", 3, Macros::toMapEntry),
             CelMacro.newReceiverMacro("transformMapEntry", 4, Macros::toMapEntry),
-            CelMacro.newReceiverMacro("optMap", 2, (make, target, args) -> withValue(make, target, args, "optMap")),
             CelMacro.newReceiverMacro(
-                    "optFlatMap", 2, (make, target, args) -> withValue(make, target, args, "optFlatMap")),
+                    "optMap", 2, (factory, target, args) -> withValue(factory, target, args, "optMap")),
+            CelMacro.newReceiverMacro(
+                    "optFlatMap", 2, (factory, target, args) -> withValue(factory, target, args, "optFlatMap")),
             CelMacro.newReceiverMacro("sortBy", 2, Macros::sorted));
 
     /** {@code cel.bind(name, value, expression)}, which only device selectors have. */
@@ -43,98 +44,101 @@ final class Macros {
 
     private Macros() {}
 
-    private static Optional<CelExpr> bind(CelMacroExprFactory make, CelExpr target, ImmutableList<CelExpr> args) {
+    private static Optional<CelExpr> bind(CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
         if (target.getKind() != CelExpr.ExprKind.Kind.IDENT
                 || !target.ident().name().equals("cel")) {
             return Optional.empty();
         }
         CelExpr variable = args.get(0);
         if (variable.getKind() != CelExpr.ExprKind.Kind.IDENT) {
-            return Optional.of(fault(make, variable, "cel.bind() variable names must be simple identifiers"));
+            return Optional.of(fault(factory, variable, "cel.bind() variable names must be simple identifiers"));
         }
         String name = variable.ident().name();
-        return Optional.of(make.fold(
+        return Optional.of(factory.fold(
                 UNUSED,
-                make.newList(),
+                factory.newList(),
                 name,
                 args.get(1),
-                make.newBoolLiteral(false),
-                make.newIdentifier(name),
+                factory.newBoolLiteral(false),
+                factory.newIdentifier(name),
                 args.get(2)));
     }
 
-    private static Optional<CelExpr> has(CelMacroExprFactory make, CelExpr target, ImmutableList<CelExpr> args) {
+    private static Optional<CelExpr> has(CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
         CelExpr arg = args.getFirst();
         return Optional.of(
                 arg.getKind() == CelExpr.ExprKind.Kind.SELECT
-                        ? make.newSelect(arg.select().operand(), arg.select().field(), true)
-                        : fault(make, arg, "invalid argument to has() macro"));
+                        ? factory.newSelect(arg.select().operand(), arg.select().field(), true)
+                        : fault(factory, arg, "invalid argument to has() macro"));
     }
 
     private static Optional<CelExpr> quantifier(
-            CelMacroExprFactory make, CelExpr target, ImmutableList<CelExpr> args, boolean all) {
-        return twoVariables(make, args, () -> {
-            CelExpr collected = accumulator(make);
-            CelExpr open =
-                    make.newGlobalCall("@not_strictly_false", all ? collected : make.newGlobalCall("!_", collected));
-            CelExpr step = make.newGlobalCall(all ? "_&&_" : "_||_", accumulator(make), args.get(2));
-            return fold(make, target, args, make.newBoolLiteral(all), open, step, accumulator(make));
+            CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args, boolean all) {
+        return twoVariables(factory, args, () -> {
+            CelExpr collected = accumulator(factory);
+            CelExpr open = factory.newGlobalCall(
+                    "@not_strictly_false", all ? collected : factory.newGlobalCall("!_", collected));
+            CelExpr step = factory.newGlobalCall(all ? "_&&_" : "_||_", accumulator(factory), args.get(2));
+            return fold(factory, target, args, factory.newBoolLiteral(all), open, step, accumulator(factory));
         });
     }
 
-    private static Optional<CelExpr> exactlyOne(CelMacroExprFactory make, CelExpr target, ImmutableList<CelExpr> args) {
-        return twoVariables(make, args, () -> {
-            CelExpr oneMore = make.newGlobalCall("_+_", accumulator(make), make.newIntLiteral(1));
-            CelExpr step = make.newGlobalCall(CONDITIONAL, args.get(2), oneMore, accumulator(make));
-            CelExpr result = make.newGlobalCall("_==_", accumulator(make), make.newIntLiteral(1));
-            return fold(make, target, args, make.newIntLiteral(0), make.newBoolLiteral(true), step, result);
+    private static Optional<CelExpr> exactlyOne(
+            CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
+        return twoVariables(factory, args, () -> {
+            CelExpr oneMore = factory.newGlobalCall("_+_", accumulator(factory), factory.newIntLiteral(1));
+            CelExpr step = factory.newGlobalCall(CONDITIONAL, args.get(2), oneMore, accumulator(factory));
+            CelExpr result = factory.newGlobalCall("_==_", accumulator(factory), factory.newIntLiteral(1));
+            return fold(factory, target, args, factory.newIntLiteral(0), factory.newBoolLiteral(true), step, result);
         });
     }
 
-    private static Optional<CelExpr> toList(CelMacroExprFactory make, CelExpr target, ImmutableList<CelExpr> args) {
-        return collecting(
-                make,
+    private static Optional<CelExpr> toList(CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
+        return collectComprehension(
+                factory,
                 target,
                 args,
-                make::newList,
-                transform -> make.newGlobalCall("_+_", accumulator(make), make.newList(transform)));
+                factory::newList,
+                transform -> factory.newGlobalCall("_+_", accumulator(factory), factory.newList(transform)));
     }
 
-    private static Optional<CelExpr> toMap(CelMacroExprFactory make, CelExpr target, ImmutableList<CelExpr> args) {
-        return collecting(
-                make,
+    private static Optional<CelExpr> toMap(CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
+        return collectComprehension(
+                factory,
                 target,
                 args,
-                make::newMap,
-                transform -> make.newGlobalCall(
+                factory::newMap,
+                transform -> factory.newGlobalCall(
                         "cel.@mapInsert",
-                        accumulator(make),
-                        make.newIdentifier(args.get(0).ident().name()),
+                        accumulator(factory),
+                        factory.newIdentifier(args.get(0).ident().name()),
                         transform));
     }
 
-    private static Optional<CelExpr> toMapEntry(CelMacroExprFactory make, CelExpr target, ImmutableList<CelExpr> args) {
-        return collecting(
-                make,
+    private static Optional<CelExpr> toMapEntry(
+            CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
+        return collectComprehension(
+                factory,
                 target,
                 args,
-                make::newMap,
-                transform -> make.newGlobalCall("cel.@mapInsert", accumulator(make), transform));
+                factory::newMap,
+                transform -> factory.newGlobalCall("cel.@mapInsert", accumulator(factory), transform));
     }
 
     /** The last argument is the transform. An optional argument before it, after the variables, is the filter. */
-    private static Optional<CelExpr> collecting(
-            CelMacroExprFactory make,
+    private static Optional<CelExpr> collectComprehension(
+            CelMacroExprFactory factory,
             CelExpr target,
             ImmutableList<CelExpr> args,
             Expansion empty,
             Function<CelExpr, CelExpr> add) {
-        return twoVariables(make, args, () -> {
+        return twoVariables(factory, args, () -> {
             CelExpr step = add.apply(args.getLast());
             if (args.size() == 4) {
-                step = make.newGlobalCall(CONDITIONAL, args.get(2), step, accumulator(make));
+                step = factory.newGlobalCall(CONDITIONAL, args.get(2), step, accumulator(factory));
             }
-            return fold(make, target, args, empty.expand(), make.newBoolLiteral(true), step, accumulator(make));
+            return fold(
+                    factory, target, args, empty.expand(), factory.newBoolLiteral(true), step, accumulator(factory));
         });
     }
 
@@ -143,77 +147,77 @@ final class Macros {
      * range.
      */
     private static Optional<CelExpr> withValue(
-            CelMacroExprFactory make, CelExpr target, ImmutableList<CelExpr> args, String name) {
+            CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args, String name) {
         CelExpr variable = args.get(0);
         if (variable.getKind() != CelExpr.ExprKind.Kind.IDENT) {
-            return Optional.of(fault(make, variable, name + "() variable name must be a simple identifier"));
+            return Optional.of(fault(factory, variable, name + "() variable name must be a simple identifier"));
         }
-        CelExpr bound = make.fold(
+        CelExpr bound = factory.fold(
                 UNUSED,
-                make.newList(),
+                factory.newList(),
                 variable.ident().name(),
-                make.newReceiverCall("value", make.copy(target)),
-                make.newBoolLiteral(false),
-                make.newIdentifier(variable.ident().name()),
+                factory.newReceiverCall("value", factory.copy(target)),
+                factory.newBoolLiteral(false),
+                factory.newIdentifier(variable.ident().name()),
                 args.get(1));
-        return Optional.of(make.newGlobalCall(
+        return Optional.of(factory.newGlobalCall(
                 CONDITIONAL,
-                make.newReceiverCall("hasValue", target),
-                name.equals("optMap") ? make.newReceiverCall("of", make.newIdentifier("optional"), bound) : bound,
-                make.newReceiverCall("none", make.newIdentifier("optional"))));
+                factory.newReceiverCall("hasValue", target),
+                name.equals("optMap") ? factory.newReceiverCall("of", factory.newIdentifier("optional"), bound) : bound,
+                factory.newReceiverCall("none", factory.newIdentifier("optional"))));
     }
 
-    private static Optional<CelExpr> sorted(CelMacroExprFactory make, CelExpr target, ImmutableList<CelExpr> args) {
+    private static Optional<CelExpr> sorted(CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
         switch (target.getKind()) {
             case LIST, SELECT, IDENT, COMPREHENSION, CALL -> {
                 // The result may be a list.
             }
             default -> {
                 return Optional.of(fault(
-                        make,
+                        factory,
                         target,
                         "sortBy can only be applied to a list, identifier, comprehension, call or select expression"));
             }
         }
         CelExpr variable = args.get(0);
         if (!isName(variable)) {
-            return Optional.of(fault(make, variable, "argument is not an identifier"));
+            return Optional.of(fault(factory, variable, "argument is not an identifier"));
         }
-        CelExpr keys = make.fold(
+        CelExpr keys = factory.fold(
                 variable.ident().name(),
-                make.newIdentifier(SORTED),
-                make.getAccumulatorVarName(),
-                make.newList(),
-                make.newBoolLiteral(true),
-                make.newGlobalCall("_+_", accumulator(make), make.newList(args.get(1))),
-                accumulator(make));
-        return Optional.of(make.fold(
+                factory.newIdentifier(SORTED),
+                factory.getAccumulatorVarName(),
+                factory.newList(),
+                factory.newBoolLiteral(true),
+                factory.newGlobalCall("_+_", accumulator(factory), factory.newList(args.get(1))),
+                accumulator(factory));
+        return Optional.of(factory.fold(
                 UNUSED,
-                make.newList(),
+                factory.newList(),
                 SORTED,
                 target,
-                make.newBoolLiteral(false),
-                make.newIdentifier(SORTED),
-                make.newReceiverCall("@sortByAssociatedKeys", make.newIdentifier(SORTED), keys)));
+                factory.newBoolLiteral(false),
+                factory.newIdentifier(SORTED),
+                factory.newReceiverCall("@sortByAssociatedKeys", factory.newIdentifier(SORTED), keys)));
     }
 
-    private static CelExpr accumulator(CelMacroExprFactory make) {
-        return make.newIdentifier(make.getAccumulatorVarName());
+    private static CelExpr accumulator(CelMacroExprFactory factory) {
+        return factory.newIdentifier(factory.getAccumulatorVarName());
     }
 
     private static CelExpr fold(
-            CelMacroExprFactory make,
+            CelMacroExprFactory factory,
             CelExpr target,
             List<CelExpr> args,
             CelExpr initial,
             CelExpr condition,
             CelExpr step,
             CelExpr result) {
-        return make.fold(
+        return factory.fold(
                 args.get(0).ident().name(),
                 args.get(1).ident().name(),
                 target,
-                make.getAccumulatorVarName(),
+                factory.getAccumulatorVarName(),
                 initial,
                 condition,
                 step,
@@ -224,21 +228,22 @@ final class Macros {
         CelExpr expand();
     }
 
-    private static Optional<CelExpr> twoVariables(CelMacroExprFactory make, List<CelExpr> args, Expansion expansion) {
+    private static Optional<CelExpr> twoVariables(
+            CelMacroExprFactory factory, List<CelExpr> args, Expansion expansion) {
         for (CelExpr variable : args.subList(0, 2)) {
             if (!isName(variable)) {
-                return Optional.of(fault(make, variable, "argument must be a simple name"));
+                return Optional.of(fault(factory, variable, "argument must be a simple name"));
             }
         }
         String first = args.get(0).ident().name();
         String second = args.get(1).ident().name();
         if (first.equals(second)) {
-            return Optional.of(fault(make, args.get(1), "duplicate variable name: " + first));
+            return Optional.of(fault(factory, args.get(1), "duplicate variable name: " + first));
         }
         for (CelExpr variable : args.subList(0, 2)) {
             String name = variable.ident().name();
-            if (name.equals(make.getAccumulatorVarName()) || name.equals("__result__")) {
-                return Optional.of(fault(make, variable, "iteration variable overwrites accumulator variable"));
+            if (name.equals(factory.getAccumulatorVarName()) || name.equals("__result__")) {
+                return Optional.of(fault(factory, variable, "iteration variable overwrites accumulator variable"));
             }
         }
         return Optional.of(expansion.expand());
@@ -249,7 +254,7 @@ final class Macros {
                 && !expr.ident().name().startsWith(".");
     }
 
-    private static CelExpr fault(CelMacroExprFactory make, CelExpr at, String message) {
-        return make.reportError(CelIssue.formatError(make.getSourceLocation(at), message));
+    private static CelExpr fault(CelMacroExprFactory factory, CelExpr at, String message) {
+        return factory.reportError(CelIssue.formatError(factory.getSourceLocation(at), message));
     }
 }

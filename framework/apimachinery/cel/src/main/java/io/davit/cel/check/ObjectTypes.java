@@ -24,10 +24,10 @@ import java.util.Set;
 final class ObjectTypes implements CelTypeProvider {
 
     /** The type of an unknown field of a JSON patch operation. */
-    private static final CelType NAMELESS = OpaqueType.create("");
+    private static final CelType UNKNOWN_FIELD_TYPE = OpaqueType.create("");
 
     private final boolean patches;
-    private final Map<String, DeclaredType> known = new HashMap<>();
+    private final Map<String, DeclaredType> types = new HashMap<>();
     private final Set<String> names = new HashSet<>();
 
     /**
@@ -40,7 +40,7 @@ final class ObjectTypes implements CelTypeProvider {
     /** Registers the object types that the type is or contains. */
     void add(DeclaredType type) {
         if (type.isObject()) {
-            known.put(type.celType().name(), type);
+            types.put(type.celType().name(), type);
             return;
         }
         DeclaredType element = type.element();
@@ -61,7 +61,7 @@ final class ObjectTypes implements CelTypeProvider {
 
     @Override
     public Optional<CelType> findType(String name) {
-        DeclaredType type = known.get(name);
+        DeclaredType type = types.get(name);
         if (type != null) {
             return Optional.of(StructType.create(name, fieldNames(type), field -> field(type, field)));
         }
@@ -73,7 +73,7 @@ final class ObjectTypes implements CelTypeProvider {
                             switch (field) {
                                 case "op", "path", "from" -> SimpleType.STRING;
                                 case "value" -> SimpleType.DYN;
-                                default -> NAMELESS;
+                                default -> UNKNOWN_FIELD_TYPE;
                             })));
         }
         if (patches && (name.equals(Patches.OBJECT) || name.startsWith(Patches.OBJECT + "."))) {

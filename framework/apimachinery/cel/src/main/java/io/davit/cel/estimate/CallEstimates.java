@@ -19,10 +19,10 @@ final class CallEstimates {
 
     private static final double TRAVERSAL = 0.1;
     private static final double PATTERN = 0.25;
-    private static final long LIST = 10;
+    private static final long LIST_COST = 10;
     private static final Range ADDRESS = new Range(4, 16);
     private static final double NAME_PATTERN = 128;
-    private static final long LONGEST_FORMAT = 64;
+    private static final long MAX_FORMAT_LENGTH = 64;
 
     private final Function<List<String>, @Nullable Range> sizes;
 
@@ -51,7 +51,7 @@ final class CallEstimates {
                 return sets(args, 2);
             }
             case "lists_range" -> {
-                return allocated(1, Range.of(number(args.getFirst(), Range.MOST)));
+                return allocationCost(1, Range.of(number(args.getFirst(), Range.MAX_UNSIGNED)));
             }
             default -> {
                 // of a list
@@ -65,19 +65,19 @@ final class CallEstimates {
                 Range size = size(target);
                 long start = number(args.get(0), 0);
                 long end = number(args.get(1), size.max());
-                return allocated(1, Range.of(end - start));
+                return allocationCost(1, Range.of(end - start));
             }
             case "list_reverse" -> {
-                return allocated(1, size(target));
+                return allocationCost(1, size(target));
             }
             case "list_flatten" -> {
-                return allocated(1, size(target));
+                return allocationCost(1, size(target));
             }
             case "list_flatten_int" -> {
-                return allocated(Range.toDouble(number(args.getFirst(), Range.MOST)), size(target));
+                return allocationCost(Range.toDouble(number(args.getFirst(), Range.MAX_UNSIGNED)), size(target));
             }
             case "list_distinct" -> {
-                return allocated(2, size(target).times(size(target)));
+                return allocationCost(2, size(target).times(size(target)));
             }
             default -> {
                 if (overload.endsWith("_sort")) {
@@ -90,7 +90,7 @@ final class CallEstimates {
 
     private static CallEstimate sorted(String overload, Range size) {
         boolean texts = overload.startsWith("list_string_") || overload.startsWith("list_bytes_");
-        return allocated(texts ? 2 + TRAVERSAL : 2, size.times(size));
+        return allocationCost(texts ? 2 + TRAVERSAL : 2, size.times(size));
     }
 
     private CallEstimate sets(List<Node> args, double factor) {
@@ -98,18 +98,18 @@ final class CallEstimates {
         return CallEstimate.of(pairs.times(factor).plus(Range.ONE));
     }
 
-    private static CallEstimate allocated(double factor, Range size) {
-        return new CallEstimate(size.times(factor).plus(Range.ONE).plus(Range.of(LIST)), size);
+    private static CallEstimate allocationCost(double factor, Range size) {
+        return new CallEstimate(size.times(factor).plus(Range.ONE).plus(Range.of(LIST_COST)), size);
     }
 
     /** Returns the value of an integer literal, or the default. */
-    private static long number(Node node, long otherwise) {
+    private static long number(Node node, long fallback) {
         CelExpr expr = node.expr();
         return expr != null
                         && expr.getKind() == CelExpr.ExprKind.Kind.CONSTANT
                         && expr.constant().getKind() == CelConstant.Kind.INT64_VALUE
                 ? Math.max(0, expr.constant().int64Value())
-                : otherwise;
+                : fallback;
     }
 
     // -------- Kubernetes' own libraries
@@ -157,16 +157,19 @@ final class CallEstimates {
                     "getEscapedPath",
                     "getQuery" -> CallEstimate.of(1);
             case "fieldSelector", "labelSelector" -> args.size() == 1 ? selector(size(args.getFirst())) : null;
-            case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" -> target == null ? null : whole(target);
-            case "url", "jsonpatch.escapeKey" -> args.size() == 1 ? sized(size(args.getFirst()), TRAVERSAL) : null;
+            case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" ->
+                target == null ? null : traversalCost(target);
+            case "url", "jsonpatch.escapeKey" -> args.size() == 1 ? linearCost(size(args.getFirst()), TRAVERSAL) : null;
             case "lowerAscii", "upperAscii", "substring", "trim" ->
-                target == null ? null : sized(size(target), TRAVERSAL);
+                target == null ? null : linearCost(size(target), TRAVERSAL);
             case "replace" ->
-                target == null || args.size() < 2 ? null : replaced(size(target), size(args.get(0)), size(args.get(1)));
+                target == null || args.size() < 2
+                        ? null
+                        : replaceCost(size(target), size(args.get(0)), size(args.get(1)));
             case "split" -> target == null ? null : split(size(target), args);
-            case "join" -> target == null ? null : joined(target, args);
+            case "join" -> target == null ? null : join(target, args);
             case "find", "findAll" ->
-                target == null || args.isEmpty() ? null : found(size(target), size(args.getFirst()));
+                target == null || args.isEmpty() ? null : findCost(size(target), size(args.getFirst()));
             case "cidr", "isIP", "isCIDR", "quantity", "isQuantity", "semver", "isSemver" ->
                 args.isEmpty() ? null : CallEstimate.of(size(args.getFirst()).times(TRAVERSAL));
             case "ip" ->
@@ -180,12 +183,12 @@ final class CallEstimates {
             case "containsIP" ->
                 args.isEmpty()
                         ? null
-                        : CallEstimate.of(parsed(compared(), overload.equals("cidr_contains_ip_string"), args));
+                        : CallEstimate.of(parse(comparisonCost(), overload.equals("cidr_contains_ip_string"), args));
             case "containsCIDR" ->
                 args.isEmpty()
                         ? null
-                        : CallEstimate.of(parsed(
-                                compared().plus(ADDRESS.times(TRAVERSAL)).plus(Range.ONE),
+                        : CallEstimate.of(parse(
+                                comparisonCost().plus(ADDRESS.times(TRAVERSAL)).plus(Range.ONE),
                                 overload.equals("cidr_contains_cidr_string"),
                                 args));
             case "validate" ->
@@ -199,10 +202,10 @@ final class CallEstimates {
 
     private static CallEstimate selector(Range length) {
         Range requirements = length.times(0.5).times(50.0);
-        return CallEstimate.of(Range.of(LIST).plus(length.times(TRAVERSAL)).plus(requirements));
+        return CallEstimate.of(Range.of(LIST_COST).plus(length.times(TRAVERSAL)).plus(requirements));
     }
 
-    private CallEstimate whole(Node target) {
+    private CallEstimate traversalCost(Node target) {
         Node element = element(target);
         if (element == null) {
             return CallEstimate.of(size(target).times(TRAVERSAL));
@@ -214,50 +217,50 @@ final class CallEstimates {
         return CallEstimate.of(size(target).times(each));
     }
 
-    private static CallEstimate sized(Range size, double factor) {
+    private static CallEstimate linearCost(Range size, double factor) {
         return new CallEstimate(size.times(factor), size);
     }
 
-    private static CallEstimate replaced(Range size, Range part, Range by) {
-        long mostCount = 0;
-        long mostKept = 0;
+    private static CallEstimate replaceCost(Range size, Range part, Range by) {
+        long maxCount = 0;
+        long maxKept = 0;
         if (part.min() == 0) {
-            mostCount = Range.sum(size.max(), 1);
-            mostKept = size.max();
+            maxCount = Range.sum(size.max(), 1);
+            maxKept = size.max();
         } else if (Long.compareUnsigned(by.max(), part.min()) <= 0) {
-            mostKept = size.max();
+            maxKept = size.max();
         } else {
-            mostCount = Range.fromDouble(Math.ceil(Range.toDouble(size.max()) / Range.toDouble(part.min())));
+            maxCount = Range.fromDouble(Math.ceil(Range.toDouble(size.max()) / Range.toDouble(part.min())));
         }
-        long leastCount = 0;
-        long leastKept = 0;
+        long minCount = 0;
+        long minKept = 0;
         if (part.max() == 0) {
-            leastCount = Range.sum(size.min(), 1);
-            leastKept = size.min();
+            minCount = Range.sum(size.min(), 1);
+            minKept = size.min();
         } else if (Long.compareUnsigned(part.max(), by.min()) <= 0) {
-            leastKept = size.min();
+            minKept = size.min();
         } else {
-            leastCount = Range.fromDouble(Math.ceil(Range.toDouble(size.min()) / Range.toDouble(part.max())));
+            minCount = Range.fromDouble(Math.ceil(Range.toDouble(size.min()) / Range.toDouble(part.max())));
         }
-        Range result = new Range(leastCount, mostCount).times(by).plus(new Range(leastKept, mostKept));
+        Range result = new Range(minCount, maxCount).times(by).plus(new Range(minKept, maxKept));
         return new CallEstimate(size.times(2 * TRAVERSAL), result);
     }
 
     private static CallEstimate split(Range size, List<Node> args) {
-        long most = args.size() > 1 ? limit(args.get(1), size.max()) : size.max();
-        return new CallEstimate(size.times(2 * TRAVERSAL), new Range(0, most));
+        long max = args.size() > 1 ? limit(args.get(1), size.max()) : size.max();
+        return new CallEstimate(size.times(2 * TRAVERSAL), new Range(0, max));
     }
 
-    private static long limit(Node node, long otherwise) {
+    private static long limit(Node node, long fallback) {
         CelExpr expr = node.expr();
         return expr != null
                         && expr.getKind() == CelExpr.ExprKind.Kind.CONSTANT
                         && expr.constant().getKind() == CelConstant.Kind.INT64_VALUE
                 ? expr.constant().int64Value()
-                : otherwise;
+                : fallback;
     }
 
-    private CallEstimate joined(Node target, List<Node> args) {
+    private CallEstimate join(Node target, List<Node> args) {
         Range elements = size(target);
         Range size = Range.ZERO;
         Node element = element(target);
@@ -272,16 +275,16 @@ final class CallEstimates {
         return new CallEstimate(size.times(TRAVERSAL), size);
     }
 
-    private static CallEstimate found(Range text, Range pattern) {
+    private static CallEstimate findCost(Range text, Range pattern) {
         Range cost = text.plus(Range.ONE).times(TRAVERSAL).times(pattern.times(PATTERN));
         return new CallEstimate(cost, new Range(0, text.max()));
     }
 
-    private static Range compared() {
+    private static Range comparisonCost() {
         return ADDRESS.plus(ADDRESS).times(TRAVERSAL);
     }
 
-    private Range parsed(Range cost, boolean text, List<Node> args) {
+    private Range parse(Range cost, boolean text, List<Node> args) {
         return text ? cost.plus(size(args.getFirst()).times(TRAVERSAL)) : cost;
     }
 
@@ -300,7 +303,7 @@ final class CallEstimates {
                     "kubernetes.authorization.GroupCheck",
                     "kubernetes.authorization.ResourceCheck",
                     "kubernetes.authorization.Decision" -> CallEstimate.of(1);
-            case "kubernetes.NamedFormat" -> CallEstimate.of(new Range(1, LONGEST_FORMAT).times(TRAVERSAL));
+            case "kubernetes.NamedFormat" -> CallEstimate.of(new Range(1, MAX_FORMAT_LENGTH).times(TRAVERSAL));
             case "kubernetes.URL" -> {
                 // Kubernetes uses only the size of the right operand
                 Range size = right.size() == null ? Range.ONE : right.size();

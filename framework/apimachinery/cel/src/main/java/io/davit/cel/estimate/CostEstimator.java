@@ -49,7 +49,7 @@ public final class CostEstimator {
     /**
      * Kubernetes sizes paths that start with no variable, such as type names, as if they started with the first one.
      */
-    private final @Nullable DeclaredType anything;
+    private final @Nullable DeclaredType fallbackType;
 
     private final CallEstimates calls = new CallEstimates(this::sizeAt);
     private final Map<Long, List<String>> paths = new HashMap<>();
@@ -60,14 +60,14 @@ public final class CostEstimator {
     private CostEstimator(CelAbstractSyntaxTree ast, Map<String, ? extends DeclaredType> variables) {
         this.ast = ast;
         this.variables = variables;
-        this.anything =
+        this.fallbackType =
                 variables.isEmpty() ? null : variables.values().iterator().next();
     }
 
     /** Returns the estimated cost as signed numbers. */
     public static Range estimate(CelAbstractSyntaxTree ast, Map<String, ? extends DeclaredType> variables) {
         Range cost = new CostEstimator(ast, variables).cost(ast.getExpr());
-        return new Range(Range.signed(cost.min()), Range.signed(cost.max()));
+        return new Range(Range.sign(cost.min()), Range.sign(cost.max()));
     }
 
     private Range cost(CelExpr expr) {
@@ -117,7 +117,7 @@ public final class CostEstimator {
     private Range list(CelExpr expr) {
         Range sum = LIST;
         List<CelExpr> elements = expr.list().elements();
-        Range item = new Range(elements.isEmpty() ? 0 : Range.MOST, 0);
+        Range item = new Range(elements.isEmpty() ? 0 : Range.MAX_UNSIGNED, 0);
         for (CelExpr element : elements) {
             sum = sum.plus(cost(element));
             item = item.union(sizeOrUnknown(element));
@@ -129,7 +129,7 @@ public final class CostEstimator {
     private Range map(CelExpr expr) {
         Range sum = MAP;
         List<CelExpr.CelMap.Entry> entries = expr.map().entries();
-        Range key = new Range(entries.isEmpty() ? 0 : Range.MOST, 0);
+        Range key = new Range(entries.isEmpty() ? 0 : Range.MAX_UNSIGNED, 0);
         Range value = key;
         for (CelExpr.CelMap.Entry entry : entries) {
             sum = sum.plus(cost(entry.key())).plus(cost(entry.value()));
@@ -179,8 +179,8 @@ public final class CostEstimator {
         } else {
             push(fold.iterVar(), new Local(longer(path(range), list ? "@items" : "@keys"), list ? values : keys, null));
         }
-        Range turn = cost(fold.loopCondition());
-        turn = cost(fold.loopStep()).plus(turn);
+        Range iterationCost = cost(fold.loopCondition());
+        iterationCost = cost(fold.loopStep()).plus(iterationCost);
         pop(fold.iterVar());
         if (two) {
             pop(fold.iterVar2());
@@ -188,7 +188,7 @@ public final class CostEstimator {
         sum = sum.plus(cost(fold.result()));
         pop(fold.accuVar());
         Range count = sizeOrUnknown(range);
-        sum = sum.plus(count.times(turn));
+        sum = sum.plus(count.times(iterationCost));
         switch (fold.accuInit().getKind()) {
             case CONSTANT -> setSize(expr, size(fold.accuInit()));
             case LIST, MAP -> {
@@ -232,7 +232,7 @@ public final class CostEstimator {
             sum = cost(call.target().get());
             target = node(call.target().get());
         }
-        Range worst = new Range(Range.MOST, 0);
+        Range worst = new Range(Range.MAX_UNSIGNED, 0);
         Range result = null;
         for (String overload : overloads) {
             CallEstimate estimate = estimate(expr, call.function(), overload, target, args, costs);
@@ -276,8 +276,8 @@ public final class CostEstimator {
                 return new CallEstimate(costs.get(0).plus(costs.get(1).union(costs.get(2))), size);
             }
             default -> {
-                CallEstimate own = ofLanguage(expr, overload, target, args);
-                return new CallEstimate(own.cost().plus(arguments), own.size());
+                CallEstimate builtIn = ofLanguage(expr, overload, target, args);
+                return new CallEstimate(builtIn.cost().plus(arguments), builtIn.size());
             }
         }
     }
@@ -430,7 +430,7 @@ public final class CostEstimator {
     private @Nullable Range sizeAt(List<String> path) {
         DeclaredType type = variables.get(path.getFirst());
         if (type == null) {
-            type = anything;
+            type = fallbackType;
         }
         if (type != null && type.isOptional()) {
             type = type.element();
@@ -447,7 +447,7 @@ public final class CostEstimator {
         }
         return type == null
                 ? null
-                : new Range(0, type.maxElements() == Long.MAX_VALUE ? Range.MOST : type.maxElements());
+                : new Range(0, type.maxElements() == Long.MAX_VALUE ? Range.MAX_UNSIGNED : type.maxElements());
     }
 
     private @Nullable List<String> path(CelExpr expr) {
@@ -481,9 +481,9 @@ public final class CostEstimator {
     }
 
     private @Nullable Entries entries(CelExpr expr) {
-        Entries known = entrySizes.get(expr.id());
-        if (known != null) {
-            return known;
+        Entries entries = entrySizes.get(expr.id());
+        if (entries != null) {
+            return entries;
         }
         Local local = expr.getKind() == CelExpr.ExprKind.Kind.IDENT
                 ? local(expr.ident().name())

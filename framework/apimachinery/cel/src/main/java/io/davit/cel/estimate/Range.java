@@ -3,10 +3,10 @@ package io.davit.cel.estimate;
 /** A size or cost range of unsigned 64-bit integers that saturate at the maximum. */
 public record Range(long min, long max) {
 
-    static final long MOST = -1L;
+    static final long MAX_UNSIGNED = -1L;
     static final Range ZERO = new Range(0, 0);
     static final Range ONE = new Range(1, 1);
-    static final Range UNKNOWN = new Range(0, MOST);
+    static final Range UNKNOWN = new Range(0, MAX_UNSIGNED);
 
     private static final double TWO_TO_64 = 0x1p64;
 
@@ -24,7 +24,7 @@ public record Range(long min, long max) {
 
     /** Multiplies the range, rounding up. */
     Range times(double factor) {
-        return new Range(scaled(min, factor), scaled(max, factor));
+        return new Range(scale(min, factor), scale(max, factor));
     }
 
     Range union(Range other) {
@@ -34,7 +34,7 @@ public record Range(long min, long max) {
     }
 
     /** Converts to a signed number, saturating at the maximum. */
-    static long signed(long unsigned) {
+    static long sign(long unsigned) {
         return unsigned < 0 ? Long.MAX_VALUE : unsigned;
     }
 
@@ -44,21 +44,21 @@ public record Range(long min, long max) {
 
     static long fromDouble(double value) {
         if (value >= TWO_TO_64) {
-            return MOST;
+            return MAX_UNSIGNED;
         }
         return value < 0x1p63 ? (long) value : (long) (value - 0x1p63) + Long.MIN_VALUE;
     }
 
     static long sum(long a, long b) {
         long sum = a + b;
-        return Long.compareUnsigned(sum, a) < 0 ? MOST : sum;
+        return Long.compareUnsigned(sum, a) < 0 ? MAX_UNSIGNED : sum;
     }
 
     private static long product(long a, long b) {
-        return Math.unsignedMultiplyHigh(a, b) == 0 ? a * b : MOST;
+        return Math.unsignedMultiplyHigh(a, b) == 0 ? a * b : MAX_UNSIGNED;
     }
 
-    private static long scaled(long a, double factor) {
+    private static long scale(long a, double factor) {
         return fromDouble(Math.ceil(toDouble(a) * factor));
     }
 }

@@ -106,13 +106,13 @@ abstract class AggregateLiteral extends Step {
     /** {@code Object.spec{replicas: 1}}. */
     static final class OfObject extends AggregateLiteral {
 
-        private final Function<Map<String, Object>, Object> make;
+        private final Function<Map<String, Object>, Object> factory;
         private final String[] names;
         private final Step[] values;
         private final boolean[] optional;
 
-        OfObject(Function<Map<String, Object>, Object> make, String[] names, Step[] values, boolean[] optional) {
-            this.make = make;
+        OfObject(Function<Map<String, Object>, Object> factory, String[] names, Step[] values, boolean[] optional) {
+            this.factory = factory;
             this.names = names;
             this.values = values;
             this.optional = optional;
@@ -144,7 +144,7 @@ abstract class AggregateLiteral extends Step {
                     return nonOptional(names[i], value);
                 }
             }
-            return make.apply(fields);
+            return factory.apply(fields);
         }
     }
 

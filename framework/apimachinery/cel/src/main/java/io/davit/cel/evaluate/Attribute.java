@@ -50,7 +50,7 @@ final class Attribute extends Step {
     }
 
     /** Returns a presence test for the qualifier. */
-    Attribute present(Qualifier qualifier) {
+    Attribute presenceTest(Qualifier qualifier) {
         return new Attribute(base, with(qualifier).qualifiers, true);
     }
 
@@ -191,13 +191,13 @@ final class Attribute extends Step {
         @Override
         Object resolve(Evaluation evaluation) {
             Object decision = condition.eval(evaluation);
-            if (!(decision instanceof Boolean way)) {
+            if (!(decision instanceof Boolean branch)) {
                 return decision instanceof Failure ? decision : Failure.NO_SUCH_OVERLOAD;
             }
-            Step chosen = way ? yes : no;
-            return chosen instanceof Attribute attribute && !attribute.presence
+            Step selected = branch ? yes : no;
+            return selected instanceof Attribute attribute && !attribute.presence
                     ? attribute.resolve(evaluation)
-                    : chosen.eval(evaluation);
+                    : selected.eval(evaluation);
         }
     }
 }

@@ -14,13 +14,13 @@ final class Call extends Step {
      * Whether the first failing argument aborts the call, so that later arguments are not evaluated and the call is not
      * charged.
      */
-    private final boolean impatient;
+    private final boolean failFast;
 
-    Call(Step[] arguments, Function.Body body, RunCost cost, boolean impatient) {
+    Call(Step[] arguments, Function.Body body, RunCost cost, boolean failFast) {
         this.arguments = arguments;
         this.body = body;
         this.cost = cost;
-        this.impatient = impatient;
+        this.failFast = failFast;
     }
 
     @Override
@@ -31,7 +31,7 @@ final class Call extends Step {
             values[i] = arguments[i].eval(evaluation);
             if (failure == null && values[i] instanceof Failure) {
                 failure = values[i];
-                if (impatient && i < values.length - 1) {
+                if (failFast && i < values.length - 1) {
                     return failure;
                 }
             }

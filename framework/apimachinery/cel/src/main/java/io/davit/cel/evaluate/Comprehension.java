@@ -43,16 +43,17 @@ final class Comprehension extends Step {
 
     @Override
     Object eval(Evaluation evaluation) {
-        Object over = range.eval(evaluation);
-        if (over instanceof Failure) {
-            return over;
+        Object iterable = range.eval(evaluation);
+        if (iterable instanceof Failure) {
+            return iterable;
         }
         evaluation.locals[accumulator] = null;
-        switch (over) {
+        switch (iterable) {
             case ListValue list -> {
                 for (int i = 0, size = list.size(); i < size; i++) {
                     Object element = list.get(i);
-                    boolean more = second < 0 ? turn(evaluation, element, null) : turn(evaluation, (long) i, element);
+                    boolean more =
+                            second < 0 ? iterate(evaluation, element, null) : iterate(evaluation, (long) i, element);
                     if (!more) {
                         break;
                     }
@@ -61,13 +62,13 @@ final class Comprehension extends Step {
             case MapValue map -> {
                 for (Object key : map.keys()) {
                     Object value = second < 0 ? null : map.find(key);
-                    if (!turn(evaluation, key, value)) {
+                    if (!iterate(evaluation, key, value)) {
                         break;
                     }
                 }
             }
             default -> {
-                return new Failure("got '" + GoTypes.of(over) + "', expected iterable type");
+                return new Failure("got '" + GoTypes.of(iterable) + "', expected iterable type");
             }
         }
         Object collected = result.eval(evaluation);
@@ -76,13 +77,13 @@ final class Comprehension extends Step {
     }
 
     /** Runs one iteration, and returns false if the loop condition ends the loop. */
-    private boolean turn(Evaluation evaluation, Object first, @org.jspecify.annotations.Nullable Object other) {
+    private boolean iterate(Evaluation evaluation, Object first, @org.jspecify.annotations.Nullable Object other) {
         evaluation.locals[variable] = first;
         if (second >= 0) {
             evaluation.locals[second] = other;
         }
-        Object goOn = condition.eval(evaluation);
-        if (goOn instanceof Boolean way && !way) {
+        Object shouldContinue = condition.eval(evaluation);
+        if (shouldContinue instanceof Boolean flag && !flag) {
             return false;
         }
         evaluation.locals[accumulator] = step.eval(evaluation);

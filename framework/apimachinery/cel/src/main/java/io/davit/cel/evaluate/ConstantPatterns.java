@@ -10,7 +10,7 @@ final class ConstantPatterns {
 
     private ConstantPatterns() {}
 
-    static Function.Body prepared(String function, Step[] arguments, Function.Body body) {
+    static Function.Body prepare(String function, Step[] arguments, Function.Body body) {
         if (!Patterns.FUNCTIONS.contains(function)
                 || arguments.length < 2
                 || !(arguments[1] instanceof Constant constant)

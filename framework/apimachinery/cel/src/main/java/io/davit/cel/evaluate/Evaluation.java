@@ -18,13 +18,13 @@ final class Evaluation {
 
     private final Function<String, @Nullable Object> variables;
     private final long limit;
-    private final @Nullable Object[] known;
+    private final @Nullable Object[] cache;
     final @Nullable Object[] locals;
     private long cost;
 
     Evaluation(Function<String, @Nullable Object> variables, int globals, int locals, long limit) {
         this.variables = variables;
-        this.known = new Object[globals];
+        this.cache = new Object[globals];
         this.locals = new Object[locals];
         this.limit = limit;
     }
@@ -32,10 +32,10 @@ final class Evaluation {
     /** Returns the variable's value, which is resolved only once, or null if it is missing. */
     @Nullable
     Object variable(String name, int index) {
-        Object value = known[index];
+        Object value = cache[index];
         if (value == null) {
             value = variables.apply(name);
-            known[index] = value;
+            cache[index] = value;
         }
         return value;
     }

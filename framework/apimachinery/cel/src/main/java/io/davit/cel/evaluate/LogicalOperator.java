@@ -12,29 +12,29 @@ final class LogicalOperator extends Step {
     private final Step left;
     private final Step right;
     /** The operand value that short-circuits: true for {@code ||}. */
-    private final boolean deciding;
+    private final boolean shortCircuitValue;
 
-    LogicalOperator(Step left, Step right, boolean deciding) {
+    LogicalOperator(Step left, Step right, boolean shortCircuitValue) {
         this.left = left;
         this.right = right;
-        this.deciding = deciding;
+        this.shortCircuitValue = shortCircuitValue;
     }
 
     @Override
     Object eval(Evaluation evaluation) {
         Object first = left.eval(evaluation);
-        if (first instanceof Boolean value && value == deciding) {
-            return deciding;
+        if (first instanceof Boolean value && value == shortCircuitValue) {
+            return shortCircuitValue;
         }
         Object second = right.eval(evaluation);
-        if (second instanceof Boolean value && value == deciding) {
-            return deciding;
+        if (second instanceof Boolean value && value == shortCircuitValue) {
+            return shortCircuitValue;
         }
         Failure failure = failure(first);
         if (failure == null) {
             failure = failure(second);
         }
-        return failure == null ? (Object) !deciding : failure;
+        return failure == null ? (Object) !shortCircuitValue : failure;
     }
 
     private static @Nullable Failure failure(Object value) {

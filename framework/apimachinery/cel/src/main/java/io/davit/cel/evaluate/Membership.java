@@ -48,7 +48,7 @@ final class Membership extends Step {
 
     @Override
     Object eval(Evaluation evaluation) {
-        Object asked = value.eval(evaluation);
-        return asked instanceof Failure ? asked : (Object) set.contains(asked);
+        Object candidate = value.eval(evaluation);
+        return candidate instanceof Failure ? candidate : (Object) set.contains(candidate);
     }
 }

@@ -98,7 +98,7 @@ final class Planner {
         CelExpr.CelSelect select = expr.select();
         Attribute operand = Attribute.of(step(select.operand()));
         Qualifier qualifier = new Qualifier.Name(select.field(), false);
-        return select.testOnly() ? operand.present(qualifier) : operand.with(qualifier);
+        return select.testOnly() ? operand.presenceTest(qualifier) : operand.with(qualifier);
     }
 
     private Step call(CelExpr expr) {
@@ -158,23 +158,23 @@ final class Planner {
             }
             return new Constant(value);
         }
-        Function.Body prepared = ConstantPatterns.prepared(name, arguments, body);
+        Function.Body prepared = ConstantPatterns.prepare(name, arguments, body);
         // cel-go stops at the first failed argument in calls with more than two arguments, a precompiled pattern or
         // dynamic dispatch.
-        boolean impatient = arguments.length > 2 || prepared != body || overload.isEmpty() && function.dispatches();
-        return new Call(arguments, prepared, RunCost.of(name, overload), impatient);
+        boolean failFast = arguments.length > 2 || prepared != body || overload.isEmpty() && function.dispatches();
+        return new Call(arguments, prepared, RunCost.of(name, overload), failFast);
     }
 
     private Step list(CelExpr.CelList list) {
         Step[] elements = new Step[list.elements().size()];
         boolean[] optional = new boolean[elements.length];
-        boolean known = true;
+        boolean isConstant = true;
         for (int i = 0; i < elements.length; i++) {
             elements[i] = step(list.elements().get(i));
             optional[i] = list.optionalIndices().contains(i);
-            known &= elements[i] instanceof Constant;
+            isConstant &= elements[i] instanceof Constant;
         }
-        return folded(new AggregateLiteral.OfList(elements, optional), known);
+        return foldConstant(new AggregateLiteral.OfList(elements, optional), isConstant);
     }
 
     private Step map(CelExpr.CelMap map) {
@@ -182,19 +182,19 @@ final class Planner {
         Step[] keys = new Step[size];
         Step[] values = new Step[size];
         boolean[] optional = new boolean[size];
-        boolean known = true;
+        boolean isConstant = true;
         for (int i = 0; i < size; i++) {
             CelExpr.CelMap.Entry entry = map.entries().get(i);
             keys[i] = step(entry.key());
             values[i] = step(entry.value());
             optional[i] = entry.optionalEntry();
-            known &= keys[i] instanceof Constant && values[i] instanceof Constant;
+            isConstant &= keys[i] instanceof Constant && values[i] instanceof Constant;
         }
-        return folded(new AggregateLiteral.OfMap(keys, values, optional), known);
+        return foldConstant(new AggregateLiteral.OfMap(keys, values, optional), isConstant);
     }
 
-    private static Step folded(Step step, boolean known) {
-        return known ? new Constant(step.eval(new Evaluation(unused -> null, 0, 0, Long.MAX_VALUE))) : step;
+    private static Step foldConstant(Step step, boolean isConstant) {
+        return isConstant ? new Constant(step.eval(new Evaluation(unused -> null, 0, 0, Long.MAX_VALUE))) : step;
     }
 
     private Step object(CelExpr.CelStruct struct) {

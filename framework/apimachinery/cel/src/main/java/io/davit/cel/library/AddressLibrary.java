@@ -85,11 +85,11 @@ final class AddressLibrary {
                 Function.named("family")
                         .member("ip_family", Types.INT, List.of(Types.IP), a -> ip(a).isV4() ? 4L : 6L)
                         .build(),
-                question("isUnspecified", "ip_is_unspecified", Ip::isUnspecified),
-                question("isLoopback", "ip_is_loopback", Ip::isLoopback),
-                question("isLinkLocalMulticast", "ip_is_link_local_multicast", Ip::isLinkLocalMulticast),
-                question("isLinkLocalUnicast", "ip_is_link_local_unicast", Ip::isLinkLocalUnicast),
-                question("isGlobalUnicast", "ip_is_global_unicast", AddressLibrary::isGlobalUnicast),
+                predicateFunction("isUnspecified", "ip_is_unspecified", Ip::isUnspecified),
+                predicateFunction("isLoopback", "ip_is_loopback", Ip::isLoopback),
+                predicateFunction("isLinkLocalMulticast", "ip_is_link_local_multicast", Ip::isLinkLocalMulticast),
+                predicateFunction("isLinkLocalUnicast", "ip_is_link_local_unicast", Ip::isLinkLocalUnicast),
+                predicateFunction("isGlobalUnicast", "ip_is_global_unicast", AddressLibrary::isGlobalUnicast),
                 Function.named("string")
                         .global("ip_to_string", Types.STRING, List.of(Types.IP), a -> ip(a).toString())
                         .global("cidr_to_string", Types.STRING, List.of(Types.CIDR), a -> ((Block) a[0]).text())
@@ -140,10 +140,10 @@ final class AddressLibrary {
                         .build());
     }
 
-    private static Function question(String name, String id, Predicate<Ip> answer) {
+    private static Function predicateFunction(String name, String id, Predicate<Ip> predicate) {
         List<CelType> parameters = List.of(Types.IP);
         return Function.named(name)
-                .member(id, Types.BOOL, parameters, a -> answer.test(ip(a)))
+                .member(id, Types.BOOL, parameters, a -> predicate.test(ip(a)))
                 .build();
     }
 
@@ -162,18 +162,20 @@ final class AddressLibrary {
     }
 
     private static Object containsIp(Object[] arguments, Object other) {
-        return other instanceof Address address ? (Object) block(arguments).contains(address.ip()) : unfit(other);
+        return other instanceof Address address
+                ? (Object) block(arguments).contains(address.ip())
+                : invalidArgument(other);
     }
 
     private static Object containsCidr(Object[] arguments, Object other) {
         return other instanceof Block block
                 ? (Object) (block(arguments).length() <= block.cidr().length()
                         && block(arguments).contains(block.cidr().address()))
-                : unfit(other);
+                : invalidArgument(other);
     }
 
     /** For an invalid address, Kubernetes reports a type error rather than a parse error. */
-    private static Object unfit(Object other) {
+    private static Object invalidArgument(Object other) {
         return other instanceof Failure ? Failure.NO_SUCH_OVERLOAD : other;
     }
 
@@ -199,8 +201,8 @@ final class AddressLibrary {
     private static Object block(String text) {
         String fault = blockFault(text);
         if (fault != null) {
-            String again = "network address parse error during conversion from string: ";
-            return new Failure(fault.startsWith("IPv4-mapped") ? again + fault : again + again + fault);
+            String prefix = "network address parse error during conversion from string: ";
+            return new Failure(fault.startsWith("IPv4-mapped") ? prefix + fault : prefix + prefix + fault);
         }
         Cidr cidr = Cidr.strict(text);
         return cidr == null

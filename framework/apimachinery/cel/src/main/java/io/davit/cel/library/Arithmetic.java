@@ -54,15 +54,15 @@ final class Arithmetic {
             }
             case OffsetDateTime left
             when b instanceof Duration right -> {
-                return shifted(left, right);
+                return shift(left, right);
             }
             case Duration left
             when b instanceof OffsetDateTime right -> {
-                return shifted(right, left);
+                return shift(right, left);
             }
             case Duration left
             when b instanceof Duration right -> {
-                return bounded(left.plus(right));
+                return checkRange(left.plus(right));
             }
             default -> {
                 return Failure.NO_SUCH_OVERLOAD;
@@ -87,15 +87,15 @@ final class Arithmetic {
             }
             case OffsetDateTime left
             when b instanceof Duration right -> {
-                return shifted(left, right.negated());
+                return shift(left, right.negated());
             }
             case OffsetDateTime left
             when b instanceof OffsetDateTime right -> {
-                return bounded(Duration.between(right, left));
+                return checkRange(Duration.between(right, left));
             }
             case Duration left
             when b instanceof Duration right -> {
-                return bounded(left.minus(right));
+                return checkRange(left.minus(right));
             }
             default -> {
                 return Failure.NO_SUCH_OVERLOAD;
@@ -103,7 +103,7 @@ final class Arithmetic {
         }
     }
 
-    private static Object shifted(OffsetDateTime time, Duration by) {
+    private static Object shift(OffsetDateTime time, Duration by) {
         try {
             OffsetDateTime result = time.plus(by);
             return Times.inRange(result) ? result : TIMESTAMP_OVERFLOW;
@@ -113,7 +113,7 @@ final class Arithmetic {
     }
 
     /** Checks that a duration fits into 64 bits of nanoseconds. */
-    private static Object bounded(Duration duration) {
+    private static Object checkRange(Duration duration) {
         try {
             long nanos = duration.toNanos();
             return Duration.ofNanos(nanos);
@@ -193,7 +193,7 @@ final class Arithmetic {
         return switch (value) {
             case Long number -> number == Long.MIN_VALUE ? INT_OVERFLOW : (Object) (-number);
             case Double number -> -number;
-            case Duration duration -> bounded(duration.negated());
+            case Duration duration -> checkRange(duration.negated());
             case String ignored -> Failure.NO_SUCH_OVERLOAD;
             case Boolean ignored -> Failure.NO_SUCH_OVERLOAD;
             case OffsetDateTime ignored -> Failure.NO_SUCH_OVERLOAD;

@@ -19,22 +19,22 @@ final class ComprehensionLibrary {
                         Types.map(Types.K, Types.V),
                         List.of(Types.map(Types.K, Types.V), Types.K, Types.V),
                         a -> {
-                            PlainMap map = growing((MapValue) a[0]);
-                            Failure taken = add(map, a[1], a[2]);
-                            return taken == null ? map : taken;
+                            PlainMap map = accumulator((MapValue) a[0]);
+                            Failure duplicate = add(map, a[1], a[2]);
+                            return duplicate == null ? map : duplicate;
                         })
                 .global(
                         "@mapInsert_map_map",
                         Types.map(Types.K, Types.V),
                         List.of(Types.map(Types.K, Types.V), Types.map(Types.K, Types.V)),
                         a -> {
-                            PlainMap map = growing((MapValue) a[0]);
+                            PlainMap map = accumulator((MapValue) a[0]);
                             MapValue more = (MapValue) a[1];
                             for (Object key : more.keys()) {
                                 Object value = more.find(key);
-                                Failure taken = value == null ? null : add(map, key, value);
-                                if (taken != null) {
-                                    return taken;
+                                Failure duplicate = value == null ? null : add(map, key, value);
+                                if (duplicate != null) {
+                                    return duplicate;
                                 }
                             }
                             return map;
@@ -43,7 +43,7 @@ final class ComprehensionLibrary {
     }
 
     /** Returns the accumulator map. Only macros call this, with a map that they created. */
-    private static PlainMap growing(MapValue map) {
+    private static PlainMap accumulator(MapValue map) {
         return map instanceof PlainMap plain ? plain : new PlainMap();
     }
 

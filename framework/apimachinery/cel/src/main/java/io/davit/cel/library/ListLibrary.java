@@ -24,7 +24,7 @@ import java.util.Map;
  */
 final class ListLibrary {
 
-    private static final long LONGEST_RANGE = 1_000_000;
+    private static final long MAX_RANGE_SIZE = 1_000_000;
 
     private static final Map<String, CelType> SUMMABLE = new LinkedHashMap<>();
     private static final Map<String, CelType> COMPARABLE = new LinkedHashMap<>();
@@ -104,14 +104,14 @@ final class ListLibrary {
         return true;
     }
 
-    private static Object extreme(ListValue list, String name, int wanted) {
+    private static Object extreme(ListValue list, String name, int desired) {
         Object best = null;
         for (Object element : list) {
             if (element instanceof Failure) {
                 return element;
             }
-            Integer order = best == null ? Integer.valueOf(wanted) : Ordering.of(element, best);
-            if (order != null && Integer.signum(order) == wanted) {
+            Integer order = best == null ? Integer.valueOf(desired) : Ordering.of(element, best);
+            if (order != null && Integer.signum(order) == desired) {
                 best = element;
             }
         }
@@ -269,7 +269,7 @@ final class ListLibrary {
     }
 
     private static Object range(long size) {
-        if (size > LONGEST_RANGE) {
+        if (size > MAX_RANGE_SIZE) {
             // its cost exceeds every limit, so the list is not materialized
             return new Range(size);
         }

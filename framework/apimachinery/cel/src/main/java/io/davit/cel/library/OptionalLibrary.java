@@ -112,14 +112,14 @@ final class OptionalLibrary {
                                 "list_first",
                                 Types.optional(Types.V),
                                 List.of(Types.list(Types.V)),
-                                a -> end(a[0], true))
+                                a -> firstOrLast(a[0], true))
                         .build(),
                 Function.named("last")
                         .member(
                                 "list_last",
                                 Types.optional(Types.V),
                                 List.of(Types.list(Types.V)),
-                                a -> end(a[0], false))
+                                a -> firstOrLast(a[0], false))
                         .build(),
                 Function.named("optional.unwrap")
                         .global(
@@ -137,7 +137,7 @@ final class OptionalLibrary {
                         .build());
     }
 
-    private static Object end(Object value, boolean first) {
+    private static Object firstOrLast(Object value, boolean first) {
         ListValue list = (ListValue) value;
         if (list.size() == 0) {
             return Optional.empty();

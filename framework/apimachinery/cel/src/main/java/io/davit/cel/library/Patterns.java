@@ -41,8 +41,7 @@ public final class Patterns {
             return switch (function) {
                 case "matches" -> pattern.matcher(text).find();
                 case "find" -> find(pattern, text);
-                default ->
-                    findAll(pattern, text, arguments.length > 2 && arguments[2] instanceof Long most ? most : -1);
+                default -> findAll(pattern, text, arguments.length > 2 && arguments[2] instanceof Long max ? max : -1);
             };
         };
     }
@@ -58,12 +57,12 @@ public final class Patterns {
         return matcher.find() ? matcher.group() : "";
     }
 
-    /** Returns up to {@code most} matches, or all if it is negative. */
-    static PlainList findAll(Pattern pattern, String text, long most) {
+    /** Returns up to {@code max} matches, or all if it is negative. */
+    static PlainList findAll(Pattern pattern, String text, long max) {
         List<Object> found = new ArrayList<>();
         Matcher matcher = pattern.matcher(text);
         int end = -1;
-        while ((most < 0 || found.size() < most) && matcher.find()) {
+        while ((max < 0 || found.size() < max) && matcher.find()) {
             // skip an empty match directly after the previous match
             if (matcher.end() > matcher.start() || matcher.start() != end) {
                 found.add(matcher.group());

@@ -26,8 +26,8 @@ public interface RunCost {
      * @param overload empty if it is resolved at run time
      */
     static RunCost of(String function, String overload) {
-        RunCost known = RunCosts.of(function, overload);
-        return known == null ? ONE : known;
+        RunCost cost = RunCosts.of(function, overload);
+        return cost == null ? ONE : cost;
     }
 
     /** Returns the result of {@code size()}, or 1 for an unsized value. */

@@ -63,7 +63,7 @@ final class RunCosts {
             // Two checks nearly exhaust the cost limit of one expression.
             case "check" -> (a, result) -> 350_000;
             case "fieldSelector", "labelSelector" -> (a, result) -> selector(RunCost.size(a[1]));
-            case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" -> (a, result) -> whole(a[0]);
+            case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" -> (a, result) -> traversalCost(a[0]);
             case "url",
                     "lowerAscii",
                     "upperAscii",
@@ -144,14 +144,14 @@ final class RunCosts {
     }
 
     /** Returns the cost of traversing every leaf of a value once. */
-    private static long whole(Object value) {
+    private static long traversalCost(Object value) {
         return switch (value) {
             case String text -> (long) (Texts.utf8(text).length * RunCost.TRAVERSAL);
             case Bytes bytes -> (long) (bytes.size() * RunCost.TRAVERSAL);
             case ListValue list -> {
                 long cost = 0;
                 for (Object element : list) {
-                    cost += whole(element);
+                    cost += traversalCost(element);
                 }
                 yield cost;
             }
@@ -159,7 +159,7 @@ final class RunCosts {
                 long cost = 0;
                 for (Object key : map.keys()) {
                     Object entry = map.find(key);
-                    cost += whole(key) + (entry == null ? 1 : whole(entry));
+                    cost += traversalCost(key) + (entry == null ? 1 : traversalCost(entry));
                 }
                 yield cost;
             }

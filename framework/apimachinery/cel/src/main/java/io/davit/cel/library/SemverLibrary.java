@@ -18,7 +18,7 @@ final class SemverLibrary {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
     private static final Pattern IDENTIFIER = Pattern.compile("[0-9A-Za-z-]+");
-    private static final BigInteger MOST = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
+    private static final BigInteger MAX_COMPONENT = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
 
     /** A version, ignoring build metadata. */
     private record Version(BigInteger major, BigInteger minor, BigInteger patch, List<String> pre)
@@ -132,17 +132,19 @@ final class SemverLibrary {
     }
 
     private static Object parse(String text, boolean normalize) {
-        return normalize ? normalized(text) : parse(text);
+        return normalize ? normalize(text) : parse(text);
     }
 
     /** Normalizes {@code v1.2} to 1.2.0, and drops leading zeros. */
-    private static Object normalized(String text) {
+    private static Object normalize(String text) {
         String[] parts = (text.startsWith("v") ? text.substring(1) : text).split("\\.", 3);
         for (int i = 0; i < parts.length; i++) {
             if (parts[i].length() > 1) {
-                Matcher noughts = LEADING.matcher(parts[i]);
-                String bare = noughts.replaceFirst("");
-                parts[i] = bare.isEmpty() || bare.charAt(0) < '0' || bare.charAt(0) > '9' ? "0" + bare : bare;
+                Matcher zeros = LEADING.matcher(parts[i]);
+                String stripped = zeros.replaceFirst("");
+                parts[i] = stripped.isEmpty() || stripped.charAt(0) < '0' || stripped.charAt(0) > '9'
+                        ? "0" + stripped
+                        : stripped;
             }
         }
         if (parts.length == 3) {
@@ -219,8 +221,8 @@ final class SemverLibrary {
         if (text.isEmpty()) {
             return new Failure("strconv.ParseUint: parsing \"\": invalid syntax");
         }
-        BigInteger number = text.length() > 20 ? MOST.add(BigInteger.ONE) : new BigInteger(text);
-        return number.compareTo(MOST) > 0
+        BigInteger number = text.length() > 20 ? MAX_COMPONENT.add(BigInteger.ONE) : new BigInteger(text);
+        return number.compareTo(MAX_COMPONENT) > 0
                 ? new Failure("strconv.ParseUint: parsing " + Quoted.of(text) + ": value out of range")
                 : number;
     }

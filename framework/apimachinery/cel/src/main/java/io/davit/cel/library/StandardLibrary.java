@@ -54,16 +54,16 @@ final class StandardLibrary {
             case "_==_" -> a -> Equality.equal(a[0], a[1]);
             case "_!=_" -> a -> Equality.equal(a[0], a[1]) != Boolean.TRUE;
             case "_+_" ->
-                named(name, Arithmetic::add, a -> isScalar(a) || a instanceof ListValue || a instanceof Bytes);
-            case "_-_" -> named(name, Arithmetic::subtract, a -> isScalar(a) && !(a instanceof String));
-            case "_*_" -> named(name, Arithmetic::multiply, Numeric::isNumber);
-            case "_/_" -> named(name, Arithmetic::divide, Numeric::isNumber);
-            case "_%_" -> named(name, Arithmetic::remainder, a -> a instanceof Long || a instanceof Unsigned);
+                namedOperator(name, Arithmetic::add, a -> isScalar(a) || a instanceof ListValue || a instanceof Bytes);
+            case "_-_" -> namedOperator(name, Arithmetic::subtract, a -> isScalar(a) && !(a instanceof String));
+            case "_*_" -> namedOperator(name, Arithmetic::multiply, Numeric::isNumber);
+            case "_/_" -> namedOperator(name, Arithmetic::divide, Numeric::isNumber);
+            case "_%_" -> namedOperator(name, Arithmetic::remainder, a -> a instanceof Long || a instanceof Unsigned);
             case "-_" -> a -> Arithmetic.negate(a[0]);
-            case "_<_" -> ordered(name, order -> order < 0);
-            case "_<=_" -> ordered(name, order -> order <= 0);
-            case "_>_" -> ordered(name, order -> order > 0);
-            case "_>=_" -> ordered(name, order -> order >= 0);
+            case "_<_" -> comparison(name, order -> order < 0);
+            case "_<=_" -> comparison(name, order -> order <= 0);
+            case "_>_" -> comparison(name, order -> order > 0);
+            case "_>=_" -> comparison(name, order -> order >= 0);
             case "@in" -> a -> in(a[0], a[1]);
             case "size" -> a -> size(a[0]);
             case "type" -> a -> TypeName.of(a[0]);
@@ -95,15 +95,16 @@ final class StandardLibrary {
     }
 
     /** Creates an operator whose error names it if the left operand has an unsupported type. */
-    private static Function.Body named(String name, BinaryOperator<Object> operator, Predicate<Object> madeFor) {
-        Failure unfit = new Failure("no such overload: " + name);
+    private static Function.Body namedOperator(
+            String name, BinaryOperator<Object> operator, Predicate<Object> supports) {
+        Failure failure = new Failure("no such overload: " + name);
         return a -> {
-            if (madeFor.test(a[0])) {
+            if (supports.test(a[0])) {
                 return operator.apply(a[0], a[1]);
             }
             // in cel-go these types have receiver functions, which are searched for the operator first
             boolean receives = a[0] instanceof String || a[0] instanceof OffsetDateTime || a[0] instanceof Duration;
-            return receives ? Failure.NO_SUCH_OVERLOAD : unfit;
+            return receives ? Failure.NO_SUCH_OVERLOAD : failure;
         };
     }
 
@@ -118,14 +119,14 @@ final class StandardLibrary {
         boolean holds(int order);
     }
 
-    private static Function.Body ordered(String name, Order relation) {
-        return named(
+    private static Function.Body comparison(String name, Order relation) {
+        return namedOperator(
                 name,
-                (a, b) -> ordered(a, b, relation),
+                (a, b) -> comparison(a, b, relation),
                 a -> isScalar(a) || a instanceof Boolean || a instanceof Bytes);
     }
 
-    private static Object ordered(Object a, Object b, Order relation) {
+    private static Object comparison(Object a, Object b, Order relation) {
         if (Numeric.isNumber(a) && Numeric.isNumber(b)) {
             Integer order = Numeric.compare(a, b);
             return order == null ? new Failure("NaN values cannot be ordered") : (Object) relation.holds(order);

@@ -125,7 +125,7 @@ final class StandardOverloads {
         }
         List<String> order = order(declaration.name());
         if (!order.isEmpty()) {
-            overloads.sort(Comparator.comparingInt(overload -> place(overload.overloadId(), order)));
+            overloads.sort(Comparator.comparingInt(overload -> rank(overload.overloadId(), order)));
         }
         return CelFunctionDecl.newFunctionDeclaration(declaration.name(), overloads);
     }
@@ -141,13 +141,13 @@ final class StandardOverloads {
      * Returns the position of an overload in cel-go's order, matching either its entire ID or the part after the
      * operation name.
      */
-    private static int place(String id, List<String> order) {
-        int whole = order.indexOf(id);
-        if (whole >= 0) {
-            return whole;
+    private static int rank(String id, List<String> order) {
+        int exactIndex = order.indexOf(id);
+        if (exactIndex >= 0) {
+            return exactIndex;
         }
         String operands = id.replaceFirst("^(less|greater)(_equals)?_|^(add|subtract|multiply|divide|negate)_", "");
-        int place = order.indexOf(operands);
-        return place < 0 ? order.size() : place;
+        int index = order.indexOf(operands);
+        return index < 0 ? order.size() : index;
     }
 }

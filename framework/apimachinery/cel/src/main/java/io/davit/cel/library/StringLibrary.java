@@ -54,14 +54,14 @@ final class StringLibrary {
                                 "string_lower_ascii",
                                 Types.STRING,
                                 List.of(Types.STRING),
-                                a -> cased(text(a, 0), 'A', 'Z', 32))
+                                a -> changeCase(text(a, 0), 'A', 'Z', 32))
                         .build(),
                 Function.named("upperAscii")
                         .member(
                                 "string_upper_ascii",
                                 Types.STRING,
                                 List.of(Types.STRING),
-                                a -> cased(text(a, 0), 'a', 'z', -32))
+                                a -> changeCase(text(a, 0), 'a', 'z', -32))
                         .build(),
                 Function.named("replace")
                         .member(
@@ -179,7 +179,7 @@ final class StringLibrary {
         return found < 0 ? -1L : (Object) (long) text.codePointCount(0, found);
     }
 
-    private static String cased(String text, char from, char to, int by) {
+    private static String changeCase(String text, char from, char to, int by) {
         StringBuilder result = new StringBuilder(text);
         for (int i = 0; i < result.length(); i++) {
             char c = result.charAt(i);
@@ -194,12 +194,12 @@ final class StringLibrary {
      * Replaces up to the given number of occurrences, or all if it is negative. An empty string matches around every
      * character.
      */
-    private static String replace(String text, String part, String by, long most) {
-        if (most == 0 || part.equals(by)) {
+    private static String replace(String text, String part, String by, long max) {
+        if (max == 0 || part.equals(by)) {
             return text;
         }
         StringBuilder result = new StringBuilder();
-        long left = most < 0 ? Long.MAX_VALUE : most;
+        long left = max < 0 ? Long.MAX_VALUE : max;
         int done = 0;
         if (part.isEmpty()) {
             for (; left > 0 && done < text.length(); left--) {
@@ -219,12 +219,12 @@ final class StringLibrary {
     }
 
     /** Splits into at most the given number of parts: all if it is negative, none if it is 0. */
-    private static PlainList split(String text, String separator, long most) {
+    private static PlainList split(String text, String separator, long max) {
         List<Object> parts = new ArrayList<>();
-        if (most == 0) {
+        if (max == 0) {
             return new PlainList(parts);
         }
-        long left = most < 0 ? Long.MAX_VALUE : most;
+        long left = max < 0 ? Long.MAX_VALUE : max;
         int done = 0;
         if (separator.isEmpty()) {
             for (; done < text.length() && left > 1; left--) {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class TextFormat {
 
     private static final int DEFAULT_PRECISION = 6;
-    private static final int MOST_PRECISION = 1000;
+    private static final int MAX_PRECISION = 1000;
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
 
     /** Formats one clause, returning a string or a failure. */
@@ -68,7 +68,7 @@ public final class TextFormat {
         Object result = walk(format, arguments, (kind, precision, argument) -> {
             used[0]++;
             String type = fitting.unfit(kind, argument);
-            return type == null ? "" : new Failure("error during formatting: " + unfit(kind, type));
+            return type == null ? "" : new Failure("error during formatting: " + unsupportedTypeMessage(kind, type));
         });
         if (result instanceof Failure failure) {
             return failure.message();
@@ -161,7 +161,7 @@ public final class TextFormat {
         };
     }
 
-    private static String unfit(char kind, String type) {
+    private static String unsupportedTypeMessage(char kind, String type) {
         return switch (kind) {
             case 'd' -> "decimal clause can only be used on integers, was given " + type;
             case 'f' -> "fixed-point clause can only be used on doubles, was given " + type;
@@ -176,13 +176,13 @@ public final class TextFormat {
     }
 
     private static Object clause(char kind, @Nullable Integer precision, Object value) {
-        int digits = Math.min(precision == null ? DEFAULT_PRECISION : precision, MOST_PRECISION);
+        int digits = Math.min(precision == null ? DEFAULT_PRECISION : precision, MAX_PRECISION);
         Object text = switch (kind) {
             case 's' -> text(value);
             case 'd' -> value instanceof Long || value instanceof Unsigned ? value.toString() : null;
             case 'f' -> {
                 Double number = number(value);
-                yield number == null ? null : fixed(number, digits);
+                yield number == null ? null : formatFixed(number, digits);
             }
             case 'e' -> {
                 Double number = number(value);
@@ -204,7 +204,7 @@ public final class TextFormat {
             default -> hex(value);
         };
         if (text == null) {
-            return new Failure(unfit(kind, TypeName.of(value).name()));
+            return new Failure(unsupportedTypeMessage(kind, TypeName.of(value).name()));
         }
         return kind == 'X' ? text.toString().toUpperCase(Locale.ROOT) : text;
     }
@@ -229,7 +229,7 @@ public final class TextFormat {
         };
     }
 
-    private static String fixed(double number, int digits) {
+    private static String formatFixed(double number, int digits) {
         if (Double.isNaN(number)) {
             return "NaN";
         }
@@ -246,7 +246,7 @@ public final class TextFormat {
     /** Always prints six digits, because cel-go treats the precision as a width here. */
     private static String scientific(double number) {
         if (Double.isNaN(number) || Double.isInfinite(number)) {
-            return fixed(number, DEFAULT_PRECISION);
+            return formatFixed(number, DEFAULT_PRECISION);
         }
         String plain = String.format(Locale.ROOT, "%.6e", number);
         int e = plain.indexOf('e');

@@ -30,22 +30,22 @@ public final class DefinitionRules implements RuleChecker {
 
     private static final long MAX_COST = 10_000_000;
     private static final long MAX_TOTAL_COST = 100_000_000;
-    private static final int MOST_EXPENSIVE = 4;
+    private static final int MAX_EXPENSIVE = 4;
 
     /** A generous limit, at which compilation already takes seconds. */
-    private static final int MOST_EXPRESSIONS = 10_000;
+    private static final int MAX_EXPRESSIONS = 10_000;
 
     private static final String X = "x-kubernetes-";
     private static final String VALIDATIONS = X + "validations";
 
-    private long compiled;
-    private boolean toldTooMany;
+    private long compiledCount;
+    private boolean limitReported;
 
     @Override
     public List<Cause> rules(FieldPath path, ObjectNode schema, boolean eachMayCost, Predicate<FieldPath> inOrder) {
         Walk walk = new Walk(eachMayCost, inOrder);
-        walk.node(path, schema, new Place(true, null, 1L, null));
-        walk.total(path);
+        walk.node(path, schema, new NodeContext(true, null, 1L, null));
+        walk.validateTotal(path);
         return walk.errors.causes();
     }
 
@@ -56,8 +56,8 @@ public final class DefinitionRules implements RuleChecker {
             boolean resource = root || schema.path(X + "embedded-resource").asBoolean(false);
             Schema read = Schema.read(schema);
             FieldErrors errors = new FieldErrors();
-            if (!mayCompile(Rules.count(read))) {
-                tooMany(path, errors);
+            if (!canCompile(Rules.count(read))) {
+                reportLimit(path, errors);
                 return errors.causes();
             }
             Rules rules = Rules.of(read, resource);
@@ -79,7 +79,7 @@ public final class DefinitionRules implements RuleChecker {
      * @param times the maximum cardinality of its values, or null if unbounded
      * @param uncorrelated the nearest enclosing path whose values cannot be correlated with old ones, or null
      */
-    private record Place(
+    private record NodeContext(
             boolean root,
             @Nullable Type type,
             @Nullable Long times,
@@ -88,19 +88,19 @@ public final class DefinitionRules implements RuleChecker {
     private record Expense(FieldPath path, long cost) {}
 
     /** Returns whether this many additional expressions stay within the limit. */
-    private boolean mayCompile(long more) {
-        compiled += more;
-        return compiled <= MOST_EXPRESSIONS;
+    private boolean canCompile(long more) {
+        compiledCount += more;
+        return compiledCount <= MAX_EXPRESSIONS;
     }
 
     /** Reports the limit only once. */
-    private void tooMany(FieldPath path, FieldErrors errors) {
-        if (!toldTooMany) {
-            toldTooMany = true;
+    private void reportLimit(FieldPath path, FieldErrors errors) {
+        if (!limitReported) {
+            limitReported = true;
             errors.forbidden(
                     path,
                     "the number of rules in a CRD, counted once more for each enclosing default, must not exceed "
-                            + MOST_EXPRESSIONS);
+                            + MAX_EXPRESSIONS);
         }
     }
 
@@ -117,25 +117,28 @@ public final class DefinitionRules implements RuleChecker {
             this.inOrder = inOrder;
         }
 
-        void node(FieldPath path, ObjectNode schema, Place place) {
+        void node(FieldPath path, ObjectNode schema, NodeContext context) {
             JsonNode rules = schema.path(VALIDATIONS);
-            Type type = place.type;
+            Type type = context.type;
             if (type == null && !rules.isEmpty() && inOrder.test(path)) {
                 type = Type.of(
                         Schema.read(schema),
-                        place.root || schema.path(X + "embedded-resource").asBoolean(false));
+                        context.root || schema.path(X + "embedded-resource").asBoolean(false));
             }
-            below(path, schema, type, place);
+            visitChildren(path, schema, type, context);
             if (!rules.isEmpty() && inOrder.test(path)) {
-                rules(path.child(VALIDATIONS), schema, rules, type, place);
+                validateRules(path.child(VALIDATIONS), schema, rules, type, context);
             }
         }
 
-        private void below(FieldPath path, ObjectNode schema, @Nullable Type type, Place place) {
-            Long times = times(place.times, schema);
+        private void visitChildren(FieldPath path, ObjectNode schema, @Nullable Type type, NodeContext context) {
+            Long times = times(context.times, schema);
             Type element = type == null ? null : type.element();
             if (schema.path("additionalProperties") instanceof ObjectNode values) {
-                node(path.child("additionalProperties"), values, new Place(false, element, times, place.uncorrelated));
+                node(
+                        path.child("additionalProperties"),
+                        values,
+                        new NodeContext(false, element, times, context.uncorrelated));
             }
             for (Map.Entry<String, JsonNode> property :
                     schema.path("properties").properties()) {
@@ -147,7 +150,7 @@ public final class DefinitionRules implements RuleChecker {
                     node(
                             path.child("properties").key(property.getKey()),
                             each,
-                            new Place(false, field, times, place.uncorrelated));
+                            new NodeContext(false, field, times, context.uncorrelated));
                 }
             }
             if (schema.path("items") instanceof ObjectNode items) {
@@ -155,8 +158,11 @@ public final class DefinitionRules implements RuleChecker {
                 node(
                         path.child("items"),
                         items,
-                        new Place(
-                                false, element, times, map || place.uncorrelated != null ? place.uncorrelated : path));
+                        new NodeContext(
+                                false,
+                                element,
+                                times,
+                                map || context.uncorrelated != null ? context.uncorrelated : path));
             }
         }
 
@@ -175,7 +181,8 @@ public final class DefinitionRules implements RuleChecker {
             return max.isNumber() ? product(times, Math.max(0, max.longValue())) : null;
         }
 
-        private void rules(FieldPath path, ObjectNode source, JsonNode written, @Nullable Type type, Place place) {
+        private void validateRules(
+                FieldPath path, ObjectNode source, JsonNode written, @Nullable Type type, NodeContext context) {
             if (type == null) {
                 errors.internal(
                         path,
@@ -185,36 +192,36 @@ public final class DefinitionRules implements RuleChecker {
             }
             List<ValidationRule> rules = ValidationRule.of(written);
             for (int i = 0; i < rules.size(); i++) {
-                if (!mayCompile(rules.get(i).messageExpression().isEmpty() ? 1 : 2)) {
-                    tooMany(path, errors);
+                if (!canCompile(rules.get(i).messageExpression().isEmpty() ? 1 : 2)) {
+                    reportLimit(path, errors);
                     return;
                 }
-                rule(path.index(i), CompiledRule.compile(rules.get(i), type, source), type, place);
+                validateRule(path.index(i), CompiledRule.compile(rules.get(i), type, source), type, context);
             }
         }
 
-        private void rule(FieldPath path, CompiledRule compiled, Type type, Place place) {
+        private void validateRule(FieldPath path, CompiledRule compiled, Type type, NodeContext context) {
             FieldPath at = path.child("rule");
-            long often = place.times == null ? type.maxCardinality() : place.times;
-            cost("estimated rule cost", at, product(compiled.cost().max(), often));
+            long cardinality = context.times == null ? type.maxCardinality() : context.times;
+            validateCost("estimated rule cost", at, product(compiled.cost().max(), cardinality));
             if (!compiled.problem().isEmpty()) {
                 invalid(at, compiled.rule(), compiled.problem());
             }
             if (!compiled.messageProblem().isEmpty()) {
                 invalid(path.child("messageExpression"), compiled.rule(), compiled.messageProblem());
             } else if (compiled.message() != null) {
-                cost(
+                validateCost(
                         "estimated messageExpression cost",
                         path.child("messageExpression"),
                         compiled.messageCost().max());
             }
             if (compiled.usesOldSelf()) {
-                if (place.uncorrelated != null) {
+                if (context.uncorrelated != null) {
                     errors.invalid(
                             at,
                             compiled.rule().rule(),
                             "oldSelf cannot be used on the uncorrelatable portion of the schema within "
-                                    + place.uncorrelated);
+                                    + context.uncorrelated);
                 }
             } else if (compiled.rule().optionalOldSelf() != null) {
                 errors.invalid(
@@ -225,13 +232,13 @@ public final class DefinitionRules implements RuleChecker {
         }
 
         private void invalid(FieldPath path, ValidationRule rule, String problem) {
-            errors.add(
-                    new Cause("FieldValueInvalid", "Invalid value: " + rule.shown() + ": " + problem, path.toString()));
+            errors.add(new Cause(
+                    "FieldValueInvalid", "Invalid value: " + rule.displayText() + ": " + problem, path.toString()));
         }
 
-        private void cost(String what, FieldPath path, long cost) {
+        private void validateCost(String description, FieldPath path, long cost) {
             if (!eachMayCost && cost > MAX_COST) {
-                errors.forbidden(path, tooExpensive(what, cost, MAX_COST));
+                errors.forbidden(path, tooExpensive(description, cost, MAX_COST));
             }
             total = total > Long.MAX_VALUE - cost ? Long.MAX_VALUE : total + cost;
             if (cost >= MAX_TOTAL_COST / 100) {
@@ -239,13 +246,13 @@ public final class DefinitionRules implements RuleChecker {
             }
         }
 
-        void total(FieldPath path) {
+        void validateTotal(FieldPath path) {
             if (total <= MAX_TOTAL_COST) {
                 return;
             }
             expenses.stream()
                     .sorted(Comparator.comparingLong(Expense::cost).reversed())
-                    .limit(MOST_EXPENSIVE)
+                    .limit(MAX_EXPENSIVE)
                     .forEach(
                             each -> errors.forbidden(
                                     each.path,
@@ -258,12 +265,12 @@ public final class DefinitionRules implements RuleChecker {
                             MAX_TOTAL_COST));
         }
 
-        private static String tooExpensive(String what, long cost, long limit) {
+        private static String tooExpensive(String description, long cost, long limit) {
             double factor = (double) cost / limit;
-            String shown = factor > 100
+            String formatted = factor > 100
                     ? "more than 100x"
                     : String.format(Locale.ROOT, factor < 1.5 ? "%fx" : "%.1fx", factor);
-            return what + " exceeds budget by factor of " + shown
+            return description + " exceeds budget by factor of " + formatted
                     + " (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)";
         }
 

@@ -37,7 +37,7 @@ public final class Rules {
 
     private final String type;
     private final Schema schema;
-    private final List<CompiledRule> own;
+    private final List<CompiledRule> nodeRules;
     private final boolean unreachable;
     private final boolean transition;
     private final @Nullable Rules items;
@@ -50,12 +50,12 @@ public final class Rules {
         this.properties = properties;
         List<ValidationRule> written = ValidationRule.of(schema.rules());
         this.unreachable = !written.isEmpty() && self == null;
-        this.own = self == null
+        this.nodeRules = self == null
                 ? List.of()
                 : written.stream()
                         .map(rule -> CompiledRule.compile(rule, self, schema.source()))
                         .toList();
-        this.transition = own.stream().anyMatch(CompiledRule::usesOldSelf);
+        this.transition = nodeRules.stream().anyMatch(CompiledRule::usesOldSelf);
         Type element = self == null ? null : self.element();
         Schema elements = schema.items();
         this.items = elements == null ? null : read(elements, element);
@@ -78,7 +78,7 @@ public final class Rules {
 
     private static @Nullable Rules read(Schema schema, @Nullable Type self) {
         Rules all = new Rules(schema, self, properties(schema, self));
-        boolean none = all.own.isEmpty()
+        boolean none = all.nodeRules.isEmpty()
                 && !all.unreachable
                 && all.items == null
                 && all.values == null
@@ -118,7 +118,7 @@ public final class Rules {
 
     /** Validates a new object or value. */
     public void check(FieldPath at, JsonNode value, Budget budget, FieldErrors errors) {
-        new Check(budget, errors, warning -> {}).value(this, at, value, null, null, null);
+        new Check(budget, errors, warning -> {}).validateValue(this, at, value, null, null, null);
     }
 
     /**
@@ -135,7 +135,7 @@ public final class Rules {
             Budget budget,
             FieldErrors errors,
             Consumer<String> warn) {
-        new Check(budget, errors, warn).value(this, at, value, old, change, null);
+        new Check(budget, errors, warn).validateValue(this, at, value, old, change, null);
     }
 
     /** One validation pass over a value. */
@@ -156,7 +156,7 @@ public final class Rules {
          * @param change the correlation with the old value, or null if there is none
          * @param above the correlation of the nearest ancestor that has one
          */
-        void value(
+        void validateValue(
                 Rules rules,
                 FieldPath at,
                 JsonNode value,
@@ -166,17 +166,19 @@ public final class Rules {
             if (value.isNull() || stopped) {
                 return;
             }
-            expressions(rules, at, value, old == null || old.isNull() ? null : old, change == null ? above : change);
+            validateExpressions(
+                    rules, at, value, old == null || old.isNull() ? null : old, change == null ? above : change);
             switch (value) {
-                case ArrayNode list when rules.items != null -> list(rules, rules.items, at, list, old, change, above);
-                case ObjectNode map -> map(rules, at, map, old, change, above);
+                case ArrayNode list
+                when rules.items != null -> validateList(rules, rules.items, at, list, old, change, above);
+                case ObjectNode map -> validateMap(rules, at, map, old, change, above);
                 default -> {
                     // A scalar has no children.
                 }
             }
         }
 
-        private void list(
+        private void validateList(
                 Rules rules,
                 Rules items,
                 FieldPath at,
@@ -187,7 +189,7 @@ public final class Rules {
             OldElements before = OldElements.of(old, rules.schema);
             for (int i = 0; i < list.size() && !stopped; i++) {
                 JsonNode element = list.get(i);
-                value(
+                validateValue(
                         items,
                         at.index(i),
                         element,
@@ -197,7 +199,7 @@ public final class Rules {
             }
         }
 
-        private void map(
+        private void validateMap(
                 Rules rules,
                 FieldPath at,
                 ObjectNode map,
@@ -208,24 +210,24 @@ public final class Rules {
             boolean top = above == null;
             for (Map.Entry<String, JsonNode> member : map.properties()) {
                 String name = member.getKey();
-                Rules named = rules.properties.get(name);
-                Rules below = named == null ? rules.values : named;
+                Rules propertyRules = rules.properties.get(name);
+                Rules below = propertyRules == null ? rules.values : propertyRules;
                 if (below == null || stopped) {
                     continue;
                 }
                 // Both objects were converted to the same version and kind.
-                boolean shownAlike = top && change != null && (name.equals("apiVersion") || name.equals("kind"));
-                value(
+                boolean sameVisibleValue = top && change != null && (name.equals("apiVersion") || name.equals("kind"));
+                validateValue(
                         below,
-                        named == null ? at.key(name) : at.child(name),
+                        propertyRules == null ? at.key(name) : at.child(name),
                         member.getValue(),
                         before == null ? null : before.get(name),
-                        change == null || shownAlike ? null : change.key(name),
-                        shownAlike ? null : change == null ? above : change);
+                        change == null || sameVisibleValue ? null : change.key(name),
+                        sameVisibleValue ? null : change == null ? above : change);
             }
         }
 
-        private void expressions(
+        private void validateExpressions(
                 Rules rules, FieldPath at, JsonNode value, @Nullable JsonNode old, @Nullable Correlation nearest) {
             if (rules.unreachable) {
                 errors.invalid(
@@ -234,16 +236,16 @@ public final class Rules {
                         "rule compiler initialization error: failed to convert to declType for CEL validation rules");
                 return;
             }
-            for (int i = 0; i < rules.own.size() && !stopped; i++) {
+            for (int i = 0; i < rules.nodeRules.size() && !stopped; i++) {
                 if (i == 0 && budget.exhausted()) {
                     stop(at, rules.type, OUT_OF_BUDGET);
                     return;
                 }
-                expression(rules.own.get(i), rules, at, value, old, nearest);
+                validateExpression(rules.nodeRules.get(i), rules, at, value, old, nearest);
             }
         }
 
-        private void expression(
+        private void validateExpression(
                 CompiledRule compiled,
                 Rules rules,
                 FieldPath at,
@@ -285,13 +287,13 @@ public final class Rules {
                                     : failure + " evaluating rule: " + rule.name());
                 case Outcome.Result(var result) -> {
                     if (!result.isTrue()) {
-                        broken(compiled, type, at, value, variables, nearest);
+                        reportBroken(compiled, type, at, value, variables, nearest);
                     }
                 }
             }
         }
 
-        private void broken(
+        private void reportBroken(
                 CompiledRule compiled,
                 String type,
                 FieldPath at,
@@ -300,15 +302,16 @@ public final class Rules {
                 @Nullable Correlation nearest) {
             FieldPath path = compiled.path().isEmpty() ? at : at.child(compiled.path());
             boolean forgiven = !compiled.usesOldSelf() && nearest != null && nearest.isUnchanged();
-            FieldErrors found = new FieldErrors();
+            FieldErrors fieldErrors = new FieldErrors();
             switch (RuleMessage.of(compiled, variables, budget)) {
-                case RuleMessage.Told(String text) -> tell(compiled.rule(), type, path, value, text, found);
-                case RuleMessage.Stopped(String why) -> {
-                    found.invalid(path, type, why);
+                case RuleMessage.Told(String text) ->
+                    reportFailure(compiled.rule(), type, path, value, text, fieldErrors);
+                case RuleMessage.Stopped(String reason) -> {
+                    fieldErrors.invalid(path, type, reason);
                     stopped = true;
                 }
             }
-            for (Cause cause : found.causes()) {
+            for (Cause cause : fieldErrors.causes()) {
                 if (forgiven) {
                     warn.accept(cause.field() + ": " + cause.message());
                 } else {
@@ -318,24 +321,24 @@ public final class Rules {
         }
 
         /** Reports a failed rule. The error omits the value if it is an object or a list. */
-        private static void tell(
-                ValidationRule rule, String type, FieldPath path, JsonNode value, String text, FieldErrors found) {
-            String shown = type.equals("object") || type.equals("array") ? "" : ": " + ValueFormat.of(value);
+        private static void reportFailure(
+                ValidationRule rule, String type, FieldPath path, JsonNode value, String text, FieldErrors errors) {
+            String displayValue = type.equals("object") || type.equals("array") ? "" : ": " + ValueFormat.of(value);
             switch (rule.reason() == null ? "" : rule.reason()) {
-                case "FieldValueForbidden" -> found.forbidden(path, text);
-                case "FieldValueRequired" -> found.required(path, text);
+                case "FieldValueForbidden" -> errors.forbidden(path, text);
+                case "FieldValueRequired" -> errors.required(path, text);
                 case "FieldValueDuplicate" ->
-                    found.add(new Cause("FieldValueDuplicate", "Duplicate value" + shown, path.toString()));
+                    errors.add(new Cause("FieldValueDuplicate", "Duplicate value" + displayValue, path.toString()));
                 default ->
-                    found.add(new Cause(
+                    errors.add(new Cause(
                             "FieldValueInvalid",
-                            "Invalid value" + shown + (text.isEmpty() ? "" : ": " + text),
+                            "Invalid value" + displayValue + (text.isEmpty() ? "" : ": " + text),
                             path.toString()));
             }
         }
 
-        private void stop(FieldPath at, String type, String why) {
-            errors.invalid(at, type, why);
+        private void stop(FieldPath at, String type, String reason) {
+            errors.invalid(at, type, reason);
             stopped = true;
         }
     }

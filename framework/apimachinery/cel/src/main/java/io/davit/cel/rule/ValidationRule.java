@@ -58,7 +58,7 @@ record ValidationRule(
     }
 
     /** Formats the rule as Kubernetes does in messages: its Go struct as HTML-escaped JSON. */
-    String shown() {
+    String displayText() {
         ObjectNode fields = Json.object()
                 .put("Rule", rule)
                 .put("Message", message)

@@ -4,7 +4,7 @@ package io.davit.cel.value;
 final class JoinedList extends ListValue {
 
     /** Deeper chains are flattened, so that reading cannot overflow the stack. */
-    private static final int DEEPEST = 50;
+    private static final int MAX_DEPTH = 50;
 
     private final ListValue first;
     private final ListValue second;
@@ -28,7 +28,7 @@ final class JoinedList extends ListValue {
     }
 
     private static ListValue flat(ListValue list) {
-        return depth(list) >= DEEPEST ? PlainList.of(list) : list;
+        return depth(list) >= MAX_DEPTH ? PlainList.of(list) : list;
     }
 
     private static int depth(ListValue list) {

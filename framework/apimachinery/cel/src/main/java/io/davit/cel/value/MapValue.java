@@ -38,12 +38,12 @@ public abstract class MapValue {
             return false;
         }
         for (Object key : keys()) {
-            Object mine = find(key);
+            Object ownValue = find(key);
             Object theirs = other.find(key);
-            if (theirs == null || mine == null) {
+            if (theirs == null || ownValue == null) {
                 return false;
             }
-            Object equal = Equality.equal(mine, theirs);
+            Object equal = Equality.equal(ownValue, theirs);
             if (equal != Boolean.TRUE) {
                 return equal;
             }

@@ -12,44 +12,44 @@ public final class MisplacedTypes {
 
     private static final String JSON_PATCH = "JSONPatch";
 
-    private final List<String> found = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
 
     private MisplacedTypes() {}
 
     /** Returns the errors in a value, or in the values of JSON patch operations. */
     public static List<String> in(Object value) {
         MisplacedTypes misplaced = new MisplacedTypes();
-        misplaced.begin(value);
-        return misplaced.found;
+        misplaced.visitRoot(value);
+        return misplaced.errors;
     }
 
-    private void begin(Object value) {
+    private void visitRoot(Object value) {
         switch (value) {
             case StructValue struct
             when struct.typeName().equals(JSON_PATCH) ->
-                struct.fields().values().forEach(this::begin);
-            case StructValue struct -> look(struct, struct.typeName());
-            case ListValue list -> list.forEach(this::begin);
+                struct.fields().values().forEach(this::visitRoot);
+            case StructValue struct -> visit(struct, struct.typeName());
+            case ListValue list -> list.forEach(this::visitRoot);
             default -> {}
         }
     }
 
-    private void look(Object value, String expected) {
+    private void visit(Object value, String expected) {
         switch (value) {
             case StructValue struct -> {
                 if (!struct.typeName().equals(expected)) {
-                    found.add("unexpected type name " + Json.quote(struct.typeName()) + ", expected "
+                    errors.add("unexpected type name " + Json.quote(struct.typeName()) + ", expected "
                             + Json.quote(expected) + ", which matches field name path from root Object type");
                 }
-                struct.fields().forEach((name, field) -> look(field, expected + "." + name));
+                struct.fields().forEach((name, field) -> visit(field, expected + "." + name));
             }
-            case ListValue list -> list.forEach(element -> look(element, expected));
+            case ListValue list -> list.forEach(element -> visit(element, expected));
             case JsonBacked json -> {}
             case MapValue map -> {
                 for (Object key : map.keys()) {
                     Object element = map.find(key);
                     if (element != null) {
-                        look(element, expected);
+                        visit(element, expected);
                     }
                 }
             }

@@ -57,13 +57,13 @@ public final class Texts {
         return goDouble(number, 6);
     }
 
-    private static String goDouble(double number, int most) {
+    private static String goDouble(double number, int max) {
         if (Double.isNaN(number) || Double.isInfinite(number) || number == 0) {
             return decimal(number);
         }
         BigDecimal exact = new BigDecimal(Double.toString(number)).stripTrailingZeros();
         int exponent = exact.precision() - exact.scale() - 1;
-        if (exponent >= -4 && exponent < most) {
+        if (exponent >= -4 && exponent < max) {
             return exact.toPlainString();
         }
         String digits = exact.unscaledValue().abs().toString();

@@ -14,8 +14,8 @@ class DefinitionRulesTest {
     private final DefinitionRules rules = new DefinitionRules();
 
     @Test
-    void tellsWhatDoesNotCompileAndWhatIsNoTruth() {
-        assertThat(wrong("{\"type\":\"integer\"}", "{\"rule\":\"self > \"}", "{\"rule\":\"self + 1\"}"))
+    void reportsUncompilableAndNonBooleanRules() {
+        assertThat(errors("{\"type\":\"integer\"}", "{\"rule\":\"self > \"}", "{\"rule\":\"self + 1\"}"))
                 .hasSize(2)
                 .anySatisfy(text -> assertThat(text)
                         .startsWith(
@@ -27,8 +27,8 @@ class DefinitionRulesTest {
     }
 
     @Test
-    void wantsMessagesThatAreText() {
-        assertThat(wrong("{\"type\":\"integer\"}", "{\"rule\":\"self > 1\",\"messageExpression\":\"self\"}"))
+    void requiresStringMessageExpressions() {
+        assertThat(errors("{\"type\":\"integer\"}", "{\"rule\":\"self > 1\",\"messageExpression\":\"self\"}"))
                 .singleElement()
                 .asString()
                 .startsWith("schema.x-kubernetes-validations[0].messageExpression: ")
@@ -36,26 +36,26 @@ class DefinitionRulesTest {
     }
 
     @Test
-    void forbidsOldValuesWhereNothingBelongsToThem() {
-        assertThat(wrong("""
+    void forbidsOldSelfOnUncorrelatableFields() {
+        assertThat(errors("""
                 {"type":"array","maxItems":3,"items":{"type":"integer","x-kubernetes-validations":[{"rule":"self == oldSelf"}]}}"""))
                 .containsExactly("schema.items.x-kubernetes-validations[0].rule: Invalid value: \"self == oldSelf\":"
                         + " oldSelf cannot be used on the uncorrelatable portion of the schema within schema");
-        assertThat(wrong("{\"type\":\"integer\"}", "{\"rule\":\"self > 1\",\"optionalOldSelf\":true}"))
+        assertThat(errors("{\"type\":\"integer\"}", "{\"rule\":\"self > 1\",\"optionalOldSelf\":true}"))
                 .containsExactly("schema.x-kubernetes-validations[0].optionalOldSelf: Invalid value: true:"
                         + " may not be set if oldSelf is not used in rule");
     }
 
     @Test
-    void cannotTypeWhatHasNoType() {
-        assertThat(wrong("{\"x-kubernetes-preserve-unknown-fields\":true}", "{\"rule\":\"true\"}"))
+    void rejectsRulesOnUntypedSchemas() {
+        assertThat(errors("{\"x-kubernetes-preserve-unknown-fields\":true}", "{\"rule\":\"true\"}"))
                 .singleElement()
                 .asString()
                 .contains("unable to convert structural schema to CEL declarations");
     }
 
     @Test
-    void leavesAloneWhatHasTheWrongForm() {
+    void skipsMalformedSchemas() {
         ObjectNode schema = parse("{\"type\":\"integer\",\"x-kubernetes-validations\":[{\"rule\":\"self > \"}]}");
         assertThat(rules.rules(FieldPath.of("schema"), schema, false, path -> false))
                 .isEmpty();
@@ -71,7 +71,7 @@ class DefinitionRulesTest {
     }
 
     @Test
-    void refusesMoreRulesThanCanBeCompiledInTime() {
+    void rejectsMoreRulesThanCanBeCompiledInTime() {
         StringBuilder many = new StringBuilder();
         for (int i = 0; i < 10_001; i++) {
             many.append(i == 0 ? "" : ",")
@@ -85,7 +85,7 @@ class DefinitionRulesTest {
                 .satisfies(cause -> assertThat(cause.message()).endsWith("must not exceed 10000"));
     }
 
-    private List<String> wrong(String schema, String... written) {
+    private List<String> errors(String schema, String... written) {
         ObjectNode tree = parse(schema);
         if (written.length > 0) {
             tree.set("x-kubernetes-validations", Json.parse("[" + String.join(",", written) + "]"));

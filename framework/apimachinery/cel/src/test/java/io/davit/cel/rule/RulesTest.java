@@ -39,7 +39,7 @@ class RulesTest {
     private final FieldErrors errors = new FieldErrors();
 
     @Test
-    void findsWhatIsFalse() {
+    void reportsFailedRules() {
         assertThat(created("{\"min\":3,\"max\":2,\"name\":\"bad\",\"map\":{\"a\":1,\"b\":11}}"))
                 .containsExactlyInAnyOrder(
                         "spec: Invalid value: min is above max",
@@ -49,13 +49,13 @@ class RulesTest {
     }
 
     @Test
-    void looksAtNothingThatIsNotThere() {
+    void skipsAbsentValues() {
         assertThat(created("{\"name\":null}")).isEmpty();
         assertThat(created("{}")).isEmpty();
     }
 
     @Test
-    void comparesWithOldValuesWhereThereAreAny() {
+    void evaluatesTransitionRulesOnlyWithOldValues() {
         assertThat(created("{\"size\":1,\"list\":[{\"k\":\"a\",\"v\":1}]}")).isEmpty();
         assertThat(updated("{\"size\":3}", "{\"size\":2}"))
                 .containsExactly("spec.size: Invalid value: 2: may only grow");
@@ -67,7 +67,7 @@ class RulesTest {
     }
 
     @Test
-    void letsWhatIsUnchangedStayWrongWithAWarning() {
+    void ratchetsUnchangedValuesWithAWarning() {
         assertThat(updated("{\"name\":\"bad\",\"min\":1}", "{\"name\":\"bad\",\"min\":2}"))
                 .isEmpty();
         assertThat(errors.warnings()).containsExactly("spec.name: Forbidden: bad is not good");
@@ -78,31 +78,31 @@ class RulesTest {
 
     @Test
     void stopsWhenTheBudgetIsSpent() {
-        FieldErrors found = new FieldErrors();
-        rules.check(FieldPath.root(), object("{\"min\":3,\"max\":2,\"name\":\"bad\"}"), Budget.of(2), found);
-        assertThat(texts(found))
+        FieldErrors errors = new FieldErrors();
+        rules.check(FieldPath.root(), object("{\"min\":3,\"max\":2,\"name\":\"bad\"}"), Budget.of(2), errors);
+        assertThat(texts(errors))
                 .containsExactly("spec: Invalid value: \"object\": validation failed due to running out of cost budget,"
                         + " no further validation rules will be run");
     }
 
     @Test
-    void isNothingForASchemaWithoutRules() {
+    void compilesNothingForASchemaWithoutRules() {
         assertThat(Rules.of(Schema.read(parse("{\"type\":\"object\"}")), true)).isNull();
     }
 
     private List<String> created(String spec) {
-        FieldErrors found = new FieldErrors();
-        rules.check(FieldPath.root(), object(spec), Budget.perObject(), found);
-        return texts(found);
+        FieldErrors errors = new FieldErrors();
+        rules.check(FieldPath.root(), object(spec), Budget.perObject(), errors);
+        return texts(errors);
     }
 
     private List<String> updated(String old, String spec) {
-        FieldErrors found = new FieldErrors();
+        FieldErrors fieldErrors = new FieldErrors();
         ObjectNode object = object(spec);
         ObjectNode before = object(old);
         Correlation change = Correlation.of(object, before, schema);
-        rules.checkUpdate(FieldPath.root(), object, before, change, Budget.perObject(), found, errors::warn);
-        return texts(found);
+        rules.checkUpdate(FieldPath.root(), object, before, change, Budget.perObject(), fieldErrors, errors::warn);
+        return texts(fieldErrors);
     }
 
     private static List<String> texts(FieldErrors errors) {

@@ -23,7 +23,7 @@ public final class Section {
     private final JsonNode node;
     private final FieldPath path;
     private final FieldErrors errors;
-    private final Set<String> known = new HashSet<>();
+    private final Set<String> knownKeys = new HashSet<>();
 
     /**
      * @param errors shared by all sections of a file
@@ -152,21 +152,21 @@ public final class Section {
         return flag(name, false);
     }
 
-    public boolean flag(String name, boolean whenAbsent) {
+    public boolean flag(String name, boolean defaultValue) {
         JsonNode value = read(name);
         if (!isAbsent(value) && !value.isBoolean()) {
             errors.invalid(at(name), "must be true or false, not " + typeOf(value));
         }
-        return value.isBoolean() ? value.booleanValue() : whenAbsent;
+        return value.isBoolean() ? value.booleanValue() : defaultValue;
     }
 
     /** Returns an integer field, or the default if it is absent. */
-    public long number(String name, long whenAbsent) {
+    public long number(String name, long defaultValue) {
         JsonNode value = read(name);
         if (!isAbsent(value) && !value.isIntegralNumber()) {
             errors.invalid(at(name), "must be an integer, not " + typeOf(value));
         }
-        return value.isIntegralNumber() ? value.asLong(whenAbsent) : whenAbsent;
+        return value.isIntegralNumber() ? value.asLong(defaultValue) : defaultValue;
     }
 
     /** Reads a nested object; empty if absent. */
@@ -187,9 +187,9 @@ public final class Section {
     /** Reports every field that was not read as unknown. Call this last. */
     public void end() {
         for (String name : node.propertyNames()) {
-            if (!known.contains(name)) {
+            if (!knownKeys.contains(name)) {
                 errors.forbidden(
-                        at(name), "unknown field; known fields are " + String.join(", ", new TreeSet<>(known)));
+                        at(name), "unknown field; known fields are " + String.join(", ", new TreeSet<>(knownKeys)));
             }
         }
     }
@@ -213,7 +213,7 @@ public final class Section {
     }
 
     private JsonNode read(String name) {
-        known.add(name);
+        knownKeys.add(name);
         return node.path(name);
     }
 

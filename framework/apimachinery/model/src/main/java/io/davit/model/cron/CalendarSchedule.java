@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 final class CalendarSchedule extends CronSchedule {
 
-    private static final int FIELDS = 5;
+    private static final int FIELD_COUNT = 5;
     private static final int SEARCH_YEARS = 5;
 
     private final ZoneId zone;
@@ -28,9 +28,9 @@ final class CalendarSchedule extends CronSchedule {
 
     CalendarSchedule(String spec, ZoneId zone, boolean extended) {
         List<String> fields = spec.isBlank() ? List.of() : List.of(spec.strip().split("\\s+"));
-        if (fields.size() != FIELDS) {
-            throw new IllegalArgumentException("expected exactly " + FIELDS + " fields, found " + fields.size() + ": ["
-                    + String.join(" ", fields) + "]");
+        if (fields.size() != FIELD_COUNT) {
+            throw new IllegalArgumentException("expected exactly " + FIELD_COUNT + " fields, found " + fields.size()
+                    + ": [" + String.join(" ", fields) + "]");
         }
         this.zone = zone;
         this.minutes = CronField.MINUTE.values(fields.get(0));
@@ -78,14 +78,14 @@ final class CalendarSchedule extends CronSchedule {
     public Optional<Instant> latest(Instant since, Instant now) {
         for (Duration window = Duration.ofMinutes(1); ; window = window.multipliedBy(2)) {
             boolean complete = !now.minus(window).isAfter(since);
-            Optional<Instant> found = last(complete ? since : now.minus(window), now);
+            Optional<Instant> found = lastBetween(complete ? since : now.minus(window), now);
             if (found.isPresent() || complete) {
                 return found;
             }
         }
     }
 
-    private Optional<Instant> last(Instant from, Instant to) {
+    private Optional<Instant> lastBetween(Instant from, Instant to) {
         Optional<Instant> last = Optional.empty();
         Optional<Instant> next = after(from);
         while (next.isPresent() && !next.get().isAfter(to)) {

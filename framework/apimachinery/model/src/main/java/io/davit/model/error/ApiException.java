@@ -85,33 +85,33 @@ public final class ApiException extends RuntimeException {
                 Details.of(name, resource.group(), resource.resource()));
     }
 
-    public static ApiException conflict(GroupResource resource, String name, String why) {
+    public static ApiException conflict(GroupResource resource, String name, String reason) {
         return new ApiException(
                 Reason.CONFLICT,
-                "Operation cannot be fulfilled on " + resource + " \"" + name + "\": " + why,
+                "Operation cannot be fulfilled on " + resource + " \"" + name + "\": " + reason,
                 Details.of(name, resource.group(), resource.resource()));
     }
 
-    public static ApiException forbidden(GroupResource resource, String name, String why) {
-        String what = name.isEmpty() ? resource.toString() : resource + " \"" + name + "\"";
+    public static ApiException forbidden(GroupResource resource, String name, String reason) {
+        String description = name.isEmpty() ? resource.toString() : resource + " \"" + name + "\"";
         return new ApiException(
                 Reason.FORBIDDEN,
-                (resource.resource().isEmpty() ? "forbidden: " : what + " is forbidden: ") + why,
+                (resource.resource().isEmpty() ? "forbidden: " : description + " is forbidden: ") + reason,
                 Details.of(name, resource.group(), resource.resource()));
     }
 
     /** Returns a 422 with all of an object's field errors. {@code kind} is the kind, not the resource. */
     public static ApiException invalid(String group, String kind, String name, List<Cause> causes) {
-        String what = group.isEmpty() ? kind : kind + "." + group;
+        String description = group.isEmpty() ? kind : kind + "." + group;
         return new ApiException(
                 Reason.INVALID,
-                what + " \"" + name + "\" is invalid" + (causes.isEmpty() ? "" : ": " + joined(causes)),
+                description + " \"" + name + "\" is invalid" + (causes.isEmpty() ? "" : ": " + join(causes)),
                 Details.of(name, group, kind).withCauses(causes));
     }
 
     /** Creates the error for field errors that kube-apiserver reports as an internal error instead of as Invalid. */
     public static ApiException unexplained(List<Cause> causes) {
-        return new ApiException(Reason.UNKNOWN, joined(causes));
+        return new ApiException(Reason.UNKNOWN, join(causes));
     }
 
     public static ApiException methodNotSupported(GroupResource resource, String verb) {
@@ -142,7 +142,7 @@ public final class ApiException extends RuntimeException {
     }
 
     /** Joins messages as Kubernetes does: without duplicates, and in brackets if there are several. */
-    private static String joined(List<Cause> causes) {
+    private static String join(List<Cause> causes) {
         Set<String> texts = new LinkedHashSet<>();
         for (Cause cause : causes) {
             texts.add(cause.field().isEmpty() ? cause.message() : cause.field() + ": " + cause.message());

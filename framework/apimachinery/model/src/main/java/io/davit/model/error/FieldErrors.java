@@ -19,7 +19,7 @@ public final class FieldErrors {
     }
 
     public void invalid(FieldPath field, @Nullable Object value, String detail) {
-        add("FieldValueInvalid", "Invalid value: " + shown(value), detail, field);
+        add("FieldValueInvalid", "Invalid value: " + formatValue(value), detail, field);
     }
 
     /** Adds an Invalid error without the value, for values that are large or secret. */
@@ -28,7 +28,7 @@ public final class FieldErrors {
     }
 
     public void typeInvalid(FieldPath field, @Nullable Object value, String detail) {
-        add("FieldValueTypeInvalid", "Invalid value: " + shown(value), detail, field);
+        add("FieldValueTypeInvalid", "Invalid value: " + formatValue(value), detail, field);
     }
 
     /**
@@ -38,12 +38,12 @@ public final class FieldErrors {
     public void notSupported(FieldPath field, @Nullable Object value, Collection<String> supported) {
         List<String> quoted = supported.stream().map(Quoted::of).toList();
         String detail = quoted.isEmpty() ? "" : "supported values: " + String.join(", ", quoted);
-        String shown = value instanceof String text ? Quoted.json(StringNode.valueOf(text)) : shown(value);
-        add("FieldValueNotSupported", "Unsupported value: " + shown, detail, field);
+        String formatted = value instanceof String text ? Quoted.json(StringNode.valueOf(text)) : formatValue(value);
+        add("FieldValueNotSupported", "Unsupported value: " + formatted, detail, field);
     }
 
     public void duplicate(FieldPath field, @Nullable Object value) {
-        add("FieldValueDuplicate", "Duplicate value: " + shown(value), "", field);
+        add("FieldValueDuplicate", "Duplicate value: " + formatValue(value), "", field);
     }
 
     public void notFound(FieldPath field, @Nullable Object value) {
@@ -51,7 +51,7 @@ public final class FieldErrors {
     }
 
     public void notFound(FieldPath field, @Nullable Object value, String detail) {
-        add("FieldValueNotFound", "Not found: " + shown(value), detail, field);
+        add("FieldValueNotFound", "Not found: " + formatValue(value), detail, field);
     }
 
     public void forbidden(FieldPath field, String detail) {
@@ -110,7 +110,7 @@ public final class FieldErrors {
         causes.add(new Cause(reason, detail.isEmpty() ? text : text + ": " + detail, field.toString()));
     }
 
-    private static String shown(@Nullable Object value) {
+    private static String formatValue(@Nullable Object value) {
         return switch (value) {
             case null -> "null";
             case String text -> Quoted.of(text);

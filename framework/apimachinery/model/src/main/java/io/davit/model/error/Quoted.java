@@ -48,8 +48,8 @@ public final class Quoted {
                 if (isPrinted(c)) {
                     out.appendCodePoint(c);
                 } else {
-                    String form = c < 0x80 ? "\\x%02x" : c < 0x10000 ? "\\u%04x" : "\\U%08x";
-                    out.append(String.format(Locale.ROOT, form, c));
+                    String format = c < 0x80 ? "\\x%02x" : c < 0x10000 ? "\\u%04x" : "\\U%08x";
+                    out.append(String.format(Locale.ROOT, format, c));
                 }
             }
         }

@@ -27,17 +27,17 @@ public enum Reason {
     TIMEOUT("Timeout", 504),
     UNKNOWN("", 500);
 
-    private final String word;
+    private final String value;
     private final int code;
 
-    Reason(String word, int code) {
-        this.word = word;
+    Reason(String value, int code) {
+        this.value = value;
         this.code = code;
     }
 
     /** Returns the value of {@code status.reason}. */
     public String word() {
-        return word;
+        return value;
     }
 
     /** Returns the default HTTP status code. */

@@ -71,15 +71,15 @@ public final class Json {
         try {
             return MAPPER.readTree(bytes);
         } catch (StreamConstraintsException e) {
-            throw ApiException.badRequest(tooMuch(e));
+            throw ApiException.badRequest(limitMessage(e));
         } catch (JacksonException e) {
             throw ApiException.badRequest(e.getOriginalMessage());
         }
     }
 
     /** The message for JSON that is nested too deeply or has numbers with too many digits. */
-    static String tooMuch(StreamConstraintsException refusal) {
-        return refusal.getOriginalMessage().contains("nesting depth") ? TOO_DEEP : refusal.getOriginalMessage();
+    static String limitMessage(StreamConstraintsException rejection) {
+        return rejection.getOriginalMessage().contains("nesting depth") ? TOO_DEEP : rejection.getOriginalMessage();
     }
 
     public static JsonNode parse(String text) {

@@ -49,8 +49,8 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
             }
             return new JsonDocument(root, new ArrayList<>(duplicates));
         } catch (JacksonException e) {
-            if (e instanceof StreamConstraintsException refusal) {
-                throw ApiException.badRequest(Json.tooMuch(refusal));
+            if (e instanceof StreamConstraintsException rejection) {
+                throw ApiException.badRequest(Json.limitMessage(rejection));
             }
             byte[] text = Unicode.json(bytes);
             if (!Arrays.equals(text, bytes)) {

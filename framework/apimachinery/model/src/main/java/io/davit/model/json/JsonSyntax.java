@@ -21,17 +21,17 @@ final class JsonSyntax {
         this.text = text;
     }
 
-    /** Returns the first syntax error in {@code text}, or {@code otherwise} if there is none. */
-    static String problem(byte[] text, String otherwise) {
+    /** Returns the first syntax error in {@code text}, or {@code fallback} if there is none. */
+    static String problem(byte[] text, String fallback) {
         try {
-            new JsonSyntax(text).document();
-            return otherwise;
-        } catch (Found found) {
-            return found.what;
+            new JsonSyntax(text).scanDocument();
+            return fallback;
+        } catch (SyntaxError found) {
+            return found.description;
         }
     }
 
-    private void document() throws Found {
+    private void scanDocument() throws SyntaxError {
         BitSet inObject = new BitSet();
         int depth = 0;
         boolean needsValue = true;
@@ -41,7 +41,7 @@ final class JsonSyntax {
                 int c = next();
                 if (c == '{' || c == '[') {
                     if (depth == MAX_DEPTH) {
-                        throw new Found("exceeded max depth");
+                        throw new SyntaxError("exceeded max depth");
                     }
                     inObject.set(depth++, c == '{');
                     skipSpace();
@@ -50,10 +50,10 @@ final class JsonSyntax {
                         depth--;
                         needsValue = false;
                     } else if (c == '{') {
-                        key();
+                        scanKey();
                     }
                 } else {
-                    scalar(c);
+                    scanScalar(c);
                     needsValue = false;
                 }
             } else if (depth == 0) {
@@ -67,7 +67,7 @@ final class JsonSyntax {
                 if (c == ',') {
                     skipSpace();
                     if (object) {
-                        key();
+                        scanKey();
                     }
                     needsValue = true;
                 } else if (c == (object ? '}' : ']')) {
@@ -79,12 +79,12 @@ final class JsonSyntax {
         }
     }
 
-    private void key() throws Found {
+    private void scanKey() throws SyntaxError {
         int c = next();
         if (c != '"') {
             throw invalid(c, "looking for beginning of object key string");
         }
-        string();
+        scanString();
         skipSpace();
         c = next();
         if (c != ':') {
@@ -92,29 +92,29 @@ final class JsonSyntax {
         }
     }
 
-    private void scalar(int c) throws Found {
+    private void scanScalar(int c) throws SyntaxError {
         switch (c) {
-            case '"' -> string();
-            case 't' -> literal("true");
-            case 'f' -> literal("false");
-            case 'n' -> literal("null");
+            case '"' -> scanString();
+            case 't' -> scanLiteral("true");
+            case 'f' -> scanLiteral("false");
+            case 'n' -> scanLiteral("null");
             case '-' -> {
                 int digit = nextOrSpace();
                 if (!isDigit(digit)) {
                     throw invalid(digit, "in numeric literal");
                 }
-                number(digit);
+                scanNumber(digit);
             }
             default -> {
                 if (!isDigit(c)) {
                     throw invalid(c, "looking for beginning of value");
                 }
-                number(c);
+                scanNumber(c);
             }
         }
     }
 
-    private void string() throws Found {
+    private void scanString() throws SyntaxError {
         while (true) {
             int c = next();
             if (c == '"') {
@@ -124,12 +124,12 @@ final class JsonSyntax {
                 throw invalid(c, "in string literal");
             }
             if (c == '\\') {
-                escape();
+                scanEscape();
             }
         }
     }
 
-    private void escape() throws Found {
+    private void scanEscape() throws SyntaxError {
         int c = nextOrSpace();
         if (c == 'u') {
             for (int i = 0; i < 4; i++) {
@@ -143,7 +143,7 @@ final class JsonSyntax {
         }
     }
 
-    private void literal(String word) throws Found {
+    private void scanLiteral(String word) throws SyntaxError {
         for (int i = 1; i < word.length(); i++) {
             int c = nextOrSpace();
             if (c != word.charAt(i)) {
@@ -152,9 +152,9 @@ final class JsonSyntax {
         }
     }
 
-    private void number(int first) throws Found {
+    private void scanNumber(int first) throws SyntaxError {
         if (first != '0') {
-            digits();
+            scanDigits();
         }
         if (peek() == '.') {
             at++;
@@ -162,7 +162,7 @@ final class JsonSyntax {
             if (!isDigit(c)) {
                 throw invalid(c, "after decimal point in numeric literal");
             }
-            digits();
+            scanDigits();
         }
         if (peek() == 'e' || peek() == 'E') {
             at++;
@@ -173,11 +173,11 @@ final class JsonSyntax {
             if (!isDigit(c)) {
                 throw invalid(c, "in exponent of numeric literal");
             }
-            digits();
+            scanDigits();
         }
     }
 
-    private void digits() {
+    private void scanDigits() {
         while (isDigit(peek())) {
             at++;
         }
@@ -189,9 +189,9 @@ final class JsonSyntax {
         }
     }
 
-    private int next() throws Found {
+    private int next() throws SyntaxError {
         if (at == text.length) {
-            throw new Found(UNEXPECTED_END);
+            throw new SyntaxError(UNEXPECTED_END);
         }
         return text[at++] & 0xff;
     }
@@ -209,12 +209,12 @@ final class JsonSyntax {
         return c >= '0' && c <= '9';
     }
 
-    private static Found invalid(int c, String where) {
-        return new Found("invalid character " + quoted(c) + " " + where);
+    private static SyntaxError invalid(int c, String location) {
+        return new SyntaxError("invalid character " + quote(c) + " " + location);
     }
 
     /** Quotes one byte as Go quotes a rune. */
-    private static String quoted(int c) {
+    private static String quote(int c) {
         return switch (c) {
             case '\'' -> "'\\''";
             case '\\' -> "'\\\\'";
@@ -232,15 +232,15 @@ final class JsonSyntax {
         };
     }
 
-    private static final class Found extends Exception {
+    private static final class SyntaxError extends Exception {
 
         private static final long serialVersionUID = 1L;
 
-        private final String what;
+        private final String description;
 
-        Found(String what) {
-            super(what, null, false, false);
-            this.what = what;
+        SyntaxError(String description) {
+            super(description, null, false, false);
+            this.description = description;
         }
     }
 }

@@ -21,7 +21,7 @@ public final class Unicode {
     private static final byte[] REPLACED = {(byte) 0xEF, (byte) 0xBF, (byte) 0xBD};
 
     /** The length of an escape: a backslash, {@code u} and four hexadecimal digits. */
-    private static final int ESCAPE = 6;
+    private static final int ESCAPE_LENGTH = 6;
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long EACH_BYTE = 0x0101010101010101L;
@@ -53,7 +53,7 @@ public final class Unicode {
         for (int at = skipPlain(utf8, 0); at < utf8.length; ) {
             int width = width(utf8, at);
             if (width <= 0) {
-                return replaced(utf8);
+                return replaceInvalid(utf8);
             }
             at = skipPlain(utf8, at + width);
         }
@@ -83,7 +83,7 @@ public final class Unicode {
         return marked ? Arrays.copyOfRange(json, 3, json.length) : json;
     }
 
-    private static byte[] replaced(byte[] json) {
+    private static byte[] replaceInvalid(byte[] json) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(json.length + 16);
         boolean inString = false;
         for (int at = 0; at < json.length; ) {
@@ -107,7 +107,7 @@ public final class Unicode {
     private static int width(byte[] json, int at) {
         int first = json[at];
         if (first < 0) {
-            return encoded(json, at, first & 0xff);
+            return encode(json, at, first & 0xff);
         }
         if (first != '\\' || at + 1 >= json.length) {
             return 1;
@@ -116,8 +116,8 @@ public final class Unicode {
         if (escaped < Character.MIN_SURROGATE || escaped > Character.MAX_SURROGATE) {
             return json[at + 1] < 0 ? 1 : 2;
         }
-        boolean pair = escaped <= Character.MAX_HIGH_SURROGATE && isLow(unit(json, at + ESCAPE));
-        return pair ? 2 * ESCAPE : -ESCAPE;
+        boolean pair = escaped <= Character.MAX_HIGH_SURROGATE && isLow(unit(json, at + ESCAPE_LENGTH));
+        return pair ? 2 * ESCAPE_LENGTH : -ESCAPE_LENGTH;
     }
 
     private static boolean isLow(int unit) {
@@ -126,11 +126,11 @@ public final class Unicode {
 
     /** Returns the code unit of the Unicode escape at an offset, or -1 if there is none. */
     private static int unit(byte[] json, int at) {
-        if (at + ESCAPE > json.length || json[at] != '\\' || json[at + 1] != 'u') {
+        if (at + ESCAPE_LENGTH > json.length || json[at] != '\\' || json[at + 1] != 'u') {
             return -1;
         }
         int unit = 0;
-        for (int i = 2; i < ESCAPE; i++) {
+        for (int i = 2; i < ESCAPE_LENGTH; i++) {
             int digit = json[at + i] < 0 ? -1 : Character.digit(json[at + i], 16);
             if (digit < 0) {
                 return -1;
@@ -141,7 +141,7 @@ public final class Unicode {
     }
 
     /** Returns the length of a multi-byte UTF-8 sequence, or 0 if it is invalid. */
-    private static int encoded(byte[] json, int at, int first) {
+    private static int encode(byte[] json, int at, int first) {
         int width = first < 0xC2 ? 0 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : first < 0xF5 ? 4 : 0;
         if (at + width > json.length) {
             return 0;

@@ -31,9 +31,9 @@ public final class Meta {
         if (object.get("metadata") instanceof ObjectNode metadata) {
             return metadata;
         }
-        ObjectNode made = Json.object();
-        object.set("metadata", made);
-        return made;
+        ObjectNode created = Json.object();
+        object.set("metadata", created);
+        return created;
     }
 
     public String name() {

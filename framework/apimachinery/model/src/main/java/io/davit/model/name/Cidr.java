@@ -15,7 +15,7 @@ public record Cidr(Ip address, int length) {
     public static final String INVALID = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)";
 
     /** The prefix length of IPv4-mapped IPv6 addresses. */
-    private static final int MAPPED = 96;
+    private static final int MAPPED_PREFIX_LENGTH = 96;
 
     /** Parses a CIDR leniently, as {@link Ip#lenient} does. Returns null if it is invalid. */
     public static @Nullable Cidr lenient(String text) {
@@ -58,11 +58,11 @@ public record Cidr(Ip address, int length) {
         }
         int length = Integer.parseInt(digits);
         boolean mapped = ip.isV4() && written.indexOf(':') >= 0;
-        if (mapped && length < MAPPED) {
+        if (mapped && length < MAPPED_PREFIX_LENGTH) {
             // The prefix ends before the embedded IPv4 address, so this is an IPv6 range.
-            return new Cidr(ip.mapped(), length);
+            return new Cidr(ip.toIpv4Mapped(), length);
         }
-        length -= mapped ? MAPPED : 0;
+        length -= mapped ? MAPPED_PREFIX_LENGTH : 0;
         return length > ip.bytes().length * 8 ? null : new Cidr(ip, length);
     }
 

@@ -22,9 +22,9 @@ public final class DistinguishedName {
         List<String> values = new ArrayList<>();
         try {
             for (Rdn part : new LdapName(name.getName()).getRdns()) {
-                Attribute found = part.toAttributes().get(type);
-                if (found != null) {
-                    Collections.list(found.getAll()).forEach(value -> values.add(String.valueOf(value)));
+                Attribute attribute = part.toAttributes().get(type);
+                if (attribute != null) {
+                    Collections.list(attribute.getAll()).forEach(value -> values.add(String.valueOf(value)));
                 }
             }
         } catch (NamingException e) {

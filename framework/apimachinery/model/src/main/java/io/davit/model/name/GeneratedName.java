@@ -9,8 +9,8 @@ public final class GeneratedName {
     /** Has no vowels, so that suffixes cannot spell words. */
     private static final String ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
-    private static final int SUFFIX = 5;
-    private static final int PREFIX_MAX = 63 - SUFFIX;
+    private static final int SUFFIX_LENGTH = 5;
+    private static final int PREFIX_MAX = 63 - SUFFIX_LENGTH;
     private static final RandomGenerator RANDOM = new SecureRandom();
 
     private GeneratedName() {}
@@ -23,7 +23,7 @@ public final class GeneratedName {
     /** Like {@link #from(String)}, with the caller's random generator. */
     public static String from(String prefix, RandomGenerator random) {
         StringBuilder name = new StringBuilder(prefix.length() > PREFIX_MAX ? prefix.substring(0, PREFIX_MAX) : prefix);
-        for (int i = 0; i < SUFFIX; i++) {
+        for (int i = 0; i < SUFFIX_LENGTH; i++) {
             name.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
         }
         return name.toString();

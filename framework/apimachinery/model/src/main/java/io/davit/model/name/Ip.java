@@ -48,7 +48,7 @@ public record Ip(byte[] bytes) {
     }
 
     /** Returns the IPv4-mapped IPv6 form. */
-    Ip mapped() {
+    Ip toIpv4Mapped() {
         byte[] all = new byte[16];
         all[10] = -1;
         all[11] = -1;

@@ -12,8 +12,8 @@ final class IpFormat {
 
     private IpFormat() {}
 
-    static @Nullable Ip read(String text, boolean leadingNoughts) {
-        byte @Nullable [] bytes = text.indexOf(':') >= 0 ? v6(text, leadingNoughts) : v4(text, leadingNoughts);
+    static @Nullable Ip read(String text, boolean leadingZeros) {
+        byte @Nullable [] bytes = text.indexOf(':') >= 0 ? v6(text, leadingZeros) : v4(text, leadingZeros);
         return bytes == null ? null : new Ip(isMappedV4(bytes) ? Arrays.copyOfRange(bytes, 12, 16) : bytes);
     }
 
@@ -21,14 +21,14 @@ final class IpFormat {
         return bytes.length == 4 ? writeV4(bytes) : writeV6(bytes);
     }
 
-    private static byte @Nullable [] v4(String text, boolean leadingNoughts) {
+    private static byte @Nullable [] v4(String text, boolean leadingZeros) {
         String[] parts = text.split("\\.", -1);
         if (parts.length != 4) {
             return null;
         }
         byte[] bytes = new byte[4];
         for (int i = 0; i < 4; i++) {
-            int number = decimal(parts[i], leadingNoughts);
+            int number = decimal(parts[i], leadingZeros);
             if (number < 0) {
                 return null;
             }
@@ -37,9 +37,9 @@ final class IpFormat {
         return bytes;
     }
 
-    private static int decimal(String digits, boolean leadingNoughts) {
-        boolean odd = digits.isEmpty() || !digits.chars().allMatch(c -> c >= '0' && c <= '9');
-        if (odd || !leadingNoughts && digits.length() > 1 && digits.charAt(0) == '0') {
+    private static int decimal(String digits, boolean leadingZeros) {
+        boolean malformed = digits.isEmpty() || !digits.chars().allMatch(c -> c >= '0' && c <= '9');
+        if (malformed || !leadingZeros && digits.length() > 1 && digits.charAt(0) == '0') {
             return -1;
         }
         int value = 0;
@@ -49,13 +49,13 @@ final class IpFormat {
         return value > 255 ? -1 : value;
     }
 
-    private static byte @Nullable [] v6(String text, boolean leadingNoughts) {
+    private static byte @Nullable [] v6(String text, boolean leadingZeros) {
         int gap = text.indexOf("::");
         if (gap != text.lastIndexOf("::") || text.contains(":::")) {
             return null;
         }
-        List<Integer> head = groups(gap < 0 ? text : text.substring(0, gap), leadingNoughts, gap < 0);
-        List<Integer> tail = gap < 0 ? List.of() : groups(text.substring(gap + 2), leadingNoughts, true);
+        List<Integer> head = groups(gap < 0 ? text : text.substring(0, gap), leadingZeros, gap < 0);
+        List<Integer> tail = gap < 0 ? List.of() : groups(text.substring(gap + 2), leadingZeros, true);
         if (head == null || tail == null) {
             return null;
         }
@@ -76,7 +76,7 @@ final class IpFormat {
         return bytes;
     }
 
-    private static @Nullable List<Integer> groups(String text, boolean leadingNoughts, boolean last) {
+    private static @Nullable List<Integer> groups(String text, boolean leadingZeros, boolean last) {
         List<Integer> all = new ArrayList<>();
         if (text.isEmpty()) {
             return all;
@@ -84,7 +84,7 @@ final class IpFormat {
         String[] parts = text.split(":", -1);
         for (int i = 0; i < parts.length; i++) {
             if (last && i == parts.length - 1 && parts[i].indexOf('.') >= 0) {
-                byte @Nullable [] v4 = v4(parts[i], leadingNoughts);
+                byte @Nullable [] v4 = v4(parts[i], leadingZeros);
                 if (v4 == null) {
                     return null;
                 }

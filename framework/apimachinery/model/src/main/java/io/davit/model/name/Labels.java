@@ -37,9 +37,9 @@ public final class Labels {
             return List.of(
                     KEY.message() + " with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')");
         }
-        List<String> wrong = slash < 0 ? new ArrayList<>() : prefix(value.substring(0, slash));
-        wrong.addAll(name(value.substring(slash + 1)));
-        return wrong;
+        List<String> problems = slash < 0 ? new ArrayList<>() : prefix(value.substring(0, slash));
+        problems.addAll(name(value.substring(slash + 1)));
+        return problems;
     }
 
     /** Validates a label value, which has at most 63 bytes and may be empty. */
@@ -51,11 +51,12 @@ public final class Labels {
         if (prefix.isEmpty()) {
             return new ArrayList<>(List.of("prefix part must be non-empty"));
         }
-        List<String> wrong = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         for (String problem : Names.dns1123Subdomain(prefix)) {
-            wrong.add("prefix part " + (problem.startsWith("must be no more") ? atMost(Names.SUBDOMAIN_MAX) : problem));
+            problems.add("prefix part "
+                    + (problem.startsWith("must be no more") ? maxLengthMessage(Names.SUBDOMAIN_MAX) : problem));
         }
-        return wrong;
+        return problems;
     }
 
     private static List<String> name(String name) {
@@ -67,17 +68,17 @@ public final class Labels {
     }
 
     private static List<String> check(String value, NamePattern pattern, String before) {
-        List<String> wrong = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         if (value.getBytes(StandardCharsets.UTF_8).length > Names.LABEL_MAX) {
-            wrong.add(before + atMost(Names.LABEL_MAX));
+            problems.add(before + maxLengthMessage(Names.LABEL_MAX));
         }
         if (!pattern.matches(value)) {
-            wrong.add(before + pattern.message());
+            problems.add(before + pattern.message());
         }
-        return wrong;
+        return problems;
     }
 
-    private static String atMost(int max) {
+    private static String maxLengthMessage(int max) {
         return "must be no more than " + max + " bytes";
     }
 }

@@ -1,22 +1,22 @@
 package io.davit.model.name;
 
 /** A regular expression, with the error message for strings that do not match it. */
-record NamePattern(java.util.regex.Pattern regex, boolean dotted, String message) {
+record NamePattern(java.util.regex.Pattern regex, boolean allowsDots, String message) {
 
-    static NamePattern of(String what, String regex, String... examples) {
-        return new NamePattern(java.util.regex.Pattern.compile(regex), false, text(what, regex, examples));
+    static NamePattern of(String description, String regex, String... examples) {
+        return new NamePattern(java.util.regex.Pattern.compile(regex), false, text(description, regex, examples));
     }
 
     /**
      * Creates a pattern for dot-separated segments that each match {@code part}. Matching uses constant stack depth.
      */
-    static NamePattern ofDotted(String what, String part, String... examples) {
+    static NamePattern ofDotted(String description, String part, String... examples) {
         String regex = part + "(\\." + part + ")*";
-        return new NamePattern(java.util.regex.Pattern.compile(part), true, text(what, regex, examples));
+        return new NamePattern(java.util.regex.Pattern.compile(part), true, text(description, regex, examples));
     }
 
     boolean matches(String value) {
-        if (!dotted) {
+        if (!allowsDots) {
             return regex.matcher(value).matches();
         }
         int start = 0;
@@ -29,8 +29,8 @@ record NamePattern(java.util.regex.Pattern regex, boolean dotted, String message
         return regex.matcher(value.substring(start)).matches();
     }
 
-    private static String text(String what, String regex, String... examples) {
-        StringBuilder text = new StringBuilder(what).append(" (");
+    private static String text(String description, String regex, String... examples) {
+        StringBuilder text = new StringBuilder(description).append(" (");
         for (int i = 0; i < examples.length; i++) {
             text.append(i == 0 ? "e.g. " : " or ")
                     .append('\'')

@@ -73,12 +73,12 @@ public final class Names {
 
     /** Validates a lowercase RFC 1123 label. */
     public static List<String> dns1123Label(String value) {
-        List<String> wrong = tooLong(value, LABEL_MAX);
+        List<String> problems = tooLong(value, LABEL_MAX);
         if (!DNS_1123_LABEL.matches(value)) {
             // A valid subdomain gets a specific message about its dots.
-            wrong.add(DNS_1123_SUBDOMAIN.matches(value) ? "must not contain dots" : DNS_1123_LABEL.message());
+            problems.add(DNS_1123_SUBDOMAIN.matches(value) ? "must not contain dots" : DNS_1123_LABEL.message());
         }
-        return wrong;
+        return problems;
     }
 
     /** Validates a lowercase RFC 1123 subdomain. */
@@ -88,14 +88,14 @@ public final class Names {
 
     /** Like {@link #dns1123Subdomain}, for kinds with declarative validation, whose length error says bytes. */
     public static List<String> longName(String value) {
-        List<String> wrong = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         if (value.length() > SUBDOMAIN_MAX) {
-            wrong.add("must be no more than " + SUBDOMAIN_MAX + " bytes");
+            problems.add("must be no more than " + SUBDOMAIN_MAX + " bytes");
         }
         if (!DNS_1123_SUBDOMAIN.matches(value)) {
-            wrong.add(DNS_1123_SUBDOMAIN.message());
+            problems.add(DNS_1123_SUBDOMAIN.message());
         }
-        return wrong;
+        return problems;
     }
 
     /** Like {@link #dns1123Subdomain}, but allows underscores in labels. */
@@ -105,11 +105,11 @@ public final class Names {
 
     /** Validates a subdomain that is prefixed with {@code *.}. */
     public static List<String> wildcardSubdomain(String value) {
-        List<String> wrong = tooLong(value, SUBDOMAIN_MAX);
+        List<String> problems = tooLong(value, SUBDOMAIN_MAX);
         if (!value.startsWith("*.") || !DNS_1123_SUBDOMAIN.matches(value.substring(2))) {
-            wrong.add(WILDCARD_SUBDOMAIN.message());
+            problems.add(WILDCARD_SUBDOMAIN.message());
         }
-        return wrong;
+        return problems;
     }
 
     /** Validates an RFC 1035 label, which must start with a letter, as Service names did before 1.36. */
@@ -126,30 +126,30 @@ public final class Names {
      * rule.
      */
     public static List<String> envVarName(String value) {
-        List<String> wrong = check(value, Integer.MAX_VALUE, ENV_VAR_NAME);
-        wrong.addAll(dotNames(value));
-        return wrong;
+        List<String> problems = check(value, Integer.MAX_VALUE, ENV_VAR_NAME);
+        problems.addAll(dotNames(value));
+        return problems;
     }
 
     /** Validates an environment variable name: printable ASCII without {@code =}. */
     public static List<String> relaxedEnvVarName(String value) {
-        List<String> wrong = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         if (value.isEmpty()) {
-            wrong.add("environment variable name must be non-empty");
+            problems.add("environment variable name must be non-empty");
         }
         boolean printable = value.chars().allMatch(c -> c >= ' ' && c <= '~' && c != '=');
         if (!printable) {
-            wrong.add(
+            problems.add(
                     "a valid environment variable name must consist only of printable ASCII characters other than '='");
         }
-        return wrong;
+        return problems;
     }
 
     /** Validates a key of a ConfigMap or Secret. */
     public static List<String> configMapKey(String value) {
-        List<String> wrong = check(value, SUBDOMAIN_MAX, CONFIG_KEY);
-        wrong.addAll(dotNames(value));
-        return wrong;
+        List<String> problems = check(value, SUBDOMAIN_MAX, CONFIG_KEY);
+        problems.addAll(dotNames(value));
+        return problems;
     }
 
     public static List<String> httpHeaderName(String value) {
@@ -163,23 +163,23 @@ public final class Names {
 
     /** Validates the name of a container port (RFC 6335). */
     public static List<String> portName(String value) {
-        List<String> wrong = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         if (value.length() > PORT_NAME_MAX) {
-            wrong.add(atMost(PORT_NAME_MAX));
+            problems.add(maxLengthMessage(PORT_NAME_MAX));
         }
         if (!PORT_NAME.matcher(value).matches()) {
-            wrong.add("must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)");
+            problems.add("must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)");
         }
         if (value.chars().noneMatch(c -> c >= 'a' && c <= 'z')) {
-            wrong.add("must contain at least one letter (a-z)");
+            problems.add("must contain at least one letter (a-z)");
         }
         if (value.contains("--")) {
-            wrong.add("must not contain consecutive hyphens");
+            problems.add("must not contain consecutive hyphens");
         }
         if (value.startsWith("-") || value.endsWith("-")) {
-            wrong.add("must not begin or end with a hyphen");
+            problems.add("must not begin or end with a hyphen");
         }
-        return wrong;
+        return problems;
     }
 
     /** Validates a name that must be a URL path segment, such as that of a Role. */
@@ -191,13 +191,13 @@ public final class Names {
 
     /** Validates the prefix of a path segment, as given in {@code generateName}. */
     public static List<String> pathSegmentPrefix(String value) {
-        List<String> wrong = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         for (String no : List.of("/", "%")) {
             if (value.contains(no)) {
-                wrong.add("may not contain '" + no + "'");
+                problems.add("may not contain '" + no + "'");
             }
         }
-        return wrong;
+        return problems;
     }
 
     /** Validates a port number. */
@@ -207,23 +207,23 @@ public final class Names {
 
     /** Checks the length in bytes, although the message says characters. The message in {@link Labels} says bytes. */
     private static List<String> check(String value, int max, NamePattern pattern) {
-        List<String> wrong = tooLong(value, max);
+        List<String> problems = tooLong(value, max);
         if (!pattern.matches(value)) {
-            wrong.add(pattern.message());
+            problems.add(pattern.message());
         }
-        return wrong;
+        return problems;
     }
 
     /** Returns a mutable list, which is empty if the value is short enough. */
     private static List<String> tooLong(String value, int max) {
-        List<String> wrong = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         if (value.length() > max || value.getBytes(StandardCharsets.UTF_8).length > max) {
-            wrong.add(atMost(max));
+            problems.add(maxLengthMessage(max));
         }
-        return wrong;
+        return problems;
     }
 
-    private static String atMost(int max) {
+    private static String maxLengthMessage(int max) {
         return "must be no more than " + max + " characters";
     }
 

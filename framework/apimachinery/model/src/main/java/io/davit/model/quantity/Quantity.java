@@ -25,13 +25,13 @@ public final class Quantity implements Comparable<Quantity> {
 
     public static final Quantity ZERO = new Quantity(BigDecimal.ZERO, Format.DECIMAL, "0");
 
-    private static final int NANO = 9;
-    private static final int MOST_DIGITS = 18;
-    private static final int LARGEST_SCALE = 100_000;
-    private static final int LONGEST_TEXT = 10_000;
-    private static final BigDecimal MOST_BINARY = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final int NANO_SCALE = 9;
+    private static final int MAX_DIGITS = 18;
+    private static final int MAX_SCALE = 100_000;
+    private static final int MAX_TEXT_LENGTH = 10_000;
+    private static final BigDecimal MAX_BINARY = BigDecimal.valueOf(Long.MAX_VALUE);
     private static final BigDecimal KIBI = BigDecimal.valueOf(1024);
-    private static final BigInteger KIBI_WHOLE = BigInteger.valueOf(1024);
+    private static final BigInteger KIBI_INTEGER = BigInteger.valueOf(1024);
 
     private final BigDecimal amount;
     private final Format format;
@@ -69,7 +69,7 @@ public final class Quantity implements Comparable<Quantity> {
         if (trimmed.equals("0")) {
             return ZERO;
         }
-        if (trimmed.length() > LONGEST_TEXT) {
+        if (trimmed.length() > MAX_TEXT_LENGTH) {
             throw new QuantityFormatException(QuantityFormatException.NUMBER);
         }
         QuantityParts parts = QuantityParts.split(trimmed);
@@ -90,22 +90,22 @@ public final class Quantity implements Comparable<Quantity> {
     }
 
     private static Quantity read(QuantityParts parts, Suffix suffix, @Nullable String text) {
-        if (Math.abs((long) suffix.exponent()) > LARGEST_SCALE) {
+        if (Math.abs((long) suffix.exponent()) > MAX_SCALE) {
             throw new QuantityFormatException(QuantityFormatException.NUMBER);
         }
         BigDecimal number = new BigDecimal(
-                new BigInteger(parts.whole() + parts.fraction()),
+                new BigInteger(parts.integerPart() + parts.fraction()),
                 parts.fraction().length());
         BigDecimal size = suffix.format() == Format.BINARY
                 ? number.multiply(new BigDecimal(BigInteger.TWO.pow(suffix.exponent())))
                 : number.scaleByPowerOfTen(suffix.exponent());
         Format format = suffix.format();
-        boolean small = isSmall(parts, suffix) && fits(size) && size.scale() <= NANO;
-        if (size.scale() > NANO) {
-            size = size.setScale(NANO, RoundingMode.UP);
+        boolean small = isSmall(parts, suffix) && fits(size) && size.scale() <= NANO_SCALE;
+        if (size.scale() > NANO_SCALE) {
+            size = size.setScale(NANO_SCALE, RoundingMode.UP);
         }
-        if (format == Format.BINARY && size.compareTo(MOST_BINARY) > 0) {
-            size = MOST_BINARY;
+        if (format == Format.BINARY && size.compareTo(MAX_BINARY) > 0) {
+            size = MAX_BINARY;
         }
         if (format == Format.BINARY && size.signum() > 0 && size.compareTo(BigDecimal.ONE) < 0) {
             format = Format.DECIMAL;
@@ -116,21 +116,21 @@ public final class Quantity implements Comparable<Quantity> {
     private static boolean isSmall(QuantityParts parts, Suffix suffix) {
         return suffix.format() == Format.BINARY
                 ? parts.fraction().isEmpty() && binaryPrecision(parts, suffix) >= 0
-                : parts.whole().length() + parts.fraction().length() <= MOST_DIGITS;
+                : parts.integerPart().length() + parts.fraction().length() <= MAX_DIGITS;
     }
 
     private static int binaryPrecision(QuantityParts parts, Suffix suffix) {
-        return 14 - parts.whole().length() - (int) (suffix.exponent() * 0.3f);
+        return 14 - parts.integerPart().length() - (int) (suffix.exponent() * 0.3f);
     }
 
     private static boolean looksCanonical(QuantityParts parts, Suffix suffix) {
-        String digits = parts.whole() + parts.fraction();
+        String digits = parts.integerPart() + parts.fraction();
         if (suffix.format() == Format.BINARY) {
             return isSmall(parts, suffix) && (Long.parseLong(digits) & 7) != 0;
         }
         int scale = suffix.exponent() - parts.fraction().length();
-        return digits.length() <= MOST_DIGITS
-                && scale >= -NANO
+        return digits.length() <= MAX_DIGITS
+                && scale >= -NANO_SCALE
                 && scale % 3 == 0
                 && !digits.endsWith("000")
                 && digits.charAt(0) != '0';
@@ -163,8 +163,8 @@ public final class Quantity implements Comparable<Quantity> {
         if (!small || amount.scale() > 0) {
             return OptionalLong.empty();
         }
-        BigDecimal whole = amount.signum() == 0 ? BigDecimal.ZERO : amount.setScale(0);
-        return fits(whole) ? OptionalLong.of(whole.longValueExact()) : OptionalLong.empty();
+        BigDecimal integral = amount.signum() == 0 ? BigDecimal.ZERO : amount.setScale(0);
+        return fits(integral) ? OptionalLong.of(integral.longValueExact()) : OptionalLong.empty();
     }
 
     /** Returns the value rounded away from zero, and clamped to the range of a long. */
@@ -179,17 +179,17 @@ public final class Quantity implements Comparable<Quantity> {
 
     /** Returns the sum in this quantity's notation, or in the other's if this one is zero. */
     public Quantity plus(Quantity other) {
-        Format kept = isZero() ? other.format : format;
+        Format retained = isZero() ? other.format : format;
         if (!small || !other.small) {
-            return new Quantity(amount.add(other.amount), kept, false, null);
+            return new Quantity(amount.add(other.amount), retained, false, null);
         }
         if (other.isZero() || isZero()) {
-            return new Quantity(other.isZero() ? amount : other.amount, kept, true, null);
+            return new Quantity(other.isZero() ? amount : other.amount, retained, true, null);
         }
         int scale = Math.max(amount.scale(), other.amount.scale());
         BigDecimal sum = amount.add(other.amount);
         boolean fit = fits(amount.setScale(scale)) && fits(other.amount.setScale(scale)) && fits(sum);
-        return new Quantity(sum, kept, fit, null);
+        return new Quantity(sum, retained, fit, null);
     }
 
     public Quantity minus(Quantity other) {
@@ -231,12 +231,12 @@ public final class Quantity implements Comparable<Quantity> {
     /** Returns the canonical form, or the original string if {@link #parse} considered it canonical. */
     @Override
     public String toString() {
-        String known = text;
-        if (known == null) {
-            known = canonical();
-            text = known;
+        String cached = text;
+        if (cached == null) {
+            cached = canonical();
+            text = cached;
         }
-        return known;
+        return cached;
     }
 
     private String canonical() {
@@ -248,21 +248,21 @@ public final class Quantity implements Comparable<Quantity> {
     }
 
     private String canonicalDecimal() {
-        BigDecimal bare = amount.stripTrailingZeros();
-        BigInteger digits = bare.unscaledValue();
-        int exponent = -bare.scale();
-        int most = format == Format.EXPONENT ? Integer.MAX_VALUE : Suffix.MOST_DECIMAL;
-        while (exponent % 3 != 0 || exponent > most) {
+        BigDecimal stripped = amount.stripTrailingZeros();
+        BigInteger digits = stripped.unscaledValue();
+        int exponent = -stripped.scale();
+        int max = format == Format.EXPONENT ? Integer.MAX_VALUE : Suffix.MAX_DECIMAL;
+        while (exponent % 3 != 0 || exponent > max) {
             digits = digits.multiply(BigInteger.TEN);
             exponent--;
         }
         return digits + (format == Format.EXPONENT ? Suffix.exponentText(exponent) : Suffix.decimal(exponent));
     }
 
-    private static String canonicalBinary(BigInteger whole) {
-        BigInteger digits = whole;
+    private static String canonicalBinary(BigInteger integral) {
+        BigInteger digits = integral;
         int exponent = 0;
-        while (exponent < 60 && digits.mod(KIBI_WHOLE).signum() == 0) {
+        while (exponent < 60 && digits.mod(KIBI_INTEGER).signum() == 0) {
             digits = digits.shiftRight(10);
             exponent += 10;
         }
@@ -270,10 +270,10 @@ public final class Quantity implements Comparable<Quantity> {
     }
 
     private static long clamp(BigDecimal number) {
-        BigInteger whole = number.setScale(0, RoundingMode.UP).toBigInteger();
-        if (whole.bitLength() < Long.SIZE) {
-            return whole.longValue();
+        BigInteger integral = number.setScale(0, RoundingMode.UP).toBigInteger();
+        if (integral.bitLength() < Long.SIZE) {
+            return integral.longValue();
         }
-        return whole.signum() > 0 ? Long.MAX_VALUE : Long.MIN_VALUE;
+        return integral.signum() > 0 ? Long.MAX_VALUE : Long.MIN_VALUE;
     }
 }

@@ -3,9 +3,9 @@ package io.davit.model.quantity;
 /**
  * The parts of a quantity string: the sign, the integer and fractional digits, and the suffix.
  *
- * @param whole the integer digits without leading zeros, or {@code 0} if there are none
+ * @param integerPart the integer digits without leading zeros, or {@code 0} if there are none
  */
-record QuantityParts(boolean negative, String whole, String fraction, String suffix) {
+record QuantityParts(boolean negative, String integerPart, String fraction, String suffix) {
 
     private static final String SUFFIX_LETTERS = "eEinumkKMGTP";
 
@@ -20,9 +20,9 @@ record QuantityParts(boolean negative, String whole, String fraction, String suf
         while (at < end && text.charAt(at) == '0') {
             at++;
         }
-        int whole = at;
+        int integerStart = at;
         at = afterDigits(text, at);
-        String before = whole == at ? "0" : text.substring(whole, at);
+        String before = integerStart == at ? "0" : text.substring(integerStart, at);
         String after = "";
         if (at < end && text.charAt(at) == '.') {
             int fraction = at + 1;

@@ -14,7 +14,7 @@ record Suffix(Format format, int exponent) {
     private static final String[] BINARY_BY_TEN = {"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"};
 
     /** The greatest exponent that {@link #decimal} can write. */
-    static final int MOST_DECIMAL = 18;
+    static final int MAX_DECIMAL = 18;
 
     /** Parses a suffix; returns null if it is unknown. */
     static @Nullable Suffix of(String text) {

@@ -108,7 +108,7 @@ public final class FieldSelector {
         return all;
     }
 
-    private static Term term(String part, String whole) {
+    private static Term term(String part, String selector) {
         for (int i = 0; i < part.length(); i++) {
             for (String operator : List.of("!=", "==", "=")) {
                 if (part.startsWith(operator, i)) {
@@ -117,7 +117,7 @@ public final class FieldSelector {
                 }
             }
         }
-        throw ApiException.badRequest("invalid selector: '" + whole + "'; can't understand '" + part + "'");
+        throw ApiException.badRequest("invalid selector: '" + selector + "'; can't understand '" + part + "'");
     }
 
     private static String unescape(String text) {
@@ -129,7 +129,7 @@ public final class FieldSelector {
             char c = text.charAt(i);
             if (c == '\\') {
                 i++;
-                plain.append(escaped(text, i));
+                plain.append(escapedChar(text, i));
             } else if (c == ',' || c == '=') {
                 throw ApiException.badRequest("invalid field selector: unescaped character in value: " + (int) c);
             } else {
@@ -139,7 +139,7 @@ public final class FieldSelector {
         return plain.toString();
     }
 
-    private static char escaped(String text, int at) {
+    private static char escapedChar(String text, int at) {
         if (at < text.length() && "\\,=".indexOf(text.charAt(at)) >= 0) {
             return text.charAt(at);
         }

@@ -124,7 +124,7 @@ public final class LabelSelector {
         FieldErrors errors = new FieldErrors();
         RequirementRules.check(key, operator, values, errors);
         if (!errors.isEmpty()) {
-            throw ApiException.badRequest(RequirementRules.joined(errors.causes()));
+            throw ApiException.badRequest(RequirementRules.join(errors.causes()));
         }
         return new Requirement(key, operator, values);
     }

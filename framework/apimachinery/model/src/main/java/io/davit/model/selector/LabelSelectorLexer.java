@@ -52,7 +52,7 @@ final class LabelSelectorLexer {
         if (at == text.length()) {
             return new Token(Kind.END, "");
         }
-        return SYMBOLS.indexOf(text.charAt(at)) >= 0 ? symbol() : word();
+        return SYMBOLS.indexOf(text.charAt(at)) >= 0 ? symbol() : scanIdentifier();
     }
 
     private Token symbol() {
@@ -78,7 +78,7 @@ final class LabelSelectorLexer {
         return new Token(kind, text.substring(at - length, at));
     }
 
-    private Token word() {
+    private Token scanIdentifier() {
         int start = at;
         while (at < text.length() && !isBlank(text.charAt(at)) && SYMBOLS.indexOf(text.charAt(at)) < 0) {
             at++;

@@ -27,7 +27,7 @@ final class LabelSelectorParser {
             return all;
         }
         if (!beginsRequirement()) {
-            throw refused("found '" + next().text() + "', expected: !, identifier, or 'end of string'");
+            throw rejected("found '" + next().text() + "', expected: !, identifier, or 'end of string'");
         }
         while (true) {
             all.add(requirement());
@@ -36,10 +36,10 @@ final class LabelSelectorParser {
                 return all;
             }
             if (token.kind() != Kind.COMMA) {
-                throw refused("found '" + token.text() + "', expected: ',' or 'end of string'");
+                throw rejected("found '" + token.text() + "', expected: ',' or 'end of string'");
             }
             if (!beginsRequirement()) {
-                throw refused("found '" + next().text() + "', expected: identifier after ','");
+                throw rejected("found '" + next().text() + "', expected: identifier after ','");
             }
         }
     }
@@ -48,7 +48,7 @@ final class LabelSelectorParser {
         try {
             return checkedRequirement();
         } catch (ApiException e) {
-            throw refused("unable to parse requirement: " + e.message());
+            throw rejected("unable to parse requirement: " + e.message());
         }
     }
 
@@ -60,12 +60,12 @@ final class LabelSelectorParser {
         Kind kind = peek();
         Token key = next();
         if (kind != Kind.WORD) {
-            throw refused("found '" + key.text() + "', expected: identifier");
+            throw rejected("found '" + key.text() + "', expected: identifier");
         }
         FieldErrors errors = new FieldErrors();
         RequirementRules.checkKey(key.text(), FieldPath.root(), errors);
         if (!errors.isEmpty()) {
-            throw refused(RequirementRules.joined(errors.causes()));
+            throw rejected(RequirementRules.join(errors.causes()));
         }
         if (not) {
             return LabelSelector.requirement(key.text(), Operator.DOES_NOT_EXIST, List.of());
@@ -89,7 +89,7 @@ final class LabelSelectorParser {
             case GREATER -> Operator.GREATER;
             case LESS -> Operator.LESS;
             case WORD, NOT, OPEN, CLOSE, COMMA, END ->
-                throw refused("found '" + token.text() + "', expected: in, notin, =, ==, !=, gt, lt");
+                throw rejected("found '" + token.text() + "', expected: in, notin, =, ==, !=, gt, lt");
         };
     }
 
@@ -101,7 +101,7 @@ final class LabelSelectorParser {
         Kind kind = peek();
         Token token = next();
         if (kind != Kind.WORD) {
-            throw refused("found '" + token.text() + "', expected: identifier");
+            throw rejected("found '" + token.text() + "', expected: identifier");
         }
         return token.text();
     }
@@ -109,14 +109,14 @@ final class LabelSelectorParser {
     private List<String> set() {
         Token open = next();
         if (open.kind() != Kind.OPEN) {
-            throw refused("found '" + open.text() + "' expected: '('");
+            throw rejected("found '" + open.text() + "' expected: '('");
         }
         if (peek() == Kind.CLOSE) {
             next();
             return List.of("");
         }
         if (peek() != Kind.WORD && peek() != Kind.COMMA) {
-            throw refused("found '" + next().text() + "', expected: ',', ')' or identifier");
+            throw rejected("found '" + next().text() + "', expected: ',', ')' or identifier");
         }
         SortedSet<String> values = new TreeSet<>();
         members(values);
@@ -135,7 +135,7 @@ final class LabelSelectorParser {
                     return;
                 }
                 if (peek() != Kind.COMMA) {
-                    throw refused("found '" + next().text() + "', expected: ',' or ')'");
+                    throw rejected("found '" + next().text() + "', expected: ',' or ')'");
                 }
             } else if (kind == Kind.COMMA) {
                 if (values.isEmpty()) {
@@ -150,7 +150,7 @@ final class LabelSelectorParser {
                     values.add("");
                 }
             } else {
-                throw refused("found '" + token.text() + "', expected: ',', or identifier");
+                throw rejected("found '" + token.text() + "', expected: ',', or identifier");
             }
         }
     }
@@ -176,7 +176,7 @@ final class LabelSelectorParser {
         return token;
     }
 
-    private static ApiException refused(String message) {
+    private static ApiException rejected(String message) {
         return ApiException.badRequest(message);
     }
 }

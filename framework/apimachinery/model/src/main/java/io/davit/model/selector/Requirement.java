@@ -19,14 +19,14 @@ public record Requirement(String key, Operator operator, List<String> values) {
         GREATER("gt"),
         LESS("lt");
 
-        private final String word;
+        private final String symbol;
 
-        Operator(String word) {
-            this.word = word;
+        Operator(String symbol) {
+            this.symbol = symbol;
         }
 
-        String word() {
-            return word;
+        String symbol() {
+            return symbol;
         }
     }
 
@@ -63,11 +63,11 @@ public record Requirement(String key, Operator operator, List<String> values) {
         return switch (operator) {
             case EXISTS -> key;
             case DOES_NOT_EXIST -> "!" + key;
-            case EQUALS, DOUBLE_EQUALS, NOT_EQUALS -> key + operator.word() + String.join(",", values);
+            case EQUALS, DOUBLE_EQUALS, NOT_EQUALS -> key + operator.symbol() + String.join(",", values);
             case GREATER -> key + ">" + String.join(",", values);
             case LESS -> key + "<" + String.join(",", values);
             case IN, NOT_IN ->
-                key + " " + operator.word() + " ("
+                key + " " + operator.symbol() + " ("
                         + String.join(",", values.stream().sorted().toList()) + ")";
         };
     }

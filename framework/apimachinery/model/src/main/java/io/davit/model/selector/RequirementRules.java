@@ -21,38 +21,38 @@ final class RequirementRules {
         switch (operator) {
             case IN, NOT_IN -> {
                 if (values.isEmpty()) {
-                    errors.invalid(VALUES, shown(values), "for 'in', 'notin' operators, values set can't be empty");
+                    errors.invalid(VALUES, toJson(values), "for 'in', 'notin' operators, values set can't be empty");
                 }
             }
             case EQUALS, DOUBLE_EQUALS, NOT_EQUALS -> {
                 if (values.size() != 1) {
-                    errors.invalid(VALUES, shown(values), "exact-match compatibility requires one single value");
+                    errors.invalid(VALUES, toJson(values), "exact-match compatibility requires one single value");
                 }
             }
             case EXISTS, DOES_NOT_EXIST -> {
                 if (!values.isEmpty()) {
-                    errors.invalid(VALUES, shown(values), "values set must be empty for exists and does not exist");
+                    errors.invalid(VALUES, toJson(values), "values set must be empty for exists and does not exist");
                 }
             }
             case GREATER, LESS -> checkNumber(values, errors);
         }
         for (int i = 0; i < values.size(); i++) {
-            String wrong = String.join("; ", Labels.value(values.get(i)));
-            if (!wrong.isEmpty()) {
-                errors.invalid(VALUES.index(i).key(key), values.get(i), wrong);
+            String problem = String.join("; ", Labels.value(values.get(i)));
+            if (!problem.isEmpty()) {
+                errors.invalid(VALUES.index(i).key(key), values.get(i), problem);
             }
         }
     }
 
     static void checkKey(String key, FieldPath path, FieldErrors errors) {
-        String wrong = String.join("; ", Labels.key(key));
-        if (!wrong.isEmpty()) {
-            errors.invalid(path, key, wrong);
+        String problem = String.join("; ", Labels.key(key));
+        if (!problem.isEmpty()) {
+            errors.invalid(path, key, problem);
         }
     }
 
     /** Joins the errors, in brackets if there are several. */
-    static String joined(List<Cause> causes) {
+    static String join(List<Cause> causes) {
         List<String> texts = causes.stream()
                 .map(cause -> cause.field() + ": " + cause.message())
                 .distinct()
@@ -62,7 +62,7 @@ final class RequirementRules {
 
     private static void checkNumber(List<String> values, FieldErrors errors) {
         if (values.size() != 1) {
-            errors.invalid(VALUES, shown(values), "for 'Gt', 'Lt' operators, exactly one value is required");
+            errors.invalid(VALUES, toJson(values), "for 'Gt', 'Lt' operators, exactly one value is required");
         }
         for (int i = 0; i < values.size(); i++) {
             try {
@@ -74,7 +74,7 @@ final class RequirementRules {
         }
     }
 
-    private static ArrayNode shown(List<String> values) {
+    private static ArrayNode toJson(List<String> values) {
         ArrayNode list = Json.array();
         values.forEach(list::add);
         return list;

@@ -36,7 +36,7 @@ public final class Durations {
             HOUR);
 
     /** The unit names of the lenient syntax. The last name of each unit also matches as a prefix. */
-    private static final List<Word> WORDS = List.of(
+    private static final List<Word> UNIT_NAMES = List.of(
             new Word(1L, List.of("ns", "nano")),
             new Word(1_000L, List.of("us", "µs", "micro")),
             new Word(1_000_000L, List.of("ms", "milli")),
@@ -48,11 +48,11 @@ public final class Durations {
 
     private static final Pattern NUMBER_AND_WORD = Pattern.compile("([0-9]++)[\\t\\n\\f\\r ]*+([A-Za-zµ]++)");
 
-    private final String whole;
+    private final String input;
     private int at;
 
-    private Durations(String whole) {
-        this.whole = whole;
+    private Durations(String input) {
+        this.input = input;
     }
 
     private record Word(long nanos, List<String> names) {
@@ -91,7 +91,7 @@ public final class Durations {
         while (matcher.find()) {
             long factor = factor(matcher.group(1));
             String unit = matcher.group(2).toLowerCase(Locale.ROOT);
-            for (Word word : WORDS) {
+            for (Word word : UNIT_NAMES) {
                 if (word.means(unit)) {
                     found = true;
                     nanos += factor * word.nanos();
@@ -113,16 +113,16 @@ public final class Durations {
     }
 
     private Duration read() throws UnreadableException {
-        boolean negative = whole.startsWith("-");
-        at = negative || whole.startsWith("+") ? 1 : 0;
-        if (whole.substring(at).equals("0")) {
+        boolean negative = input.startsWith("-");
+        at = negative || input.startsWith("+") ? 1 : 0;
+        if (input.substring(at).equals("0")) {
             return Duration.ZERO;
         }
-        if (at == whole.length()) {
+        if (at == input.length()) {
             throw invalid();
         }
         long sum = 0;
-        while (at < whole.length()) {
+        while (at < input.length()) {
             sum += part();
             // Compared as unsigned, because only a negative duration can have the magnitude 2^63.
             if (Long.compareUnsigned(sum, Long.MIN_VALUE) > 0) {
@@ -137,15 +137,15 @@ public final class Durations {
 
     /** Parses one number with its unit, and returns at most 2^63 nanoseconds. */
     private long part() throws UnreadableException {
-        if (!isDigit() && whole.charAt(at) != '.') {
+        if (!isDigit() && input.charAt(at) != '.') {
             throw invalid();
         }
         int start = at;
-        long value = wholeNumber();
+        long value = parseInteger();
         int digits = at - start;
         double fraction = 0;
         double scale = 1;
-        if (at < whole.length() && whole.charAt(at) == '.') {
+        if (at < input.length() && input.charAt(at) == '.') {
             int point = ++at;
             long read = 0;
             boolean full = false;
@@ -153,7 +153,7 @@ public final class Durations {
                 // Digits beyond 63 bits of precision are ignored.
                 full |= read > (Long.MAX_VALUE - 9) / 10;
                 if (!full) {
-                    read = read * 10 + whole.charAt(at) - '0';
+                    read = read * 10 + input.charAt(at) - '0';
                     scale *= 10;
                 }
             }
@@ -175,11 +175,11 @@ public final class Durations {
     }
 
     /** Parses an unsigned integer of at most 2^63. */
-    private long wholeNumber() throws UnreadableException {
+    private long parseInteger() throws UnreadableException {
         long value = 0;
         for (; isDigit(); at++) {
             boolean tooLong = Long.compareUnsigned(value, Long.MAX_VALUE / 10) > 0;
-            value = value * 10 + whole.charAt(at) - '0';
+            value = value * 10 + input.charAt(at) - '0';
             if (tooLong || Long.compareUnsigned(value, Long.MIN_VALUE) > 0) {
                 throw invalid();
             }
@@ -189,26 +189,26 @@ public final class Durations {
 
     private long unit() throws UnreadableException {
         int start = at;
-        while (at < whole.length() && whole.charAt(at) != '.' && !isDigit()) {
+        while (at < input.length() && input.charAt(at) != '.' && !isDigit()) {
             at++;
         }
         if (at == start) {
-            throw new UnreadableException("time: missing unit in duration " + Timestamp.quoted(whole));
+            throw new UnreadableException("time: missing unit in duration " + Timestamp.quote(input));
         }
-        String name = whole.substring(start, at);
+        String name = input.substring(start, at);
         Long unit = UNITS.get(name);
         if (unit == null) {
             throw new UnreadableException(
-                    "time: unknown unit " + Timestamp.quoted(name) + " in duration " + Timestamp.quoted(whole));
+                    "time: unknown unit " + Timestamp.quote(name) + " in duration " + Timestamp.quote(input));
         }
         return unit;
     }
 
     private boolean isDigit() {
-        return at < whole.length() && whole.charAt(at) >= '0' && whole.charAt(at) <= '9';
+        return at < input.length() && input.charAt(at) >= '0' && input.charAt(at) <= '9';
     }
 
     private UnreadableException invalid() {
-        return new UnreadableException("time: invalid duration " + Timestamp.quoted(whole));
+        return new UnreadableException("time: invalid duration " + Timestamp.quote(input));
     }
 }

@@ -47,15 +47,15 @@ public final class MailAddress {
             return -1;
         }
         skipBlanks();
-        if (groups && take(':')) {
+        if (groups && consume(':')) {
             return group();
         }
-        return take('<') && specification() && take('>') ? 1 : -1;
+        return consume('<') && specification() && consume('>') ? 1 : -1;
     }
 
     private int group() {
         skipBlanks();
-        if (take(';')) {
+        if (consume(';')) {
             return skipComments() ? 0 : -1;
         }
         int all = 0;
@@ -65,10 +65,10 @@ public final class MailAddress {
                 return -1;
             }
             all += found;
-            if (take(';')) {
+            if (consume(';')) {
                 return skipComments() ? all : -1;
             }
-            if (!take(',')) {
+            if (!consume(',')) {
                 return -1;
             }
         }
@@ -78,14 +78,14 @@ public final class MailAddress {
     private boolean specification() {
         int start = at;
         skipBlanks();
-        boolean found = (next('"') ? quoted() > 0 : atom(false)) && take('@') && domain();
+        boolean found = (next('"') ? consumeQuotedString() > 0 : atom(false)) && consume('@') && domain();
         at = found ? at : start;
         return found;
     }
 
     private boolean domain() {
         skipBlanks();
-        if (!take('[')) {
+        if (!consume('[')) {
             return atom(false);
         }
         int end = text.indexOf(']', at);
@@ -107,7 +107,7 @@ public final class MailAddress {
                 return true;
             }
             int start = at;
-            boolean word = next('"') ? quoted() >= 0 : atom(true) && isReadable(text.substring(start, at));
+            boolean word = next('"') ? consumeQuotedString() >= 0 : atom(true) && isReadable(text.substring(start, at));
             if (!word) {
                 return words > 0;
             }
@@ -117,7 +117,7 @@ public final class MailAddress {
     /**
      * Consumes a quoted string and returns its length, or returns a negative number without advancing if it is invalid.
      */
-    private int quoted() {
+    private int consumeQuotedString() {
         int length = 0;
         for (int i = at + 1; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -206,14 +206,14 @@ public final class MailAddress {
         }
     }
 
-    private boolean take(char wanted) {
-        boolean there = next(wanted);
-        at += there ? 1 : 0;
-        return there;
+    private boolean consume(char expected) {
+        boolean exists = next(expected);
+        at += exists ? 1 : 0;
+        return exists;
     }
 
-    private boolean next(char wanted) {
-        return !isAtEnd() && text.charAt(at) == wanted;
+    private boolean next(char expected) {
+        return !isAtEnd() && text.charAt(at) == expected;
     }
 
     private boolean isAtEnd() {

@@ -14,7 +14,7 @@ import java.util.Set;
  */
 public final class TimeZones {
 
-    private static final Map<String, String> LEFT_OUT = Map.of(
+    private static final Map<String, String> LEGACY_ALIASES = Map.of(
             "EST", "America/Panama",
             "MST", "America/Phoenix",
             "HST", "Pacific/Honolulu",
@@ -22,7 +22,7 @@ public final class TimeZones {
             "GMT+0", "GMT",
             "GMT-0", "GMT",
             "Factory", "Etc/UTC");
-    private static final Set<String> KNOWN = ZoneId.getAvailableZoneIds();
+    private static final Set<String> ZONE_IDS = ZoneId.getAvailableZoneIds();
 
     private TimeZones() {}
 
@@ -40,9 +40,9 @@ public final class TimeZones {
         if (name.isEmpty()) {
             return Optional.of(ZoneOffset.UTC);
         }
-        String known = LEFT_OUT.getOrDefault(name, name);
-        return KNOWN.contains(known) && !known.startsWith("SystemV/")
-                ? Optional.of(ZoneId.of(known))
+        String zoneId = LEGACY_ALIASES.getOrDefault(name, name);
+        return ZONE_IDS.contains(zoneId) && !zoneId.startsWith("SystemV/")
+                ? Optional.of(ZoneId.of(zoneId))
                 : Optional.empty();
     }
 }

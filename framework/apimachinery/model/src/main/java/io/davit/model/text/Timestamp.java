@@ -80,7 +80,7 @@ public record Timestamp(LocalDateTime local, int offset) {
     }
 
     /** Quotes a string as Go's {@code time} package does, escaping every byte that is not printable ASCII. */
-    static String quoted(String text) {
+    static String quote(String text) {
         StringBuilder out = new StringBuilder("\"");
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
             if (each == '"' || each == '\\') {
@@ -132,7 +132,7 @@ public record Timestamp(LocalDateTime local, int offset) {
                 offset = form == Form.LOCAL ? 0 : zone();
             }
             if (at < text.length()) {
-                throw refused(": extra text: " + quoted(text.substring(at)));
+                throw rejected(": extra text: " + quote(text.substring(at)));
             }
             inRange(day, 1, YearMonth.of(year, month).lengthOfMonth(), "day");
             return new Timestamp(LocalDateTime.of(year, month, day, hour, minute, second, nanos), offset);
@@ -155,8 +155,8 @@ public record Timestamp(LocalDateTime local, int offset) {
             return Integer.parseInt(text, at - digits, at, 10);
         }
 
-        private void expect(char wanted, String element) throws UnreadableException {
-            if (at >= text.length() || text.charAt(at) != wanted) {
+        private void expect(char desired, String element) throws UnreadableException {
+            if (at >= text.length() || text.charAt(at) != desired) {
                 throw cannot(element, at);
             }
             at++;
@@ -228,20 +228,20 @@ public record Timestamp(LocalDateTime local, int offset) {
             return index < text.length() && text.charAt(index) >= '0' && text.charAt(index) <= '9';
         }
 
-        private int inRange(int value, int least, int most, String what) throws UnreadableException {
-            if (value < least || value > most) {
-                throw refused(": " + what + " out of range");
+        private int inRange(int value, int min, int max, String description) throws UnreadableException {
+            if (value < min || value > max) {
+                throw rejected(": " + description + " out of range");
             }
             return value;
         }
 
-        private UnreadableException refused(String why) {
-            return new UnreadableException("parsing time " + quoted(text) + why);
+        private UnreadableException rejected(String reason) {
+            return new UnreadableException("parsing time " + quote(text) + reason);
         }
 
         private UnreadableException cannot(String element, int from) {
-            return new UnreadableException("parsing time " + quoted(text) + " as " + quoted(layout) + ": cannot parse "
-                    + quoted(text.substring(from)) + " as " + quoted(element));
+            return new UnreadableException("parsing time " + quote(text) + " as " + quote(layout) + ": cannot parse "
+                    + quote(text.substring(from)) + " as " + quote(element));
         }
     }
 }

@@ -150,8 +150,8 @@ public record Url(
             text.append(opaque);
         } else {
             if ((!scheme.isEmpty() && !omitsHost) || !host.isEmpty() || user != null) {
-                boolean named = !host.isEmpty() || !path.isEmpty() || user != null;
-                text.append(named ? "//" : "")
+                boolean hasHostOrPath = !host.isEmpty() || !path.isEmpty() || user != null;
+                text.append(hasHostOrPath ? "//" : "")
                         .append(user == null ? "" : user + "@")
                         .append(UrlEscapes.escape(host, UrlEscapes.Part.HOST));
             }

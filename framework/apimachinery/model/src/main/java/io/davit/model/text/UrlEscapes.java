@@ -19,14 +19,14 @@ final class UrlEscapes {
         QUERY("-_.~"),
         FRAGMENT("-_.~$&+,/:;=?@!()*");
 
-        private final String plain;
+        private final String unreserved;
 
-        Part(String plain) {
-            this.plain = plain;
+        Part(String unreserved) {
+            this.unreserved = unreserved;
         }
 
         private boolean escapes(int c) {
-            return !isLetterOrDigit(c) && plain.indexOf(c) < 0;
+            return !isLetterOrDigit(c) && unreserved.indexOf(c) < 0;
         }
     }
 
@@ -65,7 +65,7 @@ final class UrlEscapes {
         for (int i = 0; i < utf8.length; i++) {
             int c = utf8[i] & 0xff;
             if (c == '%') {
-                bytes.write(escaped(utf8, i, part));
+                bytes.write(decodeEscape(utf8, i, part));
                 i += 2;
             } else if (host && c < 0x80 && part.escapes(c)) {
                 throw new UnreadableException(
@@ -78,7 +78,7 @@ final class UrlEscapes {
     }
 
     /** Decodes one escape. In a host, only non-ASCII bytes and the percent sign before a zone may be escaped. */
-    private static int escaped(byte[] text, int at, Part part) throws UnreadableException {
+    private static int decodeEscape(byte[] text, int at, Part part) throws UnreadableException {
         int high = digit(text, at + 1);
         int low = digit(text, at + 2);
         int value = high << 4 | low;

@@ -9,14 +9,14 @@ import java.util.Locale;
 /** Parses one URL from left to right. */
 final class UrlParser {
 
-    private final String whole;
+    private final String input;
 
-    UrlParser(String whole) {
-        this.whole = whole;
+    UrlParser(String input) {
+        this.input = input;
     }
 
-    static UnreadableException fault(String text, String what) {
-        return new UnreadableException("parse " + Quoted.of(text) + ": " + what);
+    static UnreadableException fault(String text, String description) {
+        return new UnreadableException("parse " + Quoted.of(text) + ": " + description);
     }
 
     /**
@@ -26,26 +26,26 @@ final class UrlParser {
         try {
             return url(request);
         } catch (UnreadableException e) {
-            throw fault(whole, e.message());
+            throw fault(input, e.message());
         }
     }
 
     private Url url(boolean request) throws UnreadableException {
-        if (whole.chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
+        if (input.chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
             throw new UnreadableException("net/url: invalid control character in URL");
         }
-        if (whole.isEmpty() && request) {
+        if (input.isEmpty() && request) {
             throw new UnreadableException("empty url");
         }
-        if (whole.equals("*")) {
+        if (input.equals("*")) {
             return new Url("", "", null, false, "", "*", "*", null, "", "");
         }
-        int colon = schemeEnd(whole);
+        int colon = schemeEnd(input);
         if (colon == 0) {
             throw new UnreadableException("missing protocol scheme");
         }
-        String scheme = colon < 0 ? "" : whole.substring(0, colon).toLowerCase(Locale.ROOT);
-        String rest = whole.substring(colon + 1);
+        String scheme = colon < 0 ? "" : input.substring(0, colon).toLowerCase(Locale.ROOT);
+        String rest = input.substring(colon + 1);
         int mark = rest.indexOf('?');
         String query = mark < 0 ? null : rest.substring(mark + 1);
         rest = mark < 0 ? rest : rest.substring(0, mark);
@@ -94,17 +94,17 @@ final class UrlParser {
     }
 
     private static String user(String written) throws UnreadableException {
-        boolean fine =
+        boolean valid =
                 written.chars().allMatch(c -> UrlEscapes.isLetterOrDigit(c) || "-._:~!$&'()*+,;=%@".indexOf(c) >= 0);
-        if (!fine) {
+        if (!valid) {
             throw new UnreadableException("net/url: invalid userinfo");
         }
         int colon = written.indexOf(':');
-        String name = again(colon < 0 ? written : written.substring(0, colon));
-        return colon < 0 ? name : name + ":" + again(written.substring(colon + 1));
+        String name = reencode(colon < 0 ? written : written.substring(0, colon));
+        return colon < 0 ? name : name + ":" + reencode(written.substring(colon + 1));
     }
 
-    private static String again(String written) throws UnreadableException {
+    private static String reencode(String written) throws UnreadableException {
         return UrlEscapes.escape(UrlEscapes.unescape(written, Part.USER), Part.USER);
     }
 
@@ -144,14 +144,14 @@ final class UrlParser {
 
     private static void requireV6(String address) throws UnreadableException {
         int zone = address.indexOf('%');
-        String bare = zone < 0 ? address : address.substring(0, zone);
-        Ip ip = Ip.standard(bare);
+        String withoutZone = zone < 0 ? address : address.substring(0, zone);
+        Ip ip = Ip.standard(withoutZone);
         boolean emptyZone = zone >= 0 && zone == address.length() - 1;
         if (ip == null || emptyZone) {
-            String why = emptyZone && ip != null ? "zone must be a non-empty string" : IpFault.of(bare);
-            throw new UnreadableException("invalid host: ParseAddr(" + Quoted.of(address) + "): " + why);
+            String reason = emptyZone && ip != null ? "zone must be a non-empty string" : IpFault.of(withoutZone);
+            throw new UnreadableException("invalid host: ParseAddr(" + Quoted.of(address) + "): " + reason);
         }
-        if (bare.indexOf(':') < 0) {
+        if (withoutZone.indexOf(':') < 0) {
             throw new UnreadableException("invalid IP-literal");
         }
     }

@@ -6,7 +6,7 @@ import io.davit.model.error.FieldPath;
 /** Checks the URL of a webhook. */
 public final class WebhookUrl {
 
-    private static final String FORM = "; desired format: https://host[/path]";
+    private static final String FORMAT_HINT = "; desired format: https://host[/path]";
 
     private WebhookUrl() {}
 
@@ -15,14 +15,14 @@ public final class WebhookUrl {
         try {
             url = Url.parse(text);
         } catch (UnreadableException e) {
-            errors.required(path, "url must be a valid URL: " + e.message() + FORM);
+            errors.required(path, "url must be a valid URL: " + e.message() + FORMAT_HINT);
             return;
         }
         if (!url.scheme().equals("https")) {
-            errors.invalid(path, url.scheme(), "'https' is the only allowed URL scheme" + FORM);
+            errors.invalid(path, url.scheme(), "'https' is the only allowed URL scheme" + FORMAT_HINT);
         }
         if (url.host().isEmpty()) {
-            errors.invalid(path, "", "host must be specified" + FORM);
+            errors.invalid(path, "", "host must be specified" + FORMAT_HINT);
         }
         String user = url.user();
         if (user != null) {

@@ -20,7 +20,7 @@ class SectionTest {
     }
 
     @Test
-    void readsWhatIsThereAndDefaultsForWhatIsNot() {
+    void readsValuesAndDefaultsAbsentOnes() {
         String errors = errorsOf("""
                 {"kind": "K", "apiVersion": "v1", "level": "HIGH", "names": ["a", "b"], "on": true, "inner": [{"x": ""}],
                     "size": 8, "large": "8Gi", "labels": {"a/b": "c"}}
@@ -51,7 +51,7 @@ class SectionTest {
             {"level": "LOW", "inner": []}           | inner: Invalid value: must be an object, not a list
             {"level": "LOW", "name": "a"}           | name: Forbidden: unknown field; known fields are inner, level, names
             """)
-    void reportsWhatIsWrongWithItsPlace(String text, String error) {
+    void reportsErrorsWithTheirPosition(String text, String error) {
         assertThat(errorsOf(text, root -> {
                     root.requiredChoice("level", Level.values());
                     root.texts("names");

@@ -8,22 +8,22 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 class FieldErrorsTest {
 
-    private static final String ODD = "<\u0007\u200b";
+    private static final String SPECIAL_CHARACTERS = "<\u0007\u200b";
 
     private final FieldErrors errors = new FieldErrors();
     private final FieldPath path = FieldPath.of("f");
 
     @Test
-    void showsTextsAsGoQuotesThem() {
-        errors.invalid(path, ODD, "no");
-        errors.duplicate(path, JsonNodeFactory.instance.stringNode(ODD));
+    void quotesStringsLikeGo() {
+        errors.invalid(path, SPECIAL_CHARACTERS, "no");
+        errors.duplicate(path, JsonNodeFactory.instance.stringNode(SPECIAL_CHARACTERS));
         assertThat(errors.causes())
                 .extracting(Cause::message)
                 .containsExactly("Invalid value: \"<\\a\\u200b\": no", "Duplicate value: \"<\\a\\u200b\"");
     }
 
     @Test
-    void showsObjectsAsJsonThatMayStandInAPage() {
+    void formatsObjectsAsHtmlSafeJson() {
         errors.invalid(path, JsonNodeFactory.instance.objectNode().put("a", "<&>\u2028"), "no");
         assertThat(errors.causes())
                 .extracting(Cause::message)
@@ -31,8 +31,8 @@ class FieldErrorsTest {
     }
 
     @Test
-    void showsWhatIsNoneOfAnEnumerationAsJson() {
-        errors.notSupported(path, ODD, List.of("A", "B"));
+    void formatsUnsupportedEnumValuesAsJson() {
+        errors.notSupported(path, SPECIAL_CHARACTERS, List.of("A", "B"));
         assertThat(errors.causes())
                 .extracting(Cause::message)
                 .containsExactly("Unsupported value: \"\\u003c\\u0007\u200b\": supported values: \"A\", \"B\"");

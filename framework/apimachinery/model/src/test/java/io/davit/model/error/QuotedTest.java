@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class QuotedTest {
 
     @Test
-    void keepsWhatCanBeSeen() {
+    void keepsPrintableCharacters() {
         assertThat(Quoted.of("plain é 漢 😀 <&>")).isEqualTo("\"plain é 漢 😀 <&>\"");
     }
 
@@ -17,7 +17,7 @@ class QuotedTest {
     }
 
     @Test
-    void escapesWhatCannotBeSeenByNumber() {
+    void escapesUnprintableCharactersNumerically() {
         assertThat(Quoted.of("\u0001\u007f\u0085\u200b\u00a0")).isEqualTo("\"\\x01\\x7f\\u0085\\u200b\\u00a0\"");
         assertThat(Quoted.of(Character.toString(0xE0001))).isEqualTo("\"\\U000e0001\"");
     }

@@ -14,7 +14,7 @@ class JsonDocumentTest {
 
     /** The table of names has a seed: what overflows it in one process may fit in another. */
     @Test
-    void readsObjectsOfAnyNumberOfNames() {
+    void readsObjectsWithAnyNumberOfKeys() {
         for (int round = 0; round < 20; round++) {
             StringBuilder text = new StringBuilder("{\"last\":1");
             for (int i = 0; i < 100_000; i++) {
@@ -25,14 +25,14 @@ class JsonDocumentTest {
     }
 
     @Test
-    void readsBytesThatAreNoTextAsReplacementCharacters() {
+    void replacesInvalidUtf8() {
         byte[] bytes = "{\"a\":\"x?\"}".getBytes(StandardCharsets.UTF_8);
         bytes[7] = (byte) 0xff;
         assertThat(JsonDocument.read(bytes).root().path("a").asString()).isEqualTo("x\ufffd");
     }
 
     @Test
-    void tellsNumbersThatAreTooLongFromNestingThatIsTooDeep() {
+    void distinguishesLongNumbersFromDeepNesting() {
         assertThatThrownBy(() -> read("{\"a\":" + "1".repeat(100_000) + "}"))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("Number value length");
@@ -40,7 +40,7 @@ class JsonDocumentTest {
     }
 
     @Test
-    void reportsEveryMemberNamedTwiceAndKeepsTheLast() {
+    void reportsDuplicateKeysAndKeepsTheLast() {
         JsonDocument document = read("{\"a\":1,\"a\":2,\"b\":[{\"c\":{\"d\":1,\"d\":2,\"d\":3}}]}");
 
         assertThat(document.duplicates()).containsExactly("a", "b[0].c.d");
@@ -92,12 +92,12 @@ class JsonDocumentTest {
                 "{\"a\":1,}|invalid character '}' looking for beginning of object key string",
                 "[1,]|invalid character ']' looking for beginning of value",
             })
-    void saysWhatIsWrong(String text, String message) {
+    void reportsSyntaxErrors(String text, String message) {
         assertThatThrownBy(() -> read(text)).isInstanceOf(ApiException.class).hasMessage(message);
     }
 
     @Test
-    void readsGarbageWithoutAnyOtherException() {
+    void throwsOnlyParseErrorsOnGarbage() {
         Random random = new Random(7);
         String alphabet = "{}[]\",:0123456789.-+eEtrufalsn \\\u00e9";
         for (int i = 0; i < 20_000; i++) {
@@ -114,7 +114,7 @@ class JsonDocumentTest {
     }
 
     @Test
-    void writesWhatItReadHoweverDeep() {
+    void roundTripsDeeplyNestedDocuments() {
         String deep = "[".repeat(Json.MAX_DEPTH) + "]".repeat(Json.MAX_DEPTH);
 
         assertThat(Json.text(read(deep).root())).isEqualTo(deep);

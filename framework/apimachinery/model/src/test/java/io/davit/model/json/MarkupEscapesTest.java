@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class MarkupEscapesTest {
 
     @Test
-    void writesWhatGoWrites() {
+    void escapesLikeGo() {
         String text = "a<b>&'\u2028\u2029\u2030é/😀";
         byte[] written = Json.bytes(Json.object().put("x", text));
 

@@ -55,7 +55,7 @@ class UnicodeTest {
     /** Plain text is skipped eight bytes at a time. */
     @ParameterizedTest
     @ValueSource(strings = {"\\ud83d", "\u00ff"})
-    void findsWhatIsInvalidAtEveryPosition(String invalid) {
+    void findsInvalidBytesAtEveryPosition(String invalid) {
         for (int before = 0; before < 20; before++) {
             String json = "\"" + "]".repeat(before) + invalid + "]".repeat(20) + "\"";
             assertThat(Json.parse(Unicode.json(json.getBytes(StandardCharsets.ISO_8859_1)))
@@ -71,7 +71,7 @@ class UnicodeTest {
     }
 
     @Test
-    void copiesNothingThatIsFine() {
+    void doesNotCopyValidInput() {
         byte[] json = "{\"a\":\"\\n\\u00e9\\uD83C\\uDF89 \u00e9\uD83C\uDF89\\\\\"}".getBytes(StandardCharsets.UTF_8);
         assertThat(Unicode.json(json)).isSameAs(json);
         String text = "\u00e9\uD83C\uDF89";
@@ -81,21 +81,21 @@ class UnicodeTest {
     /** Whatever stands in a string: the same comes out when it is read, written and read again. */
     @Test
     void givesTheSameTextInEveryEncoding() {
-        List<String> pieces = List.of(
+        List<String> parts = List.of(
                 "\\ud83d", "\\udf89", "\\", "\\\\", "u", "d83d", "\u00f0\u009f", "\u008e\u0089", "\u00ff", "a", "\\n");
         Random random = new Random(7);
         for (int i = 0; i < 20_000; i++) {
             ByteArrayOutputStream json = new ByteArrayOutputStream();
             json.write('"');
             for (int length = random.nextInt(8); length > 0; length--) {
-                json.writeBytes(pieces.get(random.nextInt(pieces.size())).getBytes(StandardCharsets.ISO_8859_1));
+                json.writeBytes(parts.get(random.nextInt(parts.size())).getBytes(StandardCharsets.ISO_8859_1));
             }
             json.write('"');
-            readsTheSameAgain(Unicode.json(json.toByteArray()));
+            assertRoundTrips(Unicode.json(json.toByteArray()));
         }
     }
 
-    private static void readsTheSameAgain(byte[] json) {
+    private static void assertRoundTrips(byte[] json) {
         JsonNode read;
         try {
             read = JsonDocument.read(json).root();

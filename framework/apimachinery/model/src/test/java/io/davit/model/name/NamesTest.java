@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class NamesTest {
 
     @Test
-    void tellsLabelsAboutDots() {
+    void reportsDotsInDnsLabels() {
         assertThat(Names.dns1123Label("a.b")).containsExactly("must not contain dots");
         assertThat(Names.dns1123Label("a-1")).isEmpty();
         assertThat(Names.dns1123Label("-a"))
@@ -33,7 +33,7 @@ class NamesTest {
     }
 
     @Test
-    void refusesDotsWhereFilesArise() {
+    void rejectsDotSegmentsInFileNames() {
         assertThat(Names.configMapKey("..x")).containsExactly("must not start with '..'");
         assertThat(Names.pathSegment("..")).containsExactly("may not be '..'");
         assertThat(Names.pathSegment("a/b%c")).containsExactly("may not contain '/'", "may not contain '%'");
@@ -53,7 +53,7 @@ class NamesTest {
     }
 
     @Test
-    void readsBlocks() {
+    void parsesCidrs() {
         assertThat(Cidr.lenient("10.1.2.3/8")).hasToString("10.0.0.0/8");
         assertThat(Cidr.lenient("10.1.2.3/33")).isNull();
         assertThat(Cidr.strict("2001:db8::/64"))

@@ -63,13 +63,13 @@ class QuantityTest {
         "2048Ki, 2Mi",
         "-1.5Gi, -1536Mi",
     })
-    void answersInCanonicalForm(String given, String text) {
+    void formatsCanonically(String given, String text) {
         assertThat(Quantity.parse(given)).hasToString(text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "1KB", "1 Gi", "true", "{}", "1e3Mi", "1.2.3"})
-    void refusesOtherShapes(String text) {
+    void rejectsMalformedQuantities(String text) {
         assertThatThrownBy(() -> Quantity.parse(text))
                 .isInstanceOf(QuantityFormatException.class)
                 .hasMessageContaining("regular expression");
@@ -77,7 +77,7 @@ class QuantityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1mm", "1e", "--1"})
-    void refusesUnknownSuffixes(String text) {
+    void rejectsUnknownSuffixes(String text) {
         assertThatThrownBy(() -> Quantity.parse(text)).isInstanceOf(QuantityFormatException.class);
     }
 

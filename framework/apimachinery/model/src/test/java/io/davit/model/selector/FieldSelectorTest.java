@@ -26,7 +26,7 @@ class FieldSelectorTest {
     }
 
     @Test
-    void takesNothingEqualToNothingForNoCondition() {
+    void ignoresAnEmptyTerm() {
         assertThat(FieldSelector.parse("=,!=,==").isEverything()).isTrue();
         assertThat(FieldSelector.parse("=,metadata.name=a").terms()).hasSize(1);
         assertThat(FieldSelector.parse("=a").terms()).hasSize(1);
@@ -43,7 +43,7 @@ class FieldSelectorTest {
                 "metadata.name|invalid selector: 'metadata.name'; can't understand 'metadata.name'",
                 "m in (fa,fb)|invalid selector: 'm in (fa,fb)'; can't understand 'fb)'",
             })
-    void saysWhatCannotBeUnderstood(String text, String message) {
+    void reportsSyntaxErrors(String text, String message) {
         assertThatThrownBy(() -> FieldSelector.parse(text)).hasMessage(message);
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class LabelSelectorPropertiesTest {
 
-    private static final List<String> PIECES = List.of(
+    private static final List<String> TOKENS = List.of(
             "a",
             "b",
             "x.y/z",
@@ -63,11 +63,11 @@ class LabelSelectorPropertiesTest {
     private final Random random = new Random(20260102);
 
     @Test
-    void everyTextIsReadOrRefusedAsABadRequest() {
+    void everyInputParsesOrIsABadRequest() {
         int read = 0;
         for (int i = 0; i < 200_000; i++) {
             String text = text(random.nextInt(12));
-            LabelSelector selector = readOrRefused(text);
+            LabelSelector selector = readOrRejected(text);
             if (selector != null) {
                 read++;
                 assertThat(LabelSelector.parse(selector.toString())).as(text).hasToString(selector.toString());
@@ -77,10 +77,10 @@ class LabelSelectorPropertiesTest {
     }
 
     @Test
-    void whatIsWrittenMeansWhatWasRead() {
+    void formattingRoundTrips() {
         for (int i = 0; i < 100_000; i++) {
             String text = text(random.nextInt(8));
-            LabelSelector selector = readOrRefused(text);
+            LabelSelector selector = readOrRejected(text);
             if (selector != null) {
                 Map<String, String> labels = labels();
                 assertThat(LabelSelector.parse(selector.toString()).matches(labels))
@@ -91,7 +91,7 @@ class LabelSelectorPropertiesTest {
     }
 
     @Test
-    void everySpellingMeansWhatItSays() {
+    void equivalentSpellingsMatchTheSameLabels() {
         for (int i = 0; i < 50_000; i++) {
             List<String> parts = new ArrayList<>();
             Predicate<Map<String, String>> meant = labels -> true;
@@ -124,18 +124,18 @@ class LabelSelectorPropertiesTest {
                 "\ud83d",
                 "a in (b,"
             })
-    void aHugeTextTakesNoLongerThanReadingIt(String piece) {
-        readOrRefused(piece.repeat(1_000_000 / piece.length()));
-        readOrRefused("a in (" + piece.repeat(1_000_000 / piece.length()) + ")");
+    void parsesHugeInputInLinearTime(String part) {
+        readOrRejected(part.repeat(1_000_000 / part.length()));
+        readOrRejected("a in (" + part.repeat(1_000_000 / part.length()) + ")");
     }
 
     /** Null when it was refused. */
-    private static @Nullable LabelSelector readOrRefused(String text) {
+    private static @Nullable LabelSelector readOrRejected(String text) {
         try {
             return LabelSelector.parse(text);
-        } catch (ApiException refusal) {
-            assertThat(refusal.reason()).as(text).isEqualTo(Reason.BAD_REQUEST);
-            assertThat(refusal.message()).as(text).isNotBlank();
+        } catch (ApiException rejection) {
+            assertThat(rejection.reason()).as(text).isEqualTo(Reason.BAD_REQUEST);
+            assertThat(rejection.message()).as(text).isNotBlank();
             return null;
         }
     }
@@ -187,10 +187,10 @@ class LabelSelectorPropertiesTest {
         return labels;
     }
 
-    private String text(int pieces) {
+    private String text(int parts) {
         StringBuilder text = new StringBuilder();
-        for (int i = 0; i < pieces; i++) {
-            text.append(PIECES.get(random.nextInt(PIECES.size())));
+        for (int i = 0; i < parts; i++) {
+            text.append(TOKENS.get(random.nextInt(TOKENS.size())));
         }
         return text.toString();
     }

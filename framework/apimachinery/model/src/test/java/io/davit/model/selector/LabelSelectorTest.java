@@ -59,14 +59,14 @@ class LabelSelectorTest {
                 "a in (b,|unable to parse requirement: found '', expected: ',', or identifier",
                 "a IN (b)|unable to parse requirement: found 'IN', expected: in, notin, =, ==, !=, gt, lt",
             })
-    void saysWhatWasFoundAndExpected(String text, String message) {
+    void reportsWhatWasFoundAndExpected(String text, String message) {
         assertThatThrownBy(() -> LabelSelector.parse(text))
                 .isInstanceOf(ApiException.class)
                 .hasMessage(message);
     }
 
     @Test
-    void namesTheValueThatIsNoLabel() {
+    void reportsAnInvalidLabelValue() {
         assertThatThrownBy(() -> LabelSelector.parse("a in (b,c$d)"))
                 .hasMessageStartingWith(
                         "unable to parse requirement: values[1][a]: Invalid value: \"c$d\": a valid label must be");

@@ -48,16 +48,17 @@ class RecordedTextsTest {
 
     private static String read(String[] parts, String text) {
         return switch (parts[0]) {
-            case "time SECONDS" -> told(text, each -> time(Timestamp.parse(each, Form.SECONDS)));
-            case "time MICROS" -> told(text, each -> time(Timestamp.parse(each, Form.MICROS)));
-            case "time DATE" -> told(text, each -> time(Timestamp.parse(each, Form.DATE)));
-            case "date-time value" -> told(text, each -> time(Timestamp.parseDateTime(each)));
-            case "duration" -> told(text, each -> number(Durations.parse(each).toNanos()));
+            case "time SECONDS" -> resultOf(text, each -> time(Timestamp.parse(each, Form.SECONDS)));
+            case "time MICROS" -> resultOf(text, each -> time(Timestamp.parse(each, Form.MICROS)));
+            case "time DATE" -> resultOf(text, each -> time(Timestamp.parse(each, Form.DATE)));
+            case "date-time value" -> resultOf(text, each -> time(Timestamp.parseDateTime(each)));
+            case "duration" ->
+                resultOf(text, each -> number(Durations.parse(each).toNanos()));
             case "duration format" ->
-                told(text, each -> number(Durations.parseFreely(each).toNanos()));
-            case "url" -> told(text, each -> parts(Url.parse(each)));
+                resultOf(text, each -> number(Durations.parseFreely(each).toNanos()));
+            case "url" -> resultOf(text, each -> parts(Url.parse(each)));
             case "url request" ->
-                told(text, each -> {
+                resultOf(text, each -> {
                     Url.parseRequest(each);
                     return Json.parse("true");
                 });
@@ -74,7 +75,7 @@ class RecordedTextsTest {
         };
     }
 
-    private static String told(String text, Reading reading) {
+    private static String resultOf(String text, Reading reading) {
         try {
             return "=\t" + reading.of(text);
         } catch (UnreadableException e) {

@@ -42,12 +42,12 @@ public final class PathElement implements Comparable<PathElement> {
     /** Returns the path element for the list element with these key values. */
     public static PathElement key(SortedMap<String, JsonNode> keys) {
         ObjectNode json = Json.object();
-        keys.forEach((name, value) -> json.set(name, Values.plain(value)));
+        keys.forEach((name, value) -> json.set(name, Values.normalize(value)));
         return new PathElement("k:" + Values.text(json), json);
     }
 
     public static PathElement value(JsonNode value) {
-        JsonNode plain = Values.plain(value);
+        JsonNode plain = Values.normalize(value);
         return new PathElement("v:" + Values.text(plain), plain);
     }
 

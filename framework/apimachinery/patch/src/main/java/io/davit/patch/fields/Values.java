@@ -54,7 +54,7 @@ public final class Values {
     }
 
     /** Returns the value with all numbers normalized. */
-    static JsonNode plain(JsonNode value) {
+    static JsonNode normalize(JsonNode value) {
         if (!value.isNumber() || value.isInt() || value.isLong()) {
             return value;
         }

@@ -33,14 +33,14 @@ final class ApplyConflictException extends Exception {
         owners.forEach((id, owner) -> {
             FieldSet fields = owner.fields().difference(allowed);
             if (!fields.isEmpty()) {
-                left.put(id, owner.owning(fields));
+                left.put(id, owner.withFields(fields));
             }
         });
         return left.isEmpty() ? null : new ApplyConflictException(left);
     }
 
     /** Returns the 409 error, with one cause per field and owner. */
-    ApiException refusal() {
+    ApiException rejection() {
         List<Cause> causes = new ArrayList<>();
         List<String> lines = new ArrayList<>();
         for (Manager owner : owners.values()) {

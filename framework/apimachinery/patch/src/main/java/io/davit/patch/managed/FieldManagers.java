@@ -37,10 +37,10 @@ final class FieldManagers {
 
     /** Serializes the managers as {@code managedFields}. */
     ArrayNode json() {
-        List<Manager> shown = new ArrayList<>(all.values());
-        shown.sort(Manager.SHOWN);
+        List<Manager> managers = new ArrayList<>(all.values());
+        managers.sort(Manager.ENTRY_ORDER);
         ArrayNode list = Json.array();
-        shown.forEach(manager -> list.add(manager.json()));
+        managers.forEach(manager -> list.add(manager.json()));
         return list;
     }
 
@@ -76,7 +76,7 @@ final class FieldManagers {
         for (Manager manager : all.values()) {
             FieldSet fields = change.apply(manager);
             if (fields != null && !fields.isEmpty()) {
-                next.put(manager.id(), manager.owning(fields));
+                next.put(manager.id(), manager.withFields(fields));
             }
         }
         return new FieldManagers(next);
@@ -89,6 +89,6 @@ final class FieldManagers {
             return this;
         }
         FieldSet fields = change.apply(manager.fields());
-        return fields.isEmpty() ? without(id) : with(manager.owning(fields));
+        return fields.isEmpty() ? without(id) : with(manager.withFields(fields));
     }
 }

@@ -30,7 +30,7 @@ final class LastApplied {
      * Returns the fields whose live values equal those in the annotation, which kubectl may take over without a
      * conflict. Empty for other managers.
      */
-    static FieldSet mayBeTaken(Typed live, Manager applier) {
+    static FieldSet transferableFields(Typed live, Manager applier) {
         String annotation = annotation(live.object());
         if (!applier.name().equals(KUBECTL) || annotation.isEmpty()) {
             return new FieldSet();

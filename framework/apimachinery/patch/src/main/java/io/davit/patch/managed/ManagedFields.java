@@ -48,7 +48,7 @@ public final class ManagedFields {
             return false;
         }
         for (int i = 0; i < first.size(); i++) {
-            if (!equalBut(first.get(i), second.get(i), "time", (before, after) -> true)) {
+            if (!equalExceptFor(first.get(i), second.get(i), "time", (before, after) -> true)) {
                 return false;
             }
         }
@@ -69,13 +69,13 @@ public final class ManagedFields {
      */
     public static void update(ObjectNode before, ObjectNode after, Versions versions, Manager writer, String now) {
         boolean isNew = before.path("metadata").path("uid").asString("").isEmpty();
-        FieldManagers present = writer.subresource().isEmpty() ? sent(before, after) : read(before);
+        FieldManagers existing = writer.subresource().isEmpty() ? requestedManagers(before, after) : read(before);
         metadata(after).remove(FIELD);
-        if (present.isEmpty() && !isNew) {
+        if (existing.isEmpty() && !isNew) {
             return;
         }
         try {
-            write(after, UpdateEntryLimit.capped(updated(before, after, versions, writer, now, present)));
+            write(after, UpdateEntryLimit.cap(updated(before, after, versions, writer, now, existing)));
         } catch (ApiException e) {
             // entries in an unreadable version would block every write, so an update resets them
             metadata(after).remove(FIELD);
@@ -83,20 +83,25 @@ public final class ManagedFields {
     }
 
     private static FieldManagers updated(
-            ObjectNode before, ObjectNode after, Versions versions, Manager writer, String now, FieldManagers present) {
+            ObjectNode before,
+            ObjectNode after,
+            Versions versions,
+            Manager writer,
+            String now,
+            FieldManagers existing) {
         Type type = type(versions, writer.apiVersion());
         OwnershipUpdater.Updated updated = new OwnershipUpdater(versions)
                 .update(
                         new Typed(before, type, writer.apiVersion()),
                         new Typed(after, type, writer.apiVersion()),
-                        present);
-        FieldSet written = updated.written().difference(NOBODYS);
+                        existing);
+        FieldSet written = updated.changedFields().difference(NOBODYS);
         if (written.isEmpty()) {
-            return updated.others();
+            return updated.otherManagers();
         }
-        Manager earlier = updated.others().get(writer.id());
-        FieldSet all = earlier == null ? written : written.union(earlier.fields());
-        return updated.others().with(writer.owning(all).at(now));
+        Manager previous = updated.otherManagers().get(writer.id());
+        FieldSet all = previous == null ? written : written.union(previous.fields());
+        return updated.otherManagers().with(writer.withFields(all).at(now));
     }
 
     /**
@@ -117,24 +122,24 @@ public final class ManagedFields {
             boolean force,
             String now) {
         Type type = type(versions, applier.apiVersion());
-        FieldManagers present = FieldManagers.parse(live.path("metadata").path(FIELD));
-        if (present == null) {
+        FieldManagers current = FieldManagers.parse(live.path("metadata").path(FIELD));
+        if (current == null) {
             throw ApiException.badRequest("failed to decode managed fields");
         }
-        if (present.isEmpty()) {
+        if (current.isEmpty()) {
             Manager before = Manager.updater(BEFORE_FIRST_APPLY, applier.apiVersion(), applier.subresource());
-            present = updated(empty, live, versions, before, now, present);
+            current = updated(empty, live, versions, before, now, current);
         }
         checkApplied(applied, type, applier.apiVersion());
         Typed from = new Typed(live, type, applier.apiVersion());
         OwnershipUpdater.Applied outcome =
-                outcome(from, new Typed(applied, type, applier.apiVersion()), versions, present, applier, force);
+                outcome(from, new Typed(applied, type, applier.apiVersion()), versions, current, applier, force);
         Typed merged = outcome.object();
         ObjectNode result = (merged == null ? live : merged.object()).deepCopy();
         FieldManagers managers = outcome.managers().mapOne(applier.id(), fields -> fields.difference(NOBODYS));
-        Manager own = managers.get(applier.id());
-        if (merged != null && own != null) {
-            managers = managers.with(own.at(now));
+        Manager existing = managers.get(applier.id());
+        if (merged != null && existing != null) {
+            managers = managers.with(existing.at(now));
         }
         write(result, managers);
         LastApplied.keepUpToDate(result, applied, applier);
@@ -146,19 +151,18 @@ public final class ManagedFields {
         if (!sent.isMissingNode() && !sent.isNull()) {
             throw ApiException.badRequest("metadata.managedFields must be nil");
         }
-        List<String> complaints = new Typed(applied, type, apiVersion).complaints();
-        if (!complaints.isEmpty()) {
-            String all =
-                    complaints.size() == 1 ? complaints.getFirst() : "errors:\n  " + String.join("\n  ", complaints);
+        List<String> errors = new Typed(applied, type, apiVersion).complaints();
+        if (!errors.isEmpty()) {
+            String all = errors.size() == 1 ? errors.getFirst() : "errors:\n  " + String.join("\n  ", errors);
             throw new ApiException(
                     Reason.UNKNOWN,
                     Reason.BAD_REQUEST.code(),
-                    "failed to create typed patch object (" + described(applied) + "): " + all,
+                    "failed to create typed patch object (" + describe(applied) + "): " + all,
                     Details.NONE);
         }
     }
 
-    private static String described(ObjectNode object) {
+    private static String describe(ObjectNode object) {
         JsonNode metadata = object.path("metadata");
         String version = object.path("apiVersion").asString("");
         return metadata.path("namespace").asString("") + "/"
@@ -168,18 +172,18 @@ public final class ManagedFields {
     }
 
     private static OwnershipUpdater.Applied outcome(
-            Typed live, Typed applied, Versions versions, FieldManagers present, Manager applier, boolean force) {
+            Typed live, Typed applied, Versions versions, FieldManagers existing, Manager applier, boolean force) {
         OwnershipUpdater ownership = new OwnershipUpdater(versions);
         try {
-            return ownership.apply(live, applied, present, applier, force);
+            return ownership.apply(live, applied, existing, applier, force);
         } catch (ApplyConflictException conflicts) {
-            ApplyConflictException left = conflicts.without(LastApplied.mayBeTaken(live, applier));
+            ApplyConflictException left = conflicts.without(LastApplied.transferableFields(live, applier));
             if (left != null) {
-                throw left.refusal();
+                throw left.rejection();
             }
         }
         try {
-            return ownership.apply(live, applied, present, applier, true);
+            return ownership.apply(live, applied, existing, applier, true);
         } catch (ApplyConflictException impossible) {
             throw new IllegalStateException("a forced apply cannot have conflicts", impossible);
         }
@@ -195,11 +199,12 @@ public final class ManagedFields {
 
     /** Returns whether two objects differ only in the timestamps of their managed fields. */
     public static boolean differOnlyInTimes(ObjectNode one, ObjectNode other) {
-        return equalBut(one, other, "metadata", (first, second) -> equalBut(first, second, FIELD, SAME_MANAGERS));
+        return equalExceptFor(
+                one, other, "metadata", (first, second) -> equalExceptFor(first, second, FIELD, SAME_MANAGERS));
     }
 
     /** Returns whether two objects are equal, using a custom comparison for one field. */
-    private static boolean equalBut(
+    private static boolean equalExceptFor(
             JsonNode one, JsonNode other, String field, BiPredicate<JsonNode, JsonNode> comparison) {
         if (!(one instanceof ObjectNode first) || !(other instanceof ObjectNode second)) {
             return one.equals(other);
@@ -213,7 +218,7 @@ public final class ManagedFields {
     }
 
     /** Returns the managers that the client sent, if they are valid. */
-    private static FieldManagers sent(ObjectNode before, ObjectNode after) {
+    private static FieldManagers requestedManagers(ObjectNode before, ObjectNode after) {
         JsonNode sent = after.path("metadata").path(FIELD);
         if (sent.isArray()
                 && (sent.isEmpty() || (sent.size() == 1 && sent.get(0).isEmpty()))) {
@@ -238,11 +243,11 @@ public final class ManagedFields {
     }
 
     private static ObjectNode metadata(ObjectNode object) {
-        if (object.get("metadata") instanceof ObjectNode present) {
-            return present;
+        if (object.get("metadata") instanceof ObjectNode existing) {
+            return existing;
         }
-        ObjectNode made = Json.object();
-        object.set("metadata", made);
-        return made;
+        ObjectNode created = Json.object();
+        object.set("metadata", created);
+        return created;
     }
 }

@@ -21,7 +21,7 @@ public record Manager(
     private static final String UPDATE = "Update";
 
     /** The order of the entries in {@code managedFields}. */
-    static final Comparator<Manager> SHOWN = Comparator.comparing(Manager::operation)
+    static final Comparator<Manager> ENTRY_ORDER = Comparator.comparing(Manager::operation)
             .thenComparing(Manager::time)
             .thenComparing(Manager::name)
             .thenComparing(Manager::apiVersion)
@@ -61,9 +61,9 @@ public record Manager(
                 ? new FieldSet()
                 : fieldsV1.isObject() ? FieldSet.parse(fieldsV1) : null;
         String operation = text(entry, "operation");
-        boolean known = operation.equals(APPLY) || operation.equals(UPDATE);
+        boolean isValidOperation = operation.equals(APPLY) || operation.equals(UPDATE);
         if (fields == null
-                || !known
+                || !isValidOperation
                 || text(entry, "apiVersion").isEmpty()
                 || !text(entry, "fieldsType").equals("FieldsV1")) {
             return null;
@@ -107,7 +107,7 @@ public record Manager(
         return operation.equals(APPLY);
     }
 
-    Manager owning(FieldSet others) {
+    Manager withFields(FieldSet others) {
         return new Manager(name, operation, apiVersion, subresource, time, others);
     }
 
@@ -117,8 +117,8 @@ public record Manager(
 
     /** Describes the manager for a conflict message. */
     String readable() {
-        String shown = Json.quote(name);
-        String where = subresource.isEmpty() ? shown : shown + " with subresource " + Json.quote(subresource);
-        return applies() ? where : where + " using " + apiVersion;
+        String quoted = Json.quote(name);
+        String location = subresource.isEmpty() ? quoted : quoted + " with subresource " + Json.quote(subresource);
+        return applies() ? location : location + " using " + apiVersion;
     }
 }

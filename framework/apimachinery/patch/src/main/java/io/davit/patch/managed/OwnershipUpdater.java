@@ -37,25 +37,25 @@ final class OwnershipUpdater {
     /**
      * The outcome of an update.
      *
-     * @param others the existing managers without the changed fields
-     * @param written the changed fields, which the writer now owns
+     * @param otherManagers the existing managers without the changed fields
+     * @param changedFields the changed fields, which the writer now owns
      */
-    record Updated(FieldManagers others, FieldSet written) {}
+    record Updated(FieldManagers otherManagers, FieldSet changedFields) {}
 
     /**
      * Handles an update, which takes the fields that it changes from all managers, including the writer's own earlier
      * entry.
      */
-    Updated update(Typed live, Typed next, FieldManagers present) {
-        FieldManagers managers = reconciled(live, present);
+    Updated update(Typed live, Typed next, FieldManagers existing) {
+        FieldManagers managers = reconcileWithSchema(live, existing);
         Comparison changes = live.compare(next).ignoring(versions.reset(next.apiVersion()));
-        FieldManagers others = managers.map(manager -> {
+        FieldManagers otherManagers = managers.map(manager -> {
             Comparison theirs = comparison(live, next, changes, manager.apiVersion());
             return theirs == null
                     ? null
                     : manager.fields().difference(theirs.written()).difference(theirs.removed());
         });
-        return new Updated(others, changes.written());
+        return new Updated(otherManagers, changes.written());
     }
 
     /**
@@ -63,24 +63,25 @@ final class OwnershipUpdater {
      *
      * @throws ApplyConflictException if it would change fields that other managers own, and is not forced
      */
-    Applied apply(Typed live, Typed applied, FieldManagers present, Manager applier, boolean force)
+    Applied apply(Typed live, Typed applied, FieldManagers existing, Manager applier, boolean force)
             throws ApplyConflictException {
-        FieldManagers managers = reconciled(live, present);
+        FieldManagers managers = reconcileWithSchema(live, existing);
         Manager before = managers.get(applier.id());
         FieldSet mentioned = applied.fields().recursiveDifference(versions.reset(applied.apiVersion()));
-        Manager earlier = present.get(applier.id());
-        Manager now = (earlier == null ? applier : applier.at(earlier.time())).owning(mentioned);
+        Manager previous = existing.get(applier.id());
+        Manager now = (previous == null ? applier : applier.at(previous.time())).withFields(mentioned);
         managers = managers.with(now);
         Typed merged = live.merge(applied);
         if (before != null && !before.fields().isEmpty()) {
-            merged = withoutLeft(merged, before, managers);
+            merged = pruneAbandoned(merged, before, managers);
         }
-        managers = taken(live, merged, managers, applier.id(), force);
+        managers = transferOwnership(live, merged, managers, applier.id(), force);
         return new Applied(merged.sameAs(live) ? null : merged, managers);
     }
 
     /** Returns the managers after the applier has taken over the fields that it changes. */
-    private FieldManagers taken(Typed live, Typed merged, FieldManagers managers, Manager.Id applier, boolean force)
+    private FieldManagers transferOwnership(
+            Typed live, Typed merged, FieldManagers managers, Manager.Id applier, boolean force)
             throws ApplyConflictException {
         Comparison changes = live.compare(merged).ignoring(versions.reset(merged.apiVersion()));
         Map<String, @Nullable Comparison> byVersion = new HashMap<>();
@@ -92,7 +93,7 @@ final class OwnershipUpdater {
                     ? new FieldSet()
                     : manager.fields().intersection(theirs.written());
             if (!both.isEmpty()) {
-                conflicts.put(manager.id(), manager.owning(both));
+                conflicts.put(manager.id(), manager.withFields(both));
             }
         }
         if (!force && !conflicts.isEmpty()) {
@@ -121,7 +122,7 @@ final class OwnershipUpdater {
      * Prunes the fields that the applier owned before and that no manager owns now. Fields that it never owned are
      * kept, even inside maps and lists that it did own.
      */
-    private Typed withoutLeft(Typed merged, Manager before, FieldManagers managers) {
+    private Typed pruneAbandoned(Typed merged, Manager before, FieldManagers managers) {
         Typed all = in(merged, before.apiVersion());
         if (all == null) {
             return merged;
@@ -132,8 +133,8 @@ final class OwnershipUpdater {
         if (compared == null) {
             return merged;
         }
-        FieldSet gone = all.withNamedFields(all.fields()).difference(all.withNamedFields(compared.fields()));
-        Typed result = in(all.without(gone.intersection(left)), merged.apiVersion());
+        FieldSet removed = all.withNamedFields(all.fields()).difference(all.withNamedFields(compared.fields()));
+        Typed result = in(all.without(removed.intersection(left)), merged.apiVersion());
         return result == null ? merged : result;
     }
 
@@ -144,25 +145,25 @@ final class OwnershipUpdater {
         FieldSet first = owned.remove(firstVersion);
         Typed result = first == null ? pruned : withOwned(all, pruned, first);
         for (Map.Entry<String, FieldSet> other : owned.entrySet()) {
-            Typed there = in(all, other.getKey());
-            Typed kept = in(result, other.getKey());
-            if (there != null && kept != null) {
-                result = withOwned(there, kept, other.getValue());
+            Typed existing = in(all, other.getKey());
+            Typed retained = in(result, other.getKey());
+            if (existing != null && retained != null) {
+                result = withOwned(existing, retained, other.getValue());
             }
         }
         return result;
     }
 
     private static Typed withOwned(Typed all, Typed pruned, FieldSet owned) {
-        FieldSet kept = all.withNamedFields(pruned.fields()).union(all.withNamedFields(owned));
-        return all.without(all.withNamedFields(all.fields()).difference(kept));
+        FieldSet retained = all.withNamedFields(pruned.fields()).union(all.withNamedFields(owned));
+        return all.without(all.withNamedFields(all.fields()).difference(retained));
     }
 
     /** Reconciles the managers with schema changes, and drops those whose version no longer exists. */
-    private FieldManagers reconciled(Typed live, FieldManagers managers) {
+    private FieldManagers reconcileWithSchema(Typed live, FieldManagers managers) {
         return managers.map(manager -> {
-            Typed there = in(live, manager.apiVersion());
-            return there == null ? null : there.reconciled(manager.fields());
+            Typed existing = in(live, manager.apiVersion());
+            return existing == null ? null : existing.reconciled(manager.fields());
         });
     }
 

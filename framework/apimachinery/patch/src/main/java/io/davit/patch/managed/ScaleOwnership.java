@@ -62,18 +62,20 @@ public final class ScaleOwnership {
             if (path == null) {
                 return null;
             }
-            boolean left = ownsReplicas(owner) && same(scalers, owner) == null;
+            boolean left = ownsReplicas(owner) && findManager(scalers, owner) == null;
             return left ? owner.fields().difference(path) : owner.fields();
         });
         FieldSet path = Objects.requireNonNullElseGet(paths.get(apiVersion), FieldSet::new);
         for (Manager scaler : scalers.all()) {
-            Manager owner = same(owners, scaler);
+            Manager owner = findManager(owners, scaler);
             if (owner == null || !ownsReplicas(owner)) {
-                Manager made =
+                Manager created =
                         new Manager(scaler.name(), scaler.operation(), apiVersion, scaler.subresource(), "", path);
-                Manager earlier = result.get(made.id());
+                Manager previous = result.get(created.id());
                 result = result.with(
-                        earlier == null ? made : earlier.owning(earlier.fields().union(path)));
+                        previous == null
+                                ? created
+                                : previous.withFields(previous.fields().union(path)));
             }
         }
         return result.json();
@@ -85,8 +87,8 @@ public final class ScaleOwnership {
     }
 
     /** Finds the entry of the same manager, in any API version. */
-    private static @Nullable Manager same(FieldManagers among, Manager writer) {
-        for (Manager manager : among.all()) {
+    private static @Nullable Manager findManager(FieldManagers managers, Manager writer) {
+        for (Manager manager : managers.all()) {
             if (manager.name().equals(writer.name())
                     && manager.operation().equals(writer.operation())
                     && manager.subresource().equals(writer.subresource())) {

@@ -17,7 +17,7 @@ final class UpdateEntryLimit {
 
     private UpdateEntryLimit() {}
 
-    static FieldManagers capped(FieldManagers managers) {
+    static FieldManagers cap(FieldManagers managers) {
         if (managers.all().size() <= MAX_UPDATERS) {
             return managers;
         }
@@ -25,21 +25,21 @@ final class UpdateEntryLimit {
                 .filter(manager -> !manager.applies())
                 .sorted(Comparator.comparing(Manager::time).thenComparing(Manager::id))
                 .toList();
-        int tooMany = updaters.size() - MAX_UPDATERS;
+        int excess = updaters.size() - MAX_UPDATERS;
         FieldManagers result = managers;
         Map<String, Manager> first = new HashMap<>();
         for (Manager updater : updaters) {
-            if (tooMany <= 0) {
+            if (excess <= 0) {
                 break;
             }
             Manager oldest = first.putIfAbsent(updater.apiVersion(), updater);
             if (oldest != null) {
-                Manager together = Manager.updater(NAME, updater.apiVersion(), "")
-                        .owning(oldest.fields().union(updater.fields()))
+                Manager merged = Manager.updater(NAME, updater.apiVersion(), "")
+                        .withFields(oldest.fields().union(updater.fields()))
                         .at(updater.time());
-                result = result.without(oldest.id()).without(updater.id()).with(together);
-                first.put(updater.apiVersion(), together);
-                tooMany--;
+                result = result.without(oldest.id()).without(updater.id()).with(merged);
+                first.put(updater.apiVersion(), merged);
+                excess--;
             }
         }
         return result;

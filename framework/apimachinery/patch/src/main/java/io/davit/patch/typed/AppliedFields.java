@@ -19,11 +19,11 @@ final class AppliedFields {
 
     static FieldSet in(ObjectNode object, Type type) {
         FieldSet set = new FieldSet();
-        fields(object, type, set);
+        collectFields(object, type, set);
         return set;
     }
 
-    private static void fields(ObjectNode map, Type type, FieldSet into) {
+    private static void collectFields(ObjectNode map, Type type, FieldSet into) {
         for (Map.Entry<String, JsonNode> member : map.properties()) {
             String name = member.getKey();
             JsonNode value = member.getValue();
@@ -34,12 +34,12 @@ final class AppliedFields {
                 into.add(element);
             }
             if (field != null) {
-                below(element, value, field, into);
+                collectChild(element, value, field, into);
             }
         }
     }
 
-    private static void elements(ArrayNode list, Type type, FieldSet into) {
+    private static void collectElements(ArrayNode list, Type type, FieldSet into) {
         Map<PathElement, Integer> counts = new HashMap<>();
         for (JsonNode item : list) {
             PathElement element = type.element(item);
@@ -47,31 +47,31 @@ final class AppliedFields {
                 counts.merge(element, 1, Integer::sum);
             }
         }
-        int place = 0;
+        int index = 0;
         for (JsonNode item : list) {
-            PathElement element = Objects.requireNonNullElse(type.element(item), PathElement.index(place++));
+            PathElement element = Objects.requireNonNullElse(type.element(item), PathElement.index(index++));
             into.add(element);
             if (counts.getOrDefault(element, 1) == 1) {
-                below(element, item, type.items(), into);
+                collectChild(element, item, type.items(), into);
             }
         }
     }
 
-    private static void below(PathElement element, JsonNode value, Type type, FieldSet into) {
+    private static void collectChild(PathElement element, JsonNode value, Type type, FieldSet into) {
         if (isLeaf(value, type)) {
             return;
         }
         FieldSet set = into.fill(element);
         if (value instanceof ObjectNode map) {
-            fields(map, type, set);
+            collectFields(map, type, set);
         } else if (value instanceof ArrayNode list) {
-            elements(list, type, set);
+            collectElements(list, type, set);
         }
         into.dropEmpty(element);
     }
 
     private static boolean isLeaf(JsonNode value, Type type) {
-        return switch (type.form(value)) {
+        return switch (type.mergeMode(value)) {
             case SCALAR -> true;
             case MAP -> type.isAtomicMap();
             case LIST -> type.isAtomicList();

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Finds errors in an applied configuration. Each message begins with the path of its field. */
 final class ApplyErrors {
 
-    private final List<String> found = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
 
     private final boolean nulls;
 
@@ -26,78 +26,78 @@ final class ApplyErrors {
     /**
      * @param nulls whether to report nulls too
      */
-    static List<String> about(ObjectNode object, Type type, boolean nulls) {
-        ApplyErrors complaints = new ApplyErrors(nulls);
-        complaints.fields("", object, type);
-        return complaints.found;
+    static List<String> validate(ObjectNode object, Type type, boolean nulls) {
+        ApplyErrors errors = new ApplyErrors(nulls);
+        errors.validateFields("", object, type);
+        return errors.errors;
     }
 
-    private void add(String path, String complaint) {
-        found.add(path + ": " + complaint);
+    private void add(String path, String error) {
+        errors.add(path + ": " + error);
     }
 
-    private void value(String path, JsonNode value, Type type) {
+    private void validateValue(String path, JsonNode value, Type type) {
         if (value.isNull() && !nulls) {
             return;
         }
-        switch (type.form(value)) {
+        switch (type.mergeMode(value)) {
             case SCALAR -> {
-                String complaint = type.complaint(value);
-                if (complaint != null) {
-                    add(path, complaint);
+                String error = type.typeError(value);
+                if (error != null) {
+                    add(path, error);
                 }
             }
             case MAP -> {
                 if (value instanceof ObjectNode map) {
-                    fields(path, map, type);
+                    validateFields(path, map, type);
                 } else {
-                    add(path, "expected map, got " + GoValue.held(value));
+                    add(path, "expected map, got " + GoValue.formatPointer(value));
                 }
             }
             case LIST -> {
                 if (value instanceof ArrayNode list) {
-                    elements(path, list, type);
+                    validateElements(path, list, type);
                 } else {
-                    add(path, "expected list, got " + GoValue.held(value));
+                    add(path, "expected list, got " + GoValue.formatPointer(value));
                 }
             }
         }
     }
 
-    private void fields(String path, ObjectNode map, Type type) {
+    private void validateFields(String path, ObjectNode map, Type type) {
         for (String name : new TreeSet<>(map.propertyNames())) {
             String field = path + "." + name;
-            Type known = type.field(name);
-            if (known == null) {
+            Type fieldType = type.field(name);
+            if (fieldType == null) {
                 add(field, "field not declared in schema");
             } else {
-                value(field, map.path(name), known);
+                validateValue(field, map.path(name), fieldType);
             }
         }
     }
 
-    private void elements(String path, ArrayNode list, Type type) {
+    private void validateElements(String path, ArrayNode list, Type type) {
         Set<PathElement> seen = new HashSet<>();
         for (int i = 0; i < list.size(); i++) {
             JsonNode item = list.get(i);
             if (type.isAtomicList()) {
-                value(path + "[" + i + "]", item, type.items());
+                validateValue(path + "[" + i + "]", item, type.items());
                 continue;
             }
             PathElement element = type.element(item);
             if (element == null) {
-                add(path, "element " + i + ": " + unnamed(item, type));
+                add(path, "element " + i + ": " + missingKeyError(item, type));
                 return;
             }
             if (!seen.add(element)) {
                 add(path, "duplicate entries for key " + element.readable());
             }
-            value(path + element.readable(), item, type.items());
+            validateValue(path + element.readable(), item, type.items());
         }
     }
 
     /** Returns the reason why a list element has no valid key. */
-    private static @Nullable String unnamed(JsonNode item, Type type) {
+    private static @Nullable String missingKeyError(JsonNode item, Type type) {
         if (type.isSet()) {
             return item.isNull()
                     ? "associative list without keys has an element that's an explicit null"

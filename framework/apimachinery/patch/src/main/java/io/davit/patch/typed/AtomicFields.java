@@ -10,37 +10,37 @@ import tools.jackson.databind.node.ObjectNode;
 /** Finds the atomic maps and lists, which have a single owner and which an apply replaces entirely. */
 final class AtomicFields {
 
-    private final List<String> found = new ArrayList<>();
+    private final List<String> paths = new ArrayList<>();
 
     private AtomicFields() {}
 
     static List<String> in(ObjectNode object, Type type) {
         AtomicFields atomics = new AtomicFields();
-        atomics.look("", object, type);
-        return atomics.found;
+        atomics.visit("", object, type);
+        return atomics.paths;
     }
 
-    private void look(String path, JsonNode value, Type type) {
+    private void visit(String path, JsonNode value, Type type) {
         switch (value) {
             case ObjectNode map
-            when type.form(map) == MergeMode.MAP -> {
+            when type.mergeMode(map) == MergeMode.MAP -> {
                 if (type.isAtomicMap()) {
-                    found.add(path);
+                    paths.add(path);
                 }
                 for (Map.Entry<String, JsonNode> member : map.properties()) {
                     Type field = type.declares(member.getKey()) ? type.field(member.getKey()) : null;
                     if (field != null) {
-                        look(path + "." + member.getKey(), member.getValue(), field);
+                        visit(path + "." + member.getKey(), member.getValue(), field);
                     }
                 }
             }
             case ArrayNode list
-            when type.form(list) == MergeMode.LIST -> {
+            when type.mergeMode(list) == MergeMode.LIST -> {
                 if (type.isAtomicList()) {
-                    found.add(path);
+                    paths.add(path);
                 }
                 for (int i = 0; i < list.size(); i++) {
-                    look(path + "[" + i + "]", list.get(i), type.items());
+                    visit(path + "[" + i + "]", list.get(i), type.items());
                 }
             }
             default -> {}

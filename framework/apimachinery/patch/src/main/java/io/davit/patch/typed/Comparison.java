@@ -29,9 +29,9 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
     }
 
     static Comparison of(ObjectNode before, ObjectNode after, Type type) {
-        Comparison found = empty();
-        found.fields(before, after, type);
-        return found;
+        Comparison comparison = empty();
+        comparison.compareFields(before, after, type);
+        return comparison;
     }
 
     private static Comparison empty() {
@@ -53,7 +53,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
                         removed.recursiveDifference(fields));
     }
 
-    private void fields(@Nullable ObjectNode before, @Nullable ObjectNode after, Type type) {
+    private void compareFields(@Nullable ObjectNode before, @Nullable ObjectNode after, Type type) {
         Set<String> names = new LinkedHashSet<>();
         if (before != null) {
             names.addAll(before.propertyNames());
@@ -67,7 +67,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
                     PathElement.field(name),
                     before == null ? null : before.get(name),
                     after == null ? null : after.get(name),
-                    field == null ? Type.ANYTHING : field);
+                    field == null ? Type.ANY : field);
         }
     }
 
@@ -75,8 +75,8 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         if (Objects.equals(before, after)) {
             return;
         }
-        MergeMode old = type.form(before);
-        MergeMode now = type.form(after);
+        MergeMode old = type.mergeMode(before);
+        MergeMode now = type.mergeMode(after);
         boolean leaf;
         if (after == null) {
             leaf = compare(element, before, null, type, old);
@@ -109,9 +109,9 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         }
         Comparison below = new Comparison(added.fill(element), modified.fill(element), removed.fill(element));
         if (mergeMode == MergeMode.MAP) {
-            below.fields(asMap(before), asMap(after), type);
+            below.compareFields(asMap(before), asMap(after), type);
         } else {
-            below.elements(asList(before), asList(after), type);
+            below.compareElements(asList(before), asList(after), type);
         }
         added.dropEmpty(element);
         modified.dropEmpty(element);
@@ -119,24 +119,25 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         return false;
     }
 
-    private void elements(@Nullable ArrayNode before, @Nullable ArrayNode after, Type list) {
-        Map<PathElement, List<JsonNode>> old = keyed(before, list);
-        Map<PathElement, List<JsonNode>> now = keyed(after, list);
+    private void compareElements(@Nullable ArrayNode before, @Nullable ArrayNode after, Type list) {
+        Map<PathElement, List<JsonNode>> old = groupByKey(before, list);
+        Map<PathElement, List<JsonNode>> now = groupByKey(after, list);
         Set<PathElement> all = new LinkedHashSet<>(old.keySet());
         all.addAll(now.keySet());
         for (PathElement element : all) {
-            element(element, old.getOrDefault(element, List.of()), now.getOrDefault(element, List.of()), list.items());
+            compareElement(
+                    element, old.getOrDefault(element, List.of()), now.getOrDefault(element, List.of()), list.items());
         }
     }
 
     /** Duplicate elements are treated as one atomic value. */
-    private void element(PathElement element, List<JsonNode> before, List<JsonNode> after, Type items) {
+    private void compareElement(PathElement element, List<JsonNode> before, List<JsonNode> after, Type items) {
         @Nullable JsonNode old = before.isEmpty() ? null : before.getFirst();
         @Nullable JsonNode now = after.isEmpty() ? null : after.getFirst();
         if (before.size() <= 1 && after.size() <= 1) {
             compare(element, old, now, items);
         } else if (before.size() > 1 && after.size() > 1) {
-            if (!same(before, after)) {
+            if (!areEqual(before, after)) {
                 modified.add(element);
             }
         } else if (before.size() > 1) {
@@ -152,7 +153,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         }
     }
 
-    private static boolean same(List<JsonNode> before, List<JsonNode> after) {
+    private static boolean areEqual(List<JsonNode> before, List<JsonNode> after) {
         if (before.size() != after.size()) {
             return false;
         }
@@ -184,19 +185,19 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         return node instanceof ObjectNode map ? map : null;
     }
 
-    private static Map<PathElement, List<JsonNode>> keyed(@Nullable ArrayNode list, Type type) {
+    private static Map<PathElement, List<JsonNode>> groupByKey(@Nullable ArrayNode list, Type type) {
         Map<PathElement, List<JsonNode>> keyed = new LinkedHashMap<>();
         if (list == null) {
             return keyed;
         }
-        int place = 0;
+        int index = 0;
         for (JsonNode item : list) {
-            PathElement known = type.element(item);
-            if (known == null && item.isObject() && !type.isSet()) {
+            PathElement key = type.element(item);
+            if (key == null && item.isObject() && !type.isSet()) {
                 throw ApiException.badRequest(
                         "associative list with keys has an element that omits key field " + type.keys());
             }
-            PathElement element = Objects.requireNonNullElse(known, PathElement.index(place++));
+            PathElement element = Objects.requireNonNullElse(key, PathElement.index(index++));
             keyed.computeIfAbsent(element, e -> new ArrayList<>()).add(item);
         }
         return keyed;

@@ -26,10 +26,10 @@ final class FieldRemoval {
         }
         return switch (value) {
             case ObjectNode map
-            when type.form(value) == MergeMode.MAP ->
+            when type.mergeMode(value) == MergeMode.MAP ->
                 type.isAtomicMap() ? NullNode.getInstance() : orNull(map(map, fields, type));
             case ArrayNode list
-            when type.form(value) == MergeMode.LIST ->
+            when type.mergeMode(value) == MergeMode.LIST ->
                 type.isAtomicList() ? NullNode.getInstance() : orNull(list(list, fields, type));
             default -> value;
         };
@@ -57,9 +57,9 @@ final class FieldRemoval {
 
     private static ArrayNode list(ArrayNode list, FieldSet fields, Type type) {
         ArrayNode left = Json.array();
-        int place = 0;
+        int index = 0;
         for (JsonNode item : list) {
-            PathElement element = Objects.requireNonNullElse(type.element(item), PathElement.index(place++));
+            PathElement element = Objects.requireNonNullElse(type.element(item), PathElement.index(index++));
             if (!fields.has(element)) {
                 FieldSet below = fields.below(element);
                 left.add(below == null ? item : value(item, below, type.items()));

@@ -16,13 +16,13 @@ final class GoValue {
     private GoValue() {}
 
     /** Formats a value like {@code &{map[a:1]}}. */
-    static String held(JsonNode value) {
-        return "&{" + (value.isNull() ? "NULL_VALUE" : printed(value)) + "}";
+    static String formatPointer(JsonNode value) {
+        return "&{" + (value.isNull() ? "NULL_VALUE" : print(value)) + "}";
     }
 
     /** Formats a value like {@code &value.valueUnstructured{Value:5}}. */
     static String source(JsonNode value) {
-        return "&value.valueUnstructured{Value:" + (value.isNull() ? "0" : written(value)) + "}";
+        return "&value.valueUnstructured{Value:" + (value.isNull() ? "0" : format(value)) + "}";
     }
 
     /** Returns the Go type, such as {@code map[string]interface {}}. */
@@ -37,20 +37,20 @@ final class GoValue {
         };
     }
 
-    private static String printed(JsonNode value) {
+    private static String print(JsonNode value) {
         return switch (value) {
-            case ObjectNode object -> members(object, " ", "map[", "]", name -> name, GoValue::printed);
-            case ArrayNode list -> list.valueStream().map(GoValue::printed).collect(Collectors.joining(" ", "[", "]"));
+            case ObjectNode object -> members(object, " ", "map[", "]", name -> name, GoValue::print);
+            case ArrayNode list -> list.valueStream().map(GoValue::print).collect(Collectors.joining(" ", "[", "]"));
             default -> value.isNull() ? "<nil>" : value.isNumber() ? GoNumber.text(value) : value.asString("");
         };
     }
 
-    private static String written(JsonNode value) {
+    private static String format(JsonNode value) {
         return switch (value) {
             case ObjectNode object ->
-                members(object, ", ", "map[string]interface {}{", "}", Json::quote, GoValue::written);
+                members(object, ", ", "map[string]interface {}{", "}", Json::quote, GoValue::format);
             case ArrayNode list ->
-                list.valueStream().map(GoValue::written).collect(Collectors.joining(", ", "[]interface {}{", "}"));
+                list.valueStream().map(GoValue::format).collect(Collectors.joining(", ", "[]interface {}{", "}"));
             default ->
                 value.isNull()
                         ? "interface {}(nil)"

@@ -36,7 +36,7 @@ final class Merge {
         if (live == null || live == applied) {
             return applied;
         }
-        return switch (type.form(applied)) {
+        return switch (type.mergeMode(applied)) {
             case SCALAR -> applied;
             case MAP ->
                 type.isAtomicMap() || (live.isEmpty() && applied.isEmpty())
@@ -68,17 +68,17 @@ final class Merge {
     }
 
     private static ArrayNode lists(ArrayNode live, ArrayNode applied, Type type) {
-        List<PathElement> here = elements(live, type);
-        List<PathElement> there = elements(applied, type);
-        Map<PathElement, JsonNode> known = byElement(live, here);
-        Set<PathElement> wanted = new HashSet<>(there);
+        List<PathElement> liveElements = elements(live, type);
+        List<PathElement> existing = elements(applied, type);
+        Map<PathElement, JsonNode> liveByElement = byElement(live, liveElements);
+        Set<PathElement> desired = new HashSet<>(existing);
         ArrayNode merged = Json.array();
         int at = 0;
-        for (int i = 0; i < there.size(); i++) {
-            PathElement element = there.get(i);
-            PathElement awaited = nextShared(there, i, known);
-            while (at < here.size() && !here.get(at).equals(awaited)) {
-                boolean shared = wanted.contains(here.get(at));
+        for (int i = 0; i < existing.size(); i++) {
+            PathElement element = existing.get(i);
+            PathElement awaited = nextShared(existing, i, liveByElement);
+            while (at < liveElements.size() && !liveElements.get(at).equals(awaited)) {
+                boolean shared = desired.contains(liveElements.get(at));
                 if (!shared) {
                     merged.add(live.get(at));
                 }
@@ -88,13 +88,13 @@ final class Merge {
                     break;
                 }
             }
-            merged.add(values(known.get(element), applied.get(i), type.items()));
-            if (at < here.size() && here.get(at).equals(element)) {
+            merged.add(values(liveByElement.get(element), applied.get(i), type.items()));
+            if (at < liveElements.size() && liveElements.get(at).equals(element)) {
                 at++;
             }
         }
-        for (; at < here.size(); at++) {
-            if (!wanted.contains(here.get(at))) {
+        for (; at < liveElements.size(); at++) {
+            if (!desired.contains(liveElements.get(at))) {
                 merged.add(live.get(at));
             }
         }
@@ -106,9 +106,9 @@ final class Merge {
      * it is reached.
      */
     private static @Nullable PathElement nextShared(
-            List<PathElement> applied, int from, Map<PathElement, JsonNode> known) {
+            List<PathElement> applied, int from, Map<PathElement, JsonNode> liveByElement) {
         for (PathElement element : applied.subList(from, applied.size())) {
-            if (known.containsKey(element)) {
+            if (liveByElement.containsKey(element)) {
                 return element;
             }
         }
@@ -117,11 +117,11 @@ final class Merge {
 
     /** Indexes a list by path element. Duplicate elements are never merged. */
     private static Map<PathElement, JsonNode> byElement(ArrayNode list, List<PathElement> elements) {
-        Map<PathElement, JsonNode> known = new HashMap<>();
+        Map<PathElement, JsonNode> liveByElement = new HashMap<>();
         for (int i = 0; i < elements.size(); i++) {
-            known.merge(elements.get(i), list.get(i), (one, other) -> NullNode.getInstance());
+            liveByElement.merge(elements.get(i), list.get(i), (one, other) -> NullNode.getInstance());
         }
-        return known;
+        return liveByElement;
     }
 
     private static List<PathElement> elements(ArrayNode list, Type type) {

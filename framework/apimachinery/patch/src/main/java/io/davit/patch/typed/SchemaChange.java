@@ -13,13 +13,13 @@ final class SchemaChange {
 
     private SchemaChange() {}
 
-    static FieldSet reconciled(FieldSet fields, Type type) {
+    static FieldSet reconcile(FieldSet fields, Type type) {
         FieldSet result = new FieldSet();
         for (PathElement element : fields.elements()) {
             FieldSet below = fields.below(element);
             String name = element.fieldName();
             Type inner = name == null ? type.items() : type.field(name);
-            if (below != null && isWhole(inner)) {
+            if (below != null && isAtomic(inner)) {
                 result.add(element);
                 continue;
             }
@@ -27,17 +27,17 @@ final class SchemaChange {
                 result.add(element);
             }
             if (below != null) {
-                result.fill(element).addAll(inner == null ? below : reconciled(below, inner));
+                result.fill(element).addAll(inner == null ? below : reconcile(below, inner));
             }
         }
         return result;
     }
 
-    private static boolean isWhole(@Nullable Type type) {
+    private static boolean isAtomic(@Nullable Type type) {
         if (type == null) {
             return false;
         }
-        return switch (type.form(null)) {
+        return switch (type.mergeMode(null)) {
             case MAP -> type.isAtomicMap();
             case LIST -> type.isAtomicList();
             case SCALAR -> false;

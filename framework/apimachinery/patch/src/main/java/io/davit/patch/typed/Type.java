@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class Type {
 
-    static final Type ANYTHING = new Type(Schema.builder().build(), true, false, null);
+    static final Type ANY = new Type(Schema.builder().build(), true, false, null);
     private static final Type TEXT = new Type(Schema.builder().type("string").build(), false, false, null);
 
     private final Schema schema;
@@ -49,7 +49,7 @@ public final class Type {
     }
 
     /** Returns how a value of this type is merged. Null and mistyped values use the type's primary form. */
-    MergeMode form(@Nullable JsonNode value) {
+    MergeMode mergeMode(@Nullable JsonNode value) {
         boolean any = schema.type().isEmpty();
         boolean map = any || schema.type().equals("object");
         boolean list = any || schema.type().equals("array");
@@ -100,24 +100,24 @@ public final class Type {
         if (resource && isOfEveryResource(name)) {
             return name.equals("metadata") && metadata != null ? builtIn(metadata) : TEXT;
         }
-        Schema known = schema.property(name);
-        Schema values = known != null ? known : schema.additionalProperties();
+        Schema property = schema.property(name);
+        Schema values = property != null ? property : schema.additionalProperties();
         if (values != null) {
-            return below(values);
+            return childType(values);
         }
         Boolean others = schema.additionalPropertiesAllowed();
         boolean allowed =
                 others != null ? others : keepsUnknown || schema.properties().isEmpty();
-        return allowed ? ANYTHING : null;
+        return allowed ? ANY : null;
     }
 
     /** Returns the element type of a list. */
     Type items() {
         Schema items = schema.items();
-        return items == null ? ANYTHING : below(items);
+        return items == null ? ANY : childType(items);
     }
 
-    private Type below(Schema other) {
+    private Type childType(Schema other) {
         return new Type(other, keepsUnknown, other.embeddedResource(), metadata);
     }
 
@@ -138,9 +138,9 @@ public final class Type {
         for (String key : schema.listMapKeys()) {
             JsonNode value = item.get(key);
             Schema field = items == null ? null : items.property(key);
-            JsonNode present = value != null ? value : field == null ? null : field.defaultValue();
-            if (present != null) {
-                keys.put(key, present);
+            JsonNode existing = value != null ? value : field == null ? null : field.defaultValue();
+            if (existing != null) {
+                keys.put(key, existing);
             }
         }
         return keys.isEmpty() ? null : PathElement.key(keys);
@@ -156,21 +156,21 @@ public final class Type {
 
     /** Returns the type error of a scalar, or null if it is valid. */
     @Nullable
-    String complaint(JsonNode value) {
+    String typeError(JsonNode value) {
         boolean container = value.isContainer() || value.isNull();
         return switch (schema.type()) {
             case "integer", "number" ->
                 value.isNumber() ? null : "expected numeric (int or float), got " + GoValue.type(value);
-            case "boolean" -> value.isBoolean() ? null : "expected boolean, got " + GoValue.held(value);
+            case "boolean" -> value.isBoolean() ? null : "expected boolean, got " + GoValue.formatPointer(value);
             case "string" -> {
                 boolean strict = !schema.reference().endsWith(".Quantity")
                         && (schema.format().isEmpty() || schema.format().equals("byte"));
                 if (strict) {
                     yield value.isString() ? null : "expected string, got " + GoValue.source(value);
                 }
-                yield container ? "expected any scalar, got " + GoValue.held(value) : null;
+                yield container ? "expected any scalar, got " + GoValue.formatPointer(value) : null;
             }
-            default -> container ? "expected any scalar, got " + GoValue.held(value) : null;
+            default -> container ? "expected any scalar, got " + GoValue.formatPointer(value) : null;
         };
     }
 }

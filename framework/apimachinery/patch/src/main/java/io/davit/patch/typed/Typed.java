@@ -37,7 +37,7 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
 
     /** Adapts a set to changes between atomic and granular in the schema. */
     public FieldSet reconciled(FieldSet fields) {
-        return SchemaChange.reconciled(fields, type);
+        return SchemaChange.reconcile(fields, type);
     }
 
     public boolean sameAs(Typed other) {
@@ -46,12 +46,12 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
 
     /** Returns the errors that prevent an apply: unknown fields, wrong types and duplicate elements. */
     public List<String> complaints() {
-        return ApplyErrors.about(object, type, false);
+        return ApplyErrors.validate(object, type, false);
     }
 
     /** Like {@link #complaints}, but also rejects nulls, as required for objects that a CEL expression built. */
     public List<String> complaintsAlsoOfNulls() {
-        return ApplyErrors.about(object, type, true);
+        return ApplyErrors.validate(object, type, true);
     }
 
     /** Returns the paths of the atomic maps and lists that this object sets. */

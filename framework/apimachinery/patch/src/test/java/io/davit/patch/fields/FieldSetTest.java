@@ -21,7 +21,7 @@ class FieldSetTest {
     }
 
     @Test
-    void tellsPathsAsMessagesDo() {
+    void formatsPathsForMessages() {
         FieldSet set = set(
                 "{'f:spec':{'f:b':{},'f:a':{'f:c':{}},'f:list':{'k:{\"port\":80,\"name\":\"x\"}':{'.':{},'f:y':{}}},"
                         + "'f:set':{'v:\"é<\"':{},'v:2':{},'v:10':{}}}}");
@@ -38,7 +38,7 @@ class FieldSetTest {
     }
 
     @Test
-    void aNumberIsOneElementHoweverItIsWritten() {
+    void equalNumbersAreOnePathElement() {
         assertThat(PathElement.value(json("1.0"))).isEqualTo(PathElement.value(json("1")));
         assertThat(PathElement.parse("k:{\"b\":2,\"a\":1.0}")).isEqualTo(PathElement.parse("k:{\"a\":1,\"b\":2}"));
         assertThat(PathElement.value(json("1.5")).text()).isEqualTo("v:1.5");
@@ -46,7 +46,7 @@ class FieldSetTest {
     }
 
     @Test
-    void dropsStepsOfTheFutureAndRefusesWhatIsNoStep() {
+    void dropsUnknownPathElementsAndRejectsMalformedOnes() {
         assertThat(set("{'x:new':{},'f:a':{}}").paths()).containsExactly(".a");
         assertThat(FieldSet.parse(json("{'data':{}}"))).isNull();
         assertThat(FieldSet.parse(json("{'f:a':[]}"))).isNull();
@@ -55,7 +55,7 @@ class FieldSetTest {
     }
 
     @Test
-    void aMemberIsNotWhatIsBelowIt() {
+    void aMemberIsDistinctFromItsChildren() {
         FieldSet both = set("{'f:a':{'.':{},'f:b':{}}}");
 
         assertThat(both.difference(set("{'f:a':{}}")).paths()).containsExactly(".a.b");

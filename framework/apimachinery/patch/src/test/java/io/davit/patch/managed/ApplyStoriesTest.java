@@ -24,7 +24,7 @@ class ApplyStoriesTest {
     private final Story story = Story.of(SCHEMA);
 
     @Test
-    void whoAppliesOwnsWhatIsMentioned() {
+    void theApplierOwnsTheAppliedFields() {
         story.applies("one", "{'a':'1','map':{'x':'1'},'set':['p'],'ports':[{'port':80}]}")
                 .becomes("{'a':'1','map':{'x':'1'},'set':['p'],'ports':[{'port':80}]}")
                 .owners(
@@ -35,16 +35,16 @@ class ApplyStoriesTest {
     void equalValuesAreSharedAndOtherValuesConflict() {
         story.applies("one", "{'a':'1','b':'1'}").applies("two", "{'a':'1'}").owners("one Apply: a b", "two Apply: a");
 
-        assertThat(story.refuses("two", "{'a':'2'}"))
+        assertThat(story.rejects("two", "{'a':'2'}"))
                 .isEqualTo("Apply failed with 1 conflict: conflict with \"one\": .spec.a");
-        assertThat(story.refuses("three", "{'a':'2','b':'2'}"))
+        assertThat(story.rejects("three", "{'a':'2','b':'2'}"))
                 .isEqualTo("Apply failed with 3 conflicts: conflicts with \"one\":\n- .spec.a\n- .spec.b\n"
                         + "conflicts with \"two\":\n- .spec.a");
         story.becomes("{'a':'1','b':'1'}").owners("one Apply: a b", "two Apply: a");
     }
 
     @Test
-    void forceTakesFieldsAway() {
+    void forceTransfersOwnership() {
         story.applies("one", "{'a':'1','b':'1'}")
                 .forces("two", "{'a':'2'}")
                 .becomes("{'a':'2','b':'1'}")
@@ -54,7 +54,7 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void whatIsNoLongerAppliedGoesUnlessSomebodyElseOwnsIt() {
+    void prunesOmittedFieldsUnlessAnotherManagerOwnsThem() {
         story.applies("one", "{'a':'1','b':'1','map':{'x':'1','y':'1'},'set':['p','q']}")
                 .applies("two", "{'b':'1','map':{'y':'1'},'set':['q','r']}")
                 .applies("one", "{}")
@@ -66,7 +66,7 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void whatAnUpdaterAddedToAnAppliedMapStays() {
+    void keepsMapKeysAddedByAnUpdater() {
         story.applies("one", "{'map':{'x':'1'},'ports':[{'port':80}]}")
                 .updates("up", "{'map':{'x':'1','y':'2'},'ports':[{'port':80,'name':'n'},{'port':81}]}")
                 .owners(
@@ -79,24 +79,24 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void anUpdateTakesWhatItChangesFromItsOwners() {
+    void anUpdateTakesOwnershipOfChangedFields() {
         story.applies("one", "{'a':'1','b':'1','set':['p','q']}")
                 .updates("up", "{'a':'2','b':'1','set':['p']}")
                 .owners("one Apply: b set[=\"p\"]", "up Update: a");
-        assertThat(story.refuses("one", "{'a':'1'}"))
+        assertThat(story.rejects("one", "{'a':'1'}"))
                 .isEqualTo("Apply failed with 1 conflict: conflict with \"up\" using v1: .spec.a");
     }
 
     @Test
-    void wholesAreOwnedAsWholes() {
+    void atomicValuesAreOwnedAsAUnit() {
         story.applies("one", "{'whole':{'x':'1'},'list':['p']}").owners("one Apply: list whole");
-        assertThat(story.refuses("two", "{'whole':{'y':'1'},'list':['p','q']}"))
+        assertThat(story.rejects("two", "{'whole':{'y':'1'},'list':['p','q']}"))
                 .contains("- .spec.list\n- .spec.whole");
         story.forces("two", "{'whole':{'y':'1'},'list':['q']}").becomes("{'whole':{'y':'1'},'list':['q']}");
     }
 
     @Test
-    void elementsOfKeyedListsBelongToWhoeverAppliesThem() {
+    void keyedListItemsAreOwnedByTheirApplier() {
         story.applies("one", "{'ports':[{'port':80,'name':'web'},{'port':53,'protocol':'UDP'}]}")
                 .applies("two", "{'ports':[{'port':443},{'port':80}]}")
                 .becomes("{'ports':[{'port':443},{'port':80,'name':'web'},{'port':53,'protocol':'UDP'}]}")
@@ -105,15 +105,15 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void elementsThatBothHaveComeInTheAppliedOrder() {
+    void sharedItemsFollowTheAppliedOrder() {
         story.applies("one", "{'set':['a','b','c','d']}")
                 .applies("two", "{'set':['d','x','b','y']}")
                 .becomes("{'set':['a','c','d','x','b','y']}");
     }
 
     @Test
-    void elementsThatComeTwiceAreRefusedInAnApplyAndToleratedInTheObject() {
-        assertThat(story.refuses("one", "{'set':['a','a']}")).endsWith(".spec.set: duplicate entries for key [=\"a\"]");
+    void rejectsDuplicateItemsInAnApplyButNotInTheLiveObject() {
+        assertThat(story.rejects("one", "{'set':['a','a']}")).endsWith(".spec.set: duplicate entries for key [=\"a\"]");
 
         story.updates("up", "{'set':['a','a','b'],'ports':[{'port':80},{'port':80,'name':'n'}]}")
                 .owners("up Update: .spec ports set ports[port=80,protocol=\"TCP\"] set[=\"a\"] set[=\"b\"]")
@@ -124,24 +124,24 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void unknownFieldsAndWrongTypesAreRefusedAsAWhole() {
-        assertThat(story.refuses("one", "{'unknown':'x'}"))
+    void unknownFieldsAndWrongTypesAreRejectedAsAWhole() {
+        assertThat(story.rejects("one", "{'unknown':'x'}"))
                 .isEqualTo("failed to create typed patch object (/thing; /v1, Kind=Thing): .spec.unknown: field not"
                         + " declared in schema");
-        assertThat(story.refuses("one", "{'n':'x','map':{'k':1},'ports':[{'port':80,'extra':1}],'list':{}}"))
+        assertThat(story.rejects("one", "{'n':'x','map':{'k':1},'ports':[{'port':80,'extra':1}],'list':{}}"))
                 .contains(
                         ".spec.n: expected numeric",
                         ".spec.map.k: expected string, got &value.valueUnstructured{Value:1}",
                         ".spec.list: expected list")
                 .contains(".spec.ports[port=80,protocol=\"TCP\"].extra: field not declared in schema");
-        assertThat(story.refuses("one", "{'ports':[{'protocol':1}]}")).contains("protocol: expected string");
-        assertThat(story.refuses("one", "{'ports':[null]}")).contains("may not have a null element");
-        assertThat(story.refuses("one", "{'set':[{}]}")).contains("has an element that's a map type");
+        assertThat(story.rejects("one", "{'ports':[{'protocol':1}]}")).contains("protocol: expected string");
+        assertThat(story.rejects("one", "{'ports':[null]}")).contains("may not have a null element");
+        assertThat(story.rejects("one", "{'set':[{}]}")).contains("has an element that's a map type");
         assertThat(story.object()).isEmpty();
     }
 
     @Test
-    void whatNoSchemaKnowsIsOwnedKeyByKeyAndListsAsWholes() {
+    void schemalessMapsAreGranularAndListsAtomic() {
         story.applies("one", "{'free':{'a':{'b':[1]},'e':{}},'any':{'x':1}}")
                 .owners("one Apply: any.x free.a free.e free.a.b")
                 .applies("two", "{'free':{'a':{'c':null}}}")
@@ -152,7 +152,7 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void emptyAndNullContainersAreOwnedAndTakeNothingAway() {
+    void emptyAndNullContainersAreOwnedAndRemoveNothing() {
         story.applies("one", "{'map':{'x':'1'}}")
                 .applies("two", "{'map':{}}")
                 .applies("three", "{'map':null}")
@@ -161,7 +161,7 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void applyingTheSameAgainChangesNothingNotEvenTheTime() {
+    void anIdenticalApplyIsANoOp() {
         story.applies("one", "{'a':'1','set':['p']}");
         var before = story.object().deepCopy();
 
@@ -171,7 +171,7 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void whoOnlySharesHasNoTime() {
+    void aManagerThatOnlySharesFieldsHasNoTimestamp() {
         story.applies("one", "{'a':'1'}").applies("two", "{'a':'1'}");
         assertThat(story.managers()).containsExactly("two Apply v1 -: a", "one Apply v1 01: a");
 
@@ -180,20 +180,20 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void anUpdateOfWhatNobodyManagesRecordsNothingUntilTheFirstApply() {
+    void updatesAreUntrackedUntilTheFirstApply() {
         story.updates("up", "{'a':'1','b':'1'}")
                 .owners("up Update: .spec a b")
                 .edits("up", "[{}]")
                 .owners()
                 .updates("up", "{'a':'2','b':'1'}")
                 .owners();
-        assertThat(story.refuses("one", "{'a':'3'}"))
+        assertThat(story.rejects("one", "{'a':'3'}"))
                 .isEqualTo("Apply failed with 1 conflict: conflict with \"before-first-apply\" using v1: .spec.a");
         story.applies("one", "{'a':'2'}").owners("before-first-apply Update: .spec a b", "one Apply: a");
     }
 
     @Test
-    void managersCanBeEditedAndWhatIsMalformedDoesNotCount() {
+    void acceptsEditedManagedFieldsAndIgnoresMalformedOnes() {
         story.applies("one", "{'a':'1','b':'1'}")
                 .edits(
                         "up",
@@ -210,7 +210,7 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void anApplierIsTheSameInEveryVersionAndAnUpdaterIsNot() {
+    void onlyUpdatersAreTrackedPerApiVersion() {
         Story versions = Story.of(
                 Map.of(
                         "v1",
@@ -221,7 +221,7 @@ class ApplyStoriesTest {
                 "v1");
         versions.apply("one", "v2", "{'a':'1','b':'1','set':['p']}", false);
         assertThat(versions.managers()).containsExactly("one Apply v2 01: a b set");
-        assertThat(versions.refuses("two", "{'set':['q']}"))
+        assertThat(versions.rejects("two", "{'set':['q']}"))
                 .isEqualTo("Apply failed with 1 conflict: conflict with \"one\": .spec.set");
 
         versions.apply("one", "v1", "{'a':'1','set':['p']}", false)
@@ -234,7 +234,7 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void versionsThatAreGoneTakeTheirManagersWithThem() {
+    void dropsManagersOfRemovedVersions() {
         Story versions = Story.of(Map.of("v1", SCHEMA, "v2", SCHEMA), "v1");
         versions.apply("one", "v2", "{'a':'1','b':'1'}", false);
 
@@ -245,7 +245,7 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void whoOwnedPartsOwnsTheWholeWhenTheSchemaMakesItOne() {
+    void migratesOwnershipFromGranularToAtomic() {
         story.applies("one", "{'map':{'x':'1'},'set':['p']}").applies("two", "{'map':{'y':'1'}}");
         Story changed = story.withSchema(SCHEMA.replace("'map':{", "'map':{'x-kubernetes-map-type':'atomic',")
                 .replace("'x-kubernetes-list-type':'set'", "'x-kubernetes-list-type':'atomic'"));
@@ -254,7 +254,7 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void whoOwnedAWholeOwnsTheFieldWhenTheSchemaGivesItParts() {
+    void migratesOwnershipFromAtomicToGranular() {
         story.applies("one", "{'whole':{'x':'1'}}");
         Story changed = story.withSchema(SCHEMA.replace("'x-kubernetes-map-type':'atomic',", ""));
 
@@ -264,7 +264,7 @@ class ApplyStoriesTest {
     }
 
     @Test
-    void theOldestOfManyUpdatersBecomeOne() {
+    void mergesTheOldestUpdateEntries() {
         StringBuilder map = new StringBuilder("{'map':{");
         for (int i = 0; i < 13; i++) {
             map.append(i == 0 ? "" : ",").append("'k").append((char) ('a' + i)).append("':'1'");

@@ -17,7 +17,7 @@ class LastAppliedTest {
     private static final SingleVersion VERSION = new SingleVersion("v1", type(), new FieldSet());
 
     @Test
-    void kubectlTakesWhatItAppliedOnTheClientsSide() {
+    void kubectlTakesOverClientSideAppliedFields() {
         ObjectNode live = live("{'a':'1','b':'1'}", "{'a':'1','b':'1'}");
 
         ObjectNode applied = apply(live, "{'a':'2'}", "kubectl");
@@ -29,7 +29,7 @@ class LastAppliedTest {
     }
 
     @Test
-    void whatSomebodyElseHasChangedSinceIsNotTaken() {
+    void doesNotTakeOverFieldsChangedByOthers() {
         ObjectNode live = live("{'a':'1','b':'changed'}", "{'a':'1','b':'1'}");
 
         assertThatThrownBy(() -> apply(live, "{'a':'2','b':'2'}", "kubectl"))
@@ -38,7 +38,7 @@ class LastAppliedTest {
     }
 
     @Test
-    void otherAppliersTakeNothingAndLeaveTheAnnotationAlone() {
+    void otherManagersIgnoreTheAnnotation() {
         ObjectNode live = live("{'a':'1','b':'1'}", "{'a':'1','b':'1'}");
 
         assertThatThrownBy(() -> apply(live, "{'a':'2'}", "deployer")).hasMessageContaining("conflict with");
@@ -46,7 +46,7 @@ class LastAppliedTest {
     }
 
     @Test
-    void anAnnotationThatCannotBeReadAllowsNothing() {
+    void aMalformedAnnotationTransfersNothing() {
         ObjectNode live = live("{'a':'1'}", "{'a':'1'}");
         live.withObject("/metadata/annotations").put(ANNOTATION, "{");
 

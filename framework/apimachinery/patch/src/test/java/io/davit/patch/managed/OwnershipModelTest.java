@@ -41,12 +41,12 @@ class OwnershipModelTest {
     private final TreeMap<String, TreeSet<String>> owners = new TreeMap<>();
 
     @RepeatedTest(150)
-    void objectAndOwnersAreWhatTheModelSays(RepetitionInfo info) {
+    void objectAndOwnersMatchTheModel(RepetitionInfo info) {
         Random random = new Random(info.getCurrentRepetition());
         Story story = Story.of(SCHEMA);
         for (int step = 0; step < 25; step++) {
             String writer = WRITERS.get(random.nextInt(WRITERS.size()));
-            TreeMap<String, String> said = some(random);
+            TreeMap<String, String> said = randomEntries(random);
             if (random.nextInt(3) == 0) {
                 TreeMap<String, String> next = new TreeMap<>(leaves);
                 next.keySet().removeIf(leaf -> random.nextInt(6) == 0);
@@ -89,7 +89,7 @@ class OwnershipModelTest {
         owners.put(applier, new TreeSet<>(said.keySet()));
         said.forEach((leaf, value) -> {
             if (!value.equals(leaves.put(leaf, value))) {
-                takenBy(applier, leaf);
+                transferTo(applier, leaf);
             }
         });
         left.removeIf(leaf -> owners.values().stream().anyMatch(owned -> owned.contains(leaf)));
@@ -104,9 +104,9 @@ class OwnershipModelTest {
         for (String leaf : all) {
             String value = next.get(leaf);
             if (value == null) {
-                takenBy("", leaf);
+                transferTo("", leaf);
             } else if (!value.equals(leaves.get(leaf))) {
-                takenBy(updater, leaf);
+                transferTo(updater, leaf);
                 owners.computeIfAbsent(updater, name -> new TreeSet<>()).add(leaf);
             }
         }
@@ -115,7 +115,7 @@ class OwnershipModelTest {
         owners.values().removeIf(Set::isEmpty);
     }
 
-    private void takenBy(String writer, String leaf) {
+    private void transferTo(String writer, String leaf) {
         owners.forEach((owner, owned) -> {
             if (!owner.equals(writer)) {
                 owned.remove(leaf);
@@ -123,7 +123,7 @@ class OwnershipModelTest {
         });
     }
 
-    private static TreeMap<String, String> some(Random random) {
+    private static TreeMap<String, String> randomEntries(Random random) {
         TreeMap<String, String> some = new TreeMap<>();
         for (String leaf : LEAVES) {
             if (random.nextInt(3) == 0) {

@@ -22,45 +22,45 @@ class ScaleOwnershipTest {
             entry("scaler", "Apply", "autoscaling/v1", "scale", "{'f:spec':{'f:replicas':{}}}");
 
     @Test
-    void ownersOfTheReplicasOwnThoseOfTheScale() {
+    void mapsOwnersOfReplicasToTheScale() {
         String other = entry("other", "Update", "example.com/v1", "", "{'f:spec':{'f:a':{}}}");
         String second = entry("second", "Update", "example.com/v2", "", "{'f:spec':{'f:replicas':{}}}");
 
-        assertThat(shown(of(APP, other, second).ofScale()))
+        assertThat(describe(of(APP, other, second).ofScale()))
                 .containsExactly(
                         "app Apply autoscaling/v1  T .spec.replicas", "second Update autoscaling/v1  T .spec.replicas");
     }
 
     @Test
-    void whoScalesTakesTheReplicasAndHasNoTime() {
-        assertThat(shown(of(APP).ofObject(list(SCALER), "example.com/v1")))
+    void scalingTakesOwnershipWithoutATimestamp() {
+        assertThat(describe(of(APP).ofObject(list(SCALER), "example.com/v1")))
                 .containsExactly(
                         "scaler Apply example.com/v1 scale - .spec.size.count", "app Apply example.com/v1  T .spec.a");
     }
 
     @Test
-    void whoOwnsNothingButTheReplicasIsGoneWhenTheyAreTaken() {
+    void removesAManagerThatLosesItsOnlyField() {
         String only = entry("only", "Update", "example.com/v2", "scale", "{'f:spec':{'f:replicas':{}}}");
 
-        assertThat(shown(of(only).ofObject(list(SCALER), "example.com/v1")))
+        assertThat(describe(of(only).ofObject(list(SCALER), "example.com/v1")))
                 .containsExactly("scaler Apply example.com/v1 scale - .spec.size.count");
     }
 
     @Test
-    void whoKeepsTheReplicasStaysAsRecorded() {
+    void keepsTheEntryOfAnUnchangedOwner() {
         String app = entry("app", "Apply", "autoscaling/v1", "", "{'f:spec':{'f:replicas':{}}}");
 
-        assertThat(shown(of(APP).ofObject(list(app), "example.com/v1")))
+        assertThat(describe(of(APP).ofObject(list(app), "example.com/v1")))
                 .containsExactly("app Apply example.com/v1  T .spec.a .spec.size.count");
     }
 
     @Test
-    void versionsThatCannotBeScaledStayAndUnknownOnesGo() {
+    void keepsUnscalableVersionsAndDropsUnknownOnes() {
         String third = entry("third", "Update", "example.com/v3", "", "{'f:spec':{'f:replicas':{}}}");
         String gone = entry("gone", "Update", "example.com/v9", "", "{'f:spec':{'f:replicas':{}}}");
 
-        assertThat(shown(of(third, gone).ofScale())).isEmpty();
-        assertThat(shown(of(third, gone).ofObject(list(), "example.com/v1")))
+        assertThat(describe(of(third, gone).ofScale())).isEmpty();
+        assertThat(describe(of(third, gone).ofObject(list(), "example.com/v1")))
                 .containsExactly("third Update example.com/v3  T .spec.replicas");
     }
 
@@ -79,7 +79,7 @@ class ScaleOwnershipTest {
                 + "','time':'2026-01-01T00:00:00Z','fieldsType':'FieldsV1','fieldsV1':" + fields + "}";
     }
 
-    private static List<String> shown(JsonNode entries) {
+    private static List<String> describe(JsonNode entries) {
         List<String> shown = new ArrayList<>();
         for (JsonNode entry : entries) {
             Manager manager = Objects.requireNonNull(Manager.parse(entry), "an entry that can be read");

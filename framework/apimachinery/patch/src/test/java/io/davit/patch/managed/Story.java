@@ -76,7 +76,7 @@ final class Story {
         second++;
         object = ManagedFields.apply(
                 inVersion(version),
-                whole(version, spec),
+                fullObject(version, spec),
                 empty(version),
                 versions(),
                 applier(manager, version),
@@ -87,10 +87,10 @@ final class Story {
     }
 
     /** The message with which an apply is refused; the object stays as it is. */
-    String refuses(String manager, String spec) {
-        ApiException refusal = catchThrowableOfType(ApiException.class, () -> applies(manager, spec));
-        assertThat(refusal).as("refusal of " + spec).isNotNull();
-        return refusal.message();
+    String rejects(String manager, String spec) {
+        ApiException rejection = catchThrowableOfType(ApiException.class, () -> applies(manager, spec));
+        assertThat(rejection).as("refusal of " + spec).isNotNull();
+        return rejection.message();
     }
 
     /** The object's spec becomes this one. */
@@ -159,7 +159,7 @@ final class Story {
         return Json.object().put("apiVersion", version).put("kind", "Thing");
     }
 
-    private static ObjectNode whole(String version, String spec) {
+    private static ObjectNode fullObject(String version, String spec) {
         ObjectNode whole = empty(version);
         whole.putObject("metadata").put("name", "thing");
         whole.set("spec", json(spec));

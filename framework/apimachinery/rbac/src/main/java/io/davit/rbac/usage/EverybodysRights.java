@@ -49,7 +49,7 @@ public final class EverybodysRights {
     private EverybodysRights() {}
 
     public static boolean allow(Action action) {
-        Rule wanted = Rule.allowing(action);
-        return RULES.stream().anyMatch(rule -> rule.covers(wanted));
+        Rule desired = Rule.allowing(action);
+        return RULES.stream().anyMatch(rule -> rule.covers(desired));
     }
 }

@@ -15,11 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class RightsInUse {
 
     /** Bounds the cache, because clients can request anything. Evicted entries are recomputed. */
-    private static final int MOST_KNOWN = 50_000;
+    private static final int MAX_KNOWN = 50_000;
 
     private final List<Part> parts = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
-    private final Map<Action, Boolean> known = new ConcurrentHashMap<>();
+    private final Map<Action, Boolean> cache = new ConcurrentHashMap<>();
 
     public RightsInUse(Collection<HeldRule> rules) {
         rules.forEach(this::split);
@@ -56,10 +56,10 @@ public final class RightsInUse {
 
     /** Records a request and marks every rule that allows it as used. Returns false if none does. */
     public boolean use(Action action) {
-        if (known.size() > MOST_KNOWN) {
-            known.clear();
+        if (cache.size() > MAX_KNOWN) {
+            cache.clear();
         }
-        return known.computeIfAbsent(withoutDetails(action), this::mark);
+        return cache.computeIfAbsent(withoutDetails(action), this::mark);
     }
 
     /** Drops the attributes that no rule distinguishes. */
@@ -78,11 +78,11 @@ public final class RightsInUse {
     }
 
     private boolean mark(Action action) {
-        Rule wanted = Rule.allowing(action);
+        Rule desired = Rule.allowing(action);
         String namespace = action instanceof Action.OnResource on ? on.namespace() : "";
         boolean allowed = false;
         for (Part part : parts) {
-            if (part.held.holdsIn(namespace) && part.rule.covers(wanted)) {
+            if (part.held.appliesIn(namespace) && part.rule.covers(desired)) {
                 part.used = true;
                 allowed = true;
             }
@@ -97,16 +97,16 @@ public final class RightsInUse {
             if (!part.used) {
                 String group =
                         part.rule.groups().isEmpty() ? "" : part.rule.groups().getFirst();
-                String about = part.rule.resources().isEmpty()
+                String target = part.rule.resources().isEmpty()
                         ? part.rule.paths().getFirst()
                         : part.rule.resources().getFirst();
-                verbs.computeIfAbsent(List.of(part.held, group, about), any -> new ArrayList<>())
+                verbs.computeIfAbsent(List.of(part.held, group, target), any -> new ArrayList<>())
                         .addAll(part.rule.verbs());
             }
         }
         List<UnusedRight> unused = new ArrayList<>();
-        verbs.forEach((about, its) -> unused.add(
-                new UnusedRight((HeldRule) about.get(0), (String) about.get(1), (String) about.get(2), its)));
+        verbs.forEach((key, groupVerbs) -> unused.add(
+                new UnusedRight((HeldRule) key.get(0), (String) key.get(1), (String) key.get(2), groupVerbs)));
         return unused;
     }
 }

@@ -18,58 +18,58 @@ class RightsInUseTest {
         return new Action.OnResource(verb, "", resource, subresource, namespace, name);
     }
 
-    private static List<String> unused(RightsInUse rights) {
-        return rights.unused().stream()
+    private static List<String> unused(RightsInUse permissions) {
+        return permissions.unused().stream()
                 .map(each -> each.resource() + " " + each.verbs())
                 .toList();
     }
 
     @Test
-    void tellsWhichVerbsNobodyNeeded() {
-        RightsInUse rights = new RightsInUse(
+    void reportsUnusedVerbs() {
+        RightsInUse permissions = new RightsInUse(
                 List.of(held("shop", "pods", "get", "list", "delete"), held("", "nodes", "get", "watch")));
 
-        assertThat(rights.use(on("get", "pods", "", "shop", "web"))).isTrue();
-        assertThat(rights.use(on("get", "pods", "", "shop", "db"))).isTrue();
-        assertThat(rights.use(on("watch", "nodes", "", "", ""))).isTrue();
+        assertThat(permissions.use(on("get", "pods", "", "shop", "web"))).isTrue();
+        assertThat(permissions.use(on("get", "pods", "", "shop", "db"))).isTrue();
+        assertThat(permissions.use(on("watch", "nodes", "", "", ""))).isTrue();
 
-        assertThat(unused(rights)).containsExactly("pods [list, delete]", "nodes [get]");
+        assertThat(unused(permissions)).containsExactly("pods [list, delete]", "nodes [get]");
     }
 
     @Test
-    void rulesHoldInTheirNamespaceOnly() {
-        RightsInUse rights = new RightsInUse(List.of(held("shop", "pods", "list")));
+    void rulesApplyOnlyInTheirNamespace() {
+        RightsInUse permissions = new RightsInUse(List.of(held("shop", "pods", "list")));
 
-        assertThat(rights.use(on("list", "pods", "", "stock", ""))).isFalse();
-        assertThat(rights.use(on("list", "pods", "", "", ""))).isFalse();
-        assertThat(unused(rights)).containsExactly("pods [list]");
+        assertThat(permissions.use(on("list", "pods", "", "stock", ""))).isFalse();
+        assertThat(permissions.use(on("list", "pods", "", "", ""))).isFalse();
+        assertThat(unused(permissions)).containsExactly("pods [list]");
     }
 
     @Test
-    void subresourcesAreRightsOfTheirOwn() {
-        RightsInUse rights = new RightsInUse(List.of(held("", "pods", "get"), held("", "*/log", "get")));
+    void tracksSubresourcesSeparately() {
+        RightsInUse permissions = new RightsInUse(List.of(held("", "pods", "get"), held("", "*/log", "get")));
 
-        assertThat(rights.use(on("get", "pods", "log", "shop", "web"))).isTrue();
-        assertThat(unused(rights)).containsExactly("pods [get]");
+        assertThat(permissions.use(on("get", "pods", "log", "shop", "web"))).isTrue();
+        assertThat(unused(permissions)).containsExactly("pods [get]");
     }
 
     @Test
-    void namesCountWhereARuleHasThem() {
+    void honorsResourceNames() {
         Rule lease = new Rule(List.of("get"), List.of(""), List.of("secrets"), List.of("login"), List.of());
-        RightsInUse rights = new RightsInUse(List.of(new HeldRule(lease, "", "")));
+        RightsInUse permissions = new RightsInUse(List.of(new HeldRule(lease, "", "")));
 
-        assertThat(rights.use(on("get", "secrets", "", "shop", "other"))).isFalse();
-        assertThat(rights.use(on("get", "secrets", "", "shop", "login"))).isTrue();
-        assertThat(rights.unused()).isEmpty();
+        assertThat(permissions.use(on("get", "secrets", "", "shop", "other"))).isFalse();
+        assertThat(permissions.use(on("get", "secrets", "", "shop", "login"))).isTrue();
+        assertThat(permissions.unused()).isEmpty();
     }
 
     @Test
-    void pathsAreRightsToo() {
+    void tracksNonResourceUrls() {
         Rule paths = new Rule(List.of("get"), List.of(), List.of(), List.of(), List.of("/metrics", "/logs/*"));
-        RightsInUse rights = new RightsInUse(List.of(new HeldRule(paths, "", "")));
+        RightsInUse permissions = new RightsInUse(List.of(new HeldRule(paths, "", "")));
 
-        assertThat(rights.use(new Action.OnPath("get", "/logs/audit"))).isTrue();
-        assertThat(rights.use(new Action.OnPath("post", "/metrics"))).isFalse();
-        assertThat(unused(rights)).containsExactly("/metrics [get]");
+        assertThat(permissions.use(new Action.OnPath("get", "/logs/audit"))).isTrue();
+        assertThat(permissions.use(new Action.OnPath("post", "/metrics"))).isFalse();
+        assertThat(unused(permissions)).containsExactly("/metrics [get]");
     }
 }

@@ -20,8 +20,9 @@ public final class ApprovalPolicy {
     private static final String ANNOTATION = "api-approved.kubernetes.io";
     private static final FieldPath FIELD =
             FieldPath.of("metadata", "annotations").key(ANNOTATION);
-    private static final String NEEDED = "protected groups must have approval annotation " + Json.quote(ANNOTATION);
-    private static final String SEE = ", see https://github.com/kubernetes/enhancements/pull/1111";
+    private static final String APPROVAL_REQUIRED =
+            "protected groups must have approval annotation " + Json.quote(ANNOTATION);
+    private static final String SEE_KEP = ", see https://github.com/kubernetes/enhancements/pull/1111";
 
     private enum State {
         APPROVED("True", "ApprovedAnnotation"),
@@ -65,8 +66,8 @@ public final class ApprovalPolicy {
         return switch (state) {
             case APPROVED -> "approved in " + annotation(crd);
             case BYPASSED -> "not approved: " + Json.quote(annotation(crd));
-            case INVALID -> NEEDED + " with either a URL or a reason starting with \"unapproved\"" + SEE;
-            case MISSING -> NEEDED + SEE;
+            case INVALID -> APPROVAL_REQUIRED + " with either a URL or a reason starting with \"unapproved\"" + SEE_KEP;
+            case MISSING -> APPROVAL_REQUIRED + SEE_KEP;
         };
     }
 

@@ -36,8 +36,8 @@ final class ConversionRules {
             errors.notSupported(path.child("strategy"), strategy, List.of("None", "Webhook"));
         }
         if (strategy.equals("Webhook")) {
-            client(path.child("webhookClientConfig"), client, badCaBundleAllowed, errors);
-            reviewVersions(path.child("conversionReviewVersions"), reviewVersions, errors);
+            validateClient(path.child("webhookClientConfig"), client, badCaBundleAllowed, errors);
+            validateReviewVersions(path.child("conversionReviewVersions"), reviewVersions, errors);
         } else {
             if (client.isObject()) {
                 errors.forbidden(
@@ -58,7 +58,8 @@ final class ConversionRules {
         return !bundle.isEmpty() && caProblem(bundle) != null;
     }
 
-    private static void client(FieldPath path, JsonNode client, boolean badCaBundleAllowed, FieldErrors errors) {
+    private static void validateClient(
+            FieldPath path, JsonNode client, boolean badCaBundleAllowed, FieldErrors errors) {
         if (!client.isObject()) {
             errors.required(path, "required when strategy is set to Webhook");
             return;
@@ -70,7 +71,7 @@ final class ConversionRules {
         } else if (url.isString()) {
             WebhookUrl.check(path.child("url"), url.stringValue(), errors);
         } else {
-            service(path.child("service"), service, errors);
+            validateService(path.child("service"), service, errors);
         }
         String bundle = client.path("caBundle").asString("");
         if (!bundle.isEmpty() && !badCaBundleAllowed) {
@@ -81,7 +82,7 @@ final class ConversionRules {
         }
     }
 
-    private static void service(FieldPath path, JsonNode service, FieldErrors errors) {
+    private static void validateService(FieldPath path, JsonNode service, FieldErrors errors) {
         if (service.path("name").asString("").isEmpty()) {
             errors.required(path.child("name"), "service name is required");
         }
@@ -89,14 +90,14 @@ final class ConversionRules {
             errors.required(path.child("namespace"), "service namespace is required");
         }
         JsonNode port = service.path("port");
-        List<String> wrong = Names.portNumber(port.isIntegralNumber() ? port.longValue() : 0);
-        if (!wrong.isEmpty()) {
-            errors.invalid(path.child("port"), port, "port is not valid: " + String.join(",", wrong));
+        List<String> problems = Names.portNumber(port.isIntegralNumber() ? port.longValue() : 0);
+        if (!problems.isEmpty()) {
+            errors.invalid(path.child("port"), port, "port is not valid: " + String.join(",", problems));
         }
-        urlPath(path.child("path"), service.path("path").asString(""), errors);
+        validateUrlPath(path.child("path"), service.path("path").asString(""), errors);
     }
 
-    private static void urlPath(FieldPath path, String urlPath, FieldErrors errors) {
+    private static void validateUrlPath(FieldPath path, String urlPath, FieldErrors errors) {
         if (urlPath.isEmpty() || urlPath.equals("/")) {
             return;
         }
@@ -114,13 +115,13 @@ final class ConversionRules {
                 errors.invalid(path, urlPath, "segment[" + i + "] may not be empty");
                 continue;
             }
-            for (String wrong : Names.dns1123Subdomain(segments[i])) {
-                errors.invalid(path, urlPath, "segment[" + i + "]: " + wrong);
+            for (String problem : Names.dns1123Subdomain(segments[i])) {
+                errors.invalid(path, urlPath, "segment[" + i + "]: " + problem);
             }
         }
     }
 
-    private static void reviewVersions(FieldPath path, JsonNode versions, FieldErrors errors) {
+    private static void validateReviewVersions(FieldPath path, JsonNode versions, FieldErrors errors) {
         if (versions.isEmpty()) {
             errors.required(path, "");
             return;
@@ -132,8 +133,8 @@ final class ConversionRules {
                 errors.invalid(path.index(i), version, "duplicate version");
                 continue;
             }
-            for (String wrong : Names.dns1035Label(version)) {
-                errors.invalid(path.index(i), version, wrong);
+            for (String problem : Names.dns1035Label(version)) {
+                errors.invalid(path.index(i), version, problem);
             }
         }
         if (REVIEW_VERSIONS.stream().noneMatch(seen::contains)) {

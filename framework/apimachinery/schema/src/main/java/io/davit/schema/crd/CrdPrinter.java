@@ -29,28 +29,28 @@ final class CrdPrinter {
         ObjectNode to = Json.object();
         to.set("ID", text(from, "id"));
         to.set("Schema", text(from, "$schema"));
-        to.set("Ref", plain(from, "$ref"));
+        to.set("Ref", sortedField(from, "$ref"));
         to.set("Description", text(from, "description"));
         to.set("Type", text(from, "type"));
         to.set("Nullable", flag(from, "nullable"));
         to.set("Format", text(from, "format"));
         to.set("Title", text(from, "title"));
-        to.set("Default", plain(from, "default"));
-        to.set("Maximum", plain(from, "maximum"));
+        to.set("Default", sortedField(from, "default"));
+        to.set("Maximum", sortedField(from, "maximum"));
         to.set("ExclusiveMaximum", flag(from, "exclusiveMaximum"));
-        to.set("Minimum", plain(from, "minimum"));
+        to.set("Minimum", sortedField(from, "minimum"));
         to.set("ExclusiveMinimum", flag(from, "exclusiveMinimum"));
-        to.set("MaxLength", plain(from, "maxLength"));
-        to.set("MinLength", plain(from, "minLength"));
+        to.set("MaxLength", sortedField(from, "maxLength"));
+        to.set("MinLength", sortedField(from, "minLength"));
         to.set("Pattern", text(from, "pattern"));
-        to.set("MaxItems", plain(from, "maxItems"));
-        to.set("MinItems", plain(from, "minItems"));
+        to.set("MaxItems", sortedField(from, "maxItems"));
+        to.set("MinItems", sortedField(from, "minItems"));
         to.set("UniqueItems", flag(from, "uniqueItems"));
-        to.set("MultipleOf", plain(from, "multipleOf"));
-        to.set("Enum", plain(from, "enum"));
-        to.set("MaxProperties", plain(from, "maxProperties"));
-        to.set("MinProperties", plain(from, "minProperties"));
-        to.set("Required", plain(from, "required"));
+        to.set("MultipleOf", sortedField(from, "multipleOf"));
+        to.set("Enum", sortedField(from, "enum"));
+        to.set("MaxProperties", sortedField(from, "maxProperties"));
+        to.set("MinProperties", sortedField(from, "minProperties"));
+        to.set("Required", sortedField(from, "required"));
         to.set("Items", items(from.path("items")));
         to.set("AllOf", list(from.path("allOf"), CrdPrinter::schema));
         to.set("OneOf", list(from.path("oneOf"), CrdPrinter::schema));
@@ -63,13 +63,13 @@ final class CrdPrinter {
         to.set("AdditionalItems", orBoolean(from.path("additionalItems")));
         to.set("Definitions", map(from.path("definitions"), CrdPrinter::schema));
         to.set("ExternalDocs", documents(from.path("externalDocs")));
-        to.set("Example", plain(from, "example"));
-        to.set("XPreserveUnknownFields", plain(from, X + "preserve-unknown-fields"));
+        to.set("Example", sortedField(from, "example"));
+        to.set("XPreserveUnknownFields", sortedField(from, X + "preserve-unknown-fields"));
         to.set("XEmbeddedResource", flag(from, X + "embedded-resource"));
         to.set("XIntOrString", flag(from, X + "int-or-string"));
-        to.set("XListMapKeys", plain(from, X + "list-map-keys"));
-        to.set("XListType", plain(from, X + "list-type"));
-        to.set("XMapType", plain(from, X + "map-type"));
+        to.set("XListMapKeys", sortedField(from, X + "list-map-keys"));
+        to.set("XListType", sortedField(from, X + "list-type"));
+        to.set("XMapType", sortedField(from, X + "map-type"));
         to.set("XValidations", list(from.path(X + "validations"), CrdPrinter::rule));
         return to;
     }
@@ -97,7 +97,7 @@ final class CrdPrinter {
         ObjectNode paths = all.putObject("Scale");
         paths.set("SpecReplicasPath", text(scale, "specReplicasPath"));
         paths.set("StatusReplicasPath", text(scale, "statusReplicasPath"));
-        paths.set("LabelSelectorPath", plain(scale, "labelSelectorPath"));
+        paths.set("LabelSelectorPath", sortedField(scale, "labelSelectorPath"));
         return all;
     }
 
@@ -117,9 +117,9 @@ final class CrdPrinter {
         rule.set("Rule", text(from, "rule"));
         rule.set("Message", text(from, "message"));
         rule.set("MessageExpression", text(from, "messageExpression"));
-        rule.set("Reason", plain(from, "reason"));
+        rule.set("Reason", sortedField(from, "reason"));
         rule.set("FieldPath", text(from, "fieldPath"));
-        rule.set("OptionalOldSelf", plain(from, "optionalOldSelf"));
+        rule.set("OptionalOldSelf", sortedField(from, "optionalOldSelf"));
         return rule;
     }
 
@@ -127,27 +127,27 @@ final class CrdPrinter {
         if (!items.isContainer()) {
             return NullNode.getInstance();
         }
-        ObjectNode either = Json.object();
-        either.set("Schema", items.isObject() ? schema(items) : NullNode.getInstance());
-        either.set("JSONSchemas", list(items, CrdPrinter::schema));
-        return either;
+        ObjectNode union = Json.object();
+        union.set("Schema", items.isObject() ? schema(items) : NullNode.getInstance());
+        union.set("JSONSchemas", list(items, CrdPrinter::schema));
+        return union;
     }
 
     private static JsonNode orBoolean(JsonNode value) {
         if (!value.isObject() && !value.isBoolean()) {
             return NullNode.getInstance();
         }
-        ObjectNode either = Json.object();
-        either.set("Allows", BooleanNode.valueOf(value.isObject() || value.booleanValue()));
-        either.set("Schema", schema(value));
-        return either;
+        ObjectNode union = Json.object();
+        union.set("Allows", BooleanNode.valueOf(value.isObject() || value.booleanValue()));
+        union.set("Schema", schema(value));
+        return union;
     }
 
     private static JsonNode dependency(JsonNode value) {
-        ObjectNode either = Json.object();
-        either.set("Schema", schema(value));
-        either.set("Property", value.isArray() ? value : NullNode.getInstance());
-        return either;
+        ObjectNode union = Json.object();
+        union.set("Schema", schema(value));
+        union.set("Property", value.isArray() ? value : NullNode.getInstance());
+        return union;
     }
 
     private static JsonNode documents(JsonNode from) {
@@ -160,21 +160,21 @@ final class CrdPrinter {
         return documents;
     }
 
-    private static JsonNode list(JsonNode from, UnaryOperator<JsonNode> form) {
+    private static JsonNode list(JsonNode from, UnaryOperator<JsonNode> converter) {
         if (!from.isArray()) {
             return NullNode.getInstance();
         }
         ArrayNode list = Json.array();
-        from.forEach(each -> list.add(form.apply(each)));
+        from.forEach(each -> list.add(converter.apply(each)));
         return list;
     }
 
-    private static JsonNode map(JsonNode from, UnaryOperator<JsonNode> form) {
+    private static JsonNode map(JsonNode from, UnaryOperator<JsonNode> converter) {
         if (!from.isObject()) {
             return NullNode.getInstance();
         }
         TreeMap<String, JsonNode> sorted = new TreeMap<>();
-        from.properties().forEach(each -> sorted.put(each.getKey(), form.apply(each.getValue())));
+        from.properties().forEach(each -> sorted.put(each.getKey(), converter.apply(each.getValue())));
         ObjectNode map = Json.object();
         sorted.forEach(map::set);
         return map;
@@ -189,7 +189,7 @@ final class CrdPrinter {
     }
 
     /** Returns a field's value with sorted keys; null if it is absent. */
-    private static JsonNode plain(JsonNode from, String field) {
+    private static JsonNode sortedField(JsonNode from, String field) {
         return from.hasNonNull(field) ? Json.sorted(from.path(field)) : NullNode.getInstance();
     }
 }

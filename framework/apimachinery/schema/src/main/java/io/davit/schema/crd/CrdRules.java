@@ -67,9 +67,9 @@ public final class CrdRules {
         for (JsonNode version : crd.path("spec").path("versions")) {
             if (version.path("storage").asBoolean(false)) {
                 String name = version.path("name").asString("");
-                ObjectNode status = crd.get("status") instanceof ObjectNode there ? there : crd.putObject("status");
-                ArrayNode stored = status.get("storedVersions") instanceof ArrayNode there
-                        ? there
+                ObjectNode status = crd.get("status") instanceof ObjectNode array ? array : crd.putObject("status");
+                ArrayNode stored = status.get("storedVersions") instanceof ArrayNode existing
+                        ? existing
                         : status.putArray("storedVersions");
                 if (stored.valueStream().noneMatch(each -> each.asString("").equals(name))) {
                     stored.add(name);
@@ -83,14 +83,14 @@ public final class CrdRules {
         FieldErrors errors = new FieldErrors();
         CrdSpec spec = CrdSpec.of(crd);
         String name = crd.path("metadata").path("name").asString("");
-        String wanted = spec.names().path("plural").asString("") + "." + spec.text("group");
-        if (!name.isEmpty() && !name.equals(wanted)) {
+        String desired = spec.names().path("plural").asString("") + "." + spec.text("group");
+        if (!name.isEmpty() && !name.equals(desired)) {
             errors.invalid(FieldPath.of("metadata", "name"), name, "must be spec.names.plural+\".\"+spec.group");
         }
-        spec(spec, new Context(true, rules, Set.of()), errors);
-        status(crd, spec, errors);
+        validateSpec(spec, new Context(true, rules, Set.of()), errors);
+        validateStatus(crd, spec, errors);
         ApprovalPolicy.validate(crd, null, errors);
-        preservesUnknownFields(spec, null, errors);
+        validatePreservesUnknownFields(spec, null, errors);
         return errors.causes();
     }
 
@@ -100,21 +100,21 @@ public final class CrdRules {
         CrdSpec before = CrdSpec.of(old);
         boolean established = CrdConditions.isTrue(old, CrdConditions.ESTABLISHED);
         boolean badCaBundleAllowed = !established || ConversionRules.hasBadCaBundle(before.conversion());
-        spec(spec, new Context(badCaBundleAllowed, rules, unchanged(spec, before)), errors);
+        validateSpec(spec, new Context(badCaBundleAllowed, rules, unchangedVersions(spec, before)), errors);
         if (established) {
-            immutable(SPEC.child("scope"), spec.text("scope"), before.text("scope"), errors);
-            immutable(SPEC.child("names", "kind"), name(spec, "kind"), name(before, "kind"), errors);
+            validateImmutable(SPEC.child("scope"), spec.text("scope"), before.text("scope"), errors);
+            validateImmutable(SPEC.child("names", "kind"), name(spec, "kind"), name(before, "kind"), errors);
         }
-        immutable(SPEC.child("group"), spec.text("group"), before.text("group"), errors);
-        immutable(SPEC.child("names", "plural"), name(spec, "plural"), name(before, "plural"), errors);
-        status(crd, spec, errors);
+        validateImmutable(SPEC.child("group"), spec.text("group"), before.text("group"), errors);
+        validateImmutable(SPEC.child("names", "plural"), name(spec, "plural"), name(before, "plural"), errors);
+        validateStatus(crd, spec, errors);
         ApprovalPolicy.validate(crd, old, errors);
-        preservesUnknownFields(spec, before, errors);
+        validatePreservesUnknownFields(spec, before, errors);
         return errors.causes();
     }
 
     /** Returns the versions whose schemas are unchanged. */
-    private static Set<String> unchanged(CrdSpec spec, CrdSpec before) {
+    private static Set<String> unchangedVersions(CrdSpec spec, CrdSpec before) {
         Set<String> same = new HashSet<>();
         for (JsonNode version : spec.versions()) {
             for (JsonNode old : before.versions()) {
@@ -162,15 +162,15 @@ public final class CrdRules {
         }
     }
 
-    private static void spec(CrdSpec spec, Context context, FieldErrors errors) {
-        group(spec.text("group"), errors);
+    private static void validateSpec(CrdSpec spec, Context context, FieldErrors errors) {
+        validateGroup(spec.text("group"), errors);
         String scope = spec.text("scope");
         if (scope.isEmpty()) {
             errors.required(SPEC.child("scope"), "");
         } else if (!scope.equals("Cluster") && !scope.equals("Namespaced")) {
             errors.notSupported(SPEC.child("scope"), scope, List.of("Cluster", "Namespaced"));
         }
-        versions(spec, context, errors);
+        validateVersions(spec, context, errors);
         for (String field : List.of("plural", "singular", "kind", "listKind")) {
             if (name(spec, field).isEmpty()) {
                 errors.required(SPEC.child("names", field), "");
@@ -179,10 +179,10 @@ public final class CrdRules {
         NameRules.validate(SPEC.child("names"), spec.names(), errors);
         JsonNode schema = spec.shared("schema");
         if (schema != null) {
-            schema(SPEC.child("validation"), schema, spec.hasStatus(), context.rules(), false, errors);
+            validateSchema(SPEC.child("validation"), schema, spec.hasStatus(), context.rules(), false, errors);
         }
         SubresourceRules.validate(SPEC.child("subresources"), spec.shared("subresources"), errors);
-        SubresourceRules.columns(
+        SubresourceRules.validateColumns(
                 SPEC.child("additionalPrinterColumns"), spec.shared("additionalPrinterColumns"), errors);
         JsonNode fields = spec.shared("selectableFields");
         if (fields != null && schema == null) {
@@ -194,20 +194,20 @@ public final class CrdRules {
         ConversionRules.validate(SPEC.child("conversion"), spec.conversion(), context.badCaBundleAllowed(), errors);
     }
 
-    private static void group(String group, FieldErrors errors) {
+    private static void validateGroup(String group, FieldErrors errors) {
         if (group.isEmpty()) {
             errors.required(SPEC.child("group"), "");
             return;
         }
-        List<String> wrong = Names.dns1123Subdomain(group);
-        if (!wrong.isEmpty()) {
-            errors.invalid(SPEC.child("group"), group, String.join(",", wrong));
+        List<String> problems = Names.dns1123Subdomain(group);
+        if (!problems.isEmpty()) {
+            errors.invalid(SPEC.child("group"), group, String.join(",", problems));
         } else if (group.indexOf('.') < 0) {
             errors.invalid(SPEC.child("group"), group, "should be a domain with at least one dot");
         }
     }
 
-    private static void versions(CrdSpec spec, Context context, FieldErrors errors) {
+    private static void validateVersions(CrdSpec spec, Context context, FieldErrors errors) {
         FieldPath path = SPEC.child("versions");
         List<JsonNode> versions = spec.versions();
         for (int i = 0; i < versions.size(); i++) {
@@ -222,30 +222,30 @@ public final class CrdRules {
             String name = version.path("name").asString("");
             names.add(name);
             storage += version.path("storage").asBoolean(false) ? 1 : 0;
-            List<String> wrong = Names.dns1035Label(name);
-            if (!wrong.isEmpty()) {
-                errors.invalid(path.index(i).child("name"), name, String.join(",", wrong));
+            List<String> problems = Names.dns1035Label(name);
+            if (!problems.isEmpty()) {
+                errors.invalid(path.index(i).child("name"), name, String.join(",", problems));
             }
-            version(path.index(i), version, spec, context, errors);
+            validateVersion(path.index(i), version, spec, context, errors);
         }
         if (names.size() < versions.size()) {
-            errors.invalid(path, shown(spec), "must contain unique version names");
+            errors.invalid(path, formatVersions(spec), "must contain unique version names");
         }
         if (storage != 1) {
             errors.invalid(
                     path,
-                    spec.node("versions").isArray() ? shown(spec) : null,
+                    spec.node("versions").isArray() ? formatVersions(spec) : null,
                     "must have exactly one version marked as storage version");
         }
         String first = versions.isEmpty() ? "" : versions.get(0).path("name").asString("");
-        List<String> wrong = Names.dns1035Label(first);
-        if (!first.isEmpty() && !wrong.isEmpty()) {
-            errors.invalid(SPEC.child("version"), first, String.join(",", wrong));
+        List<String> problems = Names.dns1035Label(first);
+        if (!first.isEmpty() && !problems.isEmpty()) {
+            errors.invalid(SPEC.child("version"), first, String.join(",", problems));
         }
     }
 
     /** Formats the versions like Kubernetes' internal type, which omits the fields that all versions share. */
-    private static JsonNode shown(CrdSpec spec) {
+    private static JsonNode formatVersions(CrdSpec spec) {
         ArrayNode all = Json.array();
         for (JsonNode version : spec.versions()) {
             JsonNode warning = version.path("deprecationWarning");
@@ -258,24 +258,26 @@ public final class CrdRules {
             for (String field : List.of("schema", "subresources", "additionalPrinterColumns", "selectableFields")) {
                 one.set(
                         field.substring(0, 1).toUpperCase(Locale.ROOT) + field.substring(1),
-                        CrdPrinter.ofVersion(field, spec.own(version, field)));
+                        CrdPrinter.ofVersion(field, spec.versionField(version, field)));
             }
         }
         return all;
     }
 
-    private static void version(FieldPath path, JsonNode version, CrdSpec spec, Context context, FieldErrors errors) {
+    private static void validateVersion(
+            FieldPath path, JsonNode version, CrdSpec spec, Context context, FieldErrors errors) {
         deprecation(path.child("deprecationWarning"), version, errors);
-        JsonNode schema = spec.own(version, "schema");
+        JsonNode schema = spec.versionField(version, "schema");
         if (schema != null) {
             boolean unchanged =
                     context.unchanged().contains(version.path("name").asString(""));
-            schema(path.child("schema"), schema, CrdSpec.hasStatus(version), context.rules(), unchanged, errors);
+            validateSchema(
+                    path.child("schema"), schema, CrdSpec.hasStatus(version), context.rules(), unchanged, errors);
         }
-        SubresourceRules.validate(path.child("subresources"), spec.own(version, "subresources"), errors);
-        SubresourceRules.columns(
-                path.child("additionalPrinterColumns"), spec.own(version, "additionalPrinterColumns"), errors);
-        JsonNode fields = spec.own(version, "selectableFields");
+        SubresourceRules.validate(path.child("subresources"), spec.versionField(version, "subresources"), errors);
+        SubresourceRules.validateColumns(
+                path.child("additionalPrinterColumns"), spec.versionField(version, "additionalPrinterColumns"), errors);
+        JsonNode fields = spec.versionField(version, "selectableFields");
         if (fields != null) {
             SelectableFieldRules.validate(
                     path.child("selectableFields"),
@@ -323,7 +325,7 @@ public final class CrdRules {
     }
 
     /** CEL rules are checked only if the schema is structural and its defaults are valid. */
-    private static void schema(
+    private static void validateSchema(
             FieldPath path,
             JsonNode validation,
             boolean status,
@@ -335,7 +337,7 @@ public final class CrdRules {
         }
         FieldPath at = path.child("openAPIV3Schema");
         if (status) {
-            SchemaRules.rootWithStatus(at, schema, unchanged, errors);
+            SchemaRules.validateRootWithStatus(at, schema, unchanged, errors);
         }
         if (schema.path("nullable").asBoolean(false)) {
             errors.forbidden(at.child("nullable"), "nullable cannot be true at the root");
@@ -343,33 +345,33 @@ public final class CrdRules {
         boolean structural = false;
         boolean readable = StructuralRules.isStructure(schema);
         if (readable) {
-            List<Cause> wrong = StructuralRules.validate(at, schema);
-            List<Cause> defaults = wrong.isEmpty() ? DefaultRules.validate(at, schema, rules) : wrong;
+            List<Cause> causes = StructuralRules.validate(at, schema);
+            List<Cause> defaults = causes.isEmpty() ? DefaultRules.validate(at, schema, rules) : causes;
             errors.addAll(defaults);
             structural = defaults.isEmpty();
         }
-        FieldErrors form = new FieldErrors();
-        SchemaRules.validate(at, schema, form);
-        errors.addAll(form.causes());
-        if (!readable && form.isEmpty()) {
+        FieldErrors schemaErrors = new FieldErrors();
+        SchemaRules.validate(at, schema, schemaErrors);
+        errors.addAll(schemaErrors.causes());
+        if (!readable && schemaErrors.isEmpty()) {
             // Any other keyword that prevents building a structural schema is reported as unsupported.
             errors.invalid(at, "", "OpenAPIV3Schema 'schema' is not supported");
         }
         if (structural) {
-            errors.addAll(rules.rules(at, schema, unchanged, node -> isInOrder(node, form)));
+            errors.addAll(rules.rules(at, schema, unchanged, node -> isInOrder(node, schemaErrors)));
         }
     }
 
-    private static boolean isInOrder(FieldPath node, FieldErrors form) {
+    private static boolean isInOrder(FieldPath node, FieldErrors schemaErrors) {
         String path = node.toString();
-        return form.causes().stream()
+        return schemaErrors.causes().stream()
                 .noneMatch(cause -> cause.field().startsWith(path)
                         && (cause.field().length() == path.length()
                                 || cause.field().charAt(path.length()) == '.'
                                 || cause.field().charAt(path.length()) == '['));
     }
 
-    private static void status(ObjectNode crd, CrdSpec spec, FieldErrors errors) {
+    private static void validateStatus(ObjectNode crd, CrdSpec spec, FieldErrors errors) {
         JsonNode status = crd.path("status");
         NameRules.validate(FieldPath.of("status", "acceptedNames"), status.path("acceptedNames"), errors);
         JsonNode stored = status.path("storedVersions");
@@ -401,7 +403,7 @@ public final class CrdRules {
         }
     }
 
-    private static void preservesUnknownFields(CrdSpec spec, @Nullable CrdSpec before, FieldErrors errors) {
+    private static void validatePreservesUnknownFields(CrdSpec spec, @Nullable CrdSpec before, FieldErrors errors) {
         boolean was = before != null && before.node("preserveUnknownFields").asBoolean(false);
         if (spec.node("preserveUnknownFields").asBoolean(false) && spec.hasDefaults()) {
             errors.invalid(
@@ -415,7 +417,7 @@ public final class CrdRules {
         }
     }
 
-    private static void immutable(FieldPath path, String now, String before, FieldErrors errors) {
+    private static void validateImmutable(FieldPath path, String now, String before, FieldErrors errors) {
         if (!now.equals(before)) {
             errors.invalid(path, now, "field is immutable");
         }

@@ -63,7 +63,7 @@ final class CrdSpec {
 
     /** Returns a field's value in one version; null if it is absent or shared by all versions. */
     @Nullable
-    JsonNode own(JsonNode version, String field) {
+    JsonNode versionField(JsonNode version, String field) {
         JsonNode value = version.path(field);
         return isAbsent(value) || shared(field) != null ? null : value;
     }

@@ -43,7 +43,7 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
         private final ObjectNode crd;
         private final Set<String> resources;
         private final Set<String> kinds;
-        private final JsonNode wanted;
+        private final JsonNode requested;
         private final ObjectNode accepted;
         private @Nullable Condition conflict;
 
@@ -51,7 +51,7 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
             this.crd = crd;
             this.resources = resources;
             this.kinds = kinds;
-            this.wanted = crd.path("spec").path("names");
+            this.requested = crd.path("spec").path("names");
             this.accepted = crd.path("status").path("acceptedNames") instanceof ObjectNode names
                     ? names.deepCopy()
                     : Json.object();
@@ -63,7 +63,7 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
             acceptShortNames();
             accept("kind", kinds, "KindConflict");
             accept("listKind", kinds, "ListKindConflict");
-            JsonNode categories = wanted.path("categories");
+            JsonNode categories = requested.path("categories");
             if (categories.isEmpty()) {
                 accepted.remove("categories");
             } else {
@@ -101,10 +101,10 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
             return new Condition(CrdConditions.ESTABLISHED, "False", "NotAccepted", "not all names are accepted");
         }
 
-        private void accept(String field, Set<String> taken, String reason) {
-            String name = text(wanted, field);
-            if (!name.equals(text(accepted, field)) && taken.contains(name)) {
-                refuse(reason, Set.of(inUse(name)));
+        private void accept(String field, Set<String> usedNames, String reason) {
+            String name = text(requested, field);
+            if (!name.equals(text(accepted, field)) && usedNames.contains(name)) {
+                reject(reason, Set.of(inUseMessage(name)));
             } else if (name.isEmpty()) {
                 accepted.remove(field);
             } else {
@@ -113,30 +113,33 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
         }
 
         private void acceptShortNames() {
-            List<String> own = texts(accepted.path("shortNames"));
-            Set<String> refused = new LinkedHashSet<>();
-            for (String name : texts(wanted.path("shortNames"))) {
-                if (!own.contains(name) && resources.contains(name)) {
-                    refused.add(inUse(name));
+            List<String> acceptedShortNames = texts(accepted.path("shortNames"));
+            Set<String> rejected = new LinkedHashSet<>();
+            for (String name : texts(requested.path("shortNames"))) {
+                if (!acceptedShortNames.contains(name) && resources.contains(name)) {
+                    rejected.add(inUseMessage(name));
                 }
             }
-            if (!refused.isEmpty()) {
-                refuse("ShortNamesConflict", refused);
-            } else if (wanted.path("shortNames").isEmpty()) {
+            if (!rejected.isEmpty()) {
+                reject("ShortNamesConflict", rejected);
+            } else if (requested.path("shortNames").isEmpty()) {
                 accepted.remove("shortNames");
             } else {
-                accepted.set("shortNames", wanted.path("shortNames").deepCopy());
+                accepted.set("shortNames", requested.path("shortNames").deepCopy());
             }
         }
 
-        private void refuse(String reason, Set<String> why) {
-            String message = String.join(", ", why);
+        private void reject(String reason, Set<String> messages) {
+            String message = String.join(", ", messages);
             conflict = new Condition(
-                    CrdConditions.NAMES_ACCEPTED, "False", reason, why.size() == 1 ? message : "[" + message + "]");
+                    CrdConditions.NAMES_ACCEPTED,
+                    "False",
+                    reason,
+                    messages.size() == 1 ? message : "[" + message + "]");
         }
     }
 
-    private static String inUse(String name) {
+    private static String inUseMessage(String name) {
         return Json.quote(name) + " is already in use";
     }
 

@@ -57,10 +57,10 @@ final class SchemaRules {
     }
 
     static void validate(FieldPath path, JsonNode schema, FieldErrors errors) {
-        new SchemaRules(errors).schema(path, schema, new Context(null, false), true);
+        new SchemaRules(errors).validateSchema(path, schema, new Context(null, false), true);
     }
 
-    static void rootWithStatus(FieldPath path, ObjectNode schema, boolean unchanged, FieldErrors errors) {
+    static void validateRootWithStatus(FieldPath path, ObjectNode schema, boolean unchanged, FieldErrors errors) {
         for (Map.Entry<String, JsonNode> keyword : schema.properties()) {
             String name = keyword.getKey();
             // An empty list or map, like any value of a pointer field, counts as set. Earlier releases stored some.
@@ -95,46 +95,47 @@ final class SchemaRules {
         return name.toString();
     }
 
-    private void schema(FieldPath path, JsonNode schema, Context context, boolean root) {
+    private void validateSchema(FieldPath path, JsonNode schema, Context context, boolean root) {
         if (!schema.isObject()) {
             return;
         }
-        keywords(path, schema, context);
+        validateKeywords(path, schema, context);
         if (flag(schema, "uniqueItems")) {
             errors.forbidden(
                     path.child("uniqueItems"),
                     "uniqueItems cannot be set to true since the runtime complexity becomes quadratic");
         }
-        additionalProperties(path.child("additionalProperties"), schema, context);
+        validateAdditionalProperties(path.child("additionalProperties"), schema, context);
         for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
             Context below = context;
             if ((root || flag(schema, X + "embedded-resource")) && META.contains(property.getKey())) {
                 below = new Context(root ? "in top-level " + property.getKey() : context.noDefaults(), true);
             }
-            schema(path.child("properties").key(property.getKey()), property.getValue(), below, false);
+            validateSchema(path.child("properties").key(property.getKey()), property.getValue(), below, false);
         }
-        schema(path.child("not"), schema.path("not"), context, false);
+        validateSchema(path.child("not"), schema.path("not"), context, false);
         for (String keyword : List.of("allOf", "oneOf", "anyOf")) {
             JsonNode list = schema.path(keyword);
             for (int i = 0; i < list.size(); i++) {
-                schema(path.child(keyword).index(i), list.path(i), context, false);
+                validateSchema(path.child(keyword).index(i), list.path(i), context, false);
             }
         }
         schema.path("definitions")
                 .properties()
-                .forEach(each -> schema(path.child("definitions").key(each.getKey()), each.getValue(), context, false));
-        items(path.child("items"), schema.path("items"), context);
+                .forEach(each ->
+                        validateSchema(path.child("definitions").key(each.getKey()), each.getValue(), context, false));
+        validateItems(path.child("items"), schema.path("items"), context);
         JsonNode preserve = schema.path(X + "preserve-unknown-fields");
         if (preserve.isBoolean() && !preserve.booleanValue()) {
             errors.invalid(path.child(X + "preserve-unknown-fields"), false, "must be true or undefined");
         }
-        mapType(path, schema);
-        listType(path, schema);
-        listMap(path, schema);
-        rules(path.child(X + "validations"), schema.path(X + "validations"), schema);
+        validateMapType(path, schema);
+        validateListType(path, schema);
+        validateListMap(path, schema);
+        validateRules(path.child(X + "validations"), schema.path(X + "validations"), schema);
     }
 
-    private void keywords(FieldPath path, JsonNode schema, Context context) {
+    private void validateKeywords(FieldPath path, JsonNode schema, Context context) {
         String type = text(schema, "type");
         if (!type.isEmpty() && !TYPES.contains(type)) {
             errors.notSupported(path.child("type"), type, TYPES);
@@ -160,7 +161,7 @@ final class SchemaRules {
         }
     }
 
-    private void additionalProperties(FieldPath path, JsonNode schema, Context context) {
+    private void validateAdditionalProperties(FieldPath path, JsonNode schema, Context context) {
         JsonNode additional = schema.path("additionalProperties");
         boolean restricts = additional.isObject() || (additional.isBoolean() && !additional.booleanValue());
         if (restricts && !schema.path("properties").isEmpty()) {
@@ -168,19 +169,19 @@ final class SchemaRules {
         }
         Context below =
                 context.meta() ? new Context("inside additionalProperties applying to object metadata", true) : context;
-        schema(path, additional, below, false);
+        validateSchema(path, additional, below, false);
     }
 
-    private void items(FieldPath path, JsonNode items, Context context) {
-        schema(path, items, context, false);
+    private void validateItems(FieldPath path, JsonNode items, Context context) {
+        validateSchema(path, items, context, false);
         if (items.isArray()) {
             for (int i = 0; i < items.size(); i++) {
-                schema(path.index(i), items.path(i), context, false);
+                validateSchema(path.index(i), items.path(i), context, false);
             }
         }
     }
 
-    private void mapType(FieldPath path, JsonNode schema) {
+    private void validateMapType(FieldPath path, JsonNode schema) {
         String mapType = text(schema, X + "map-type");
         if (!schema.has(X + "map-type") || schema.path(X + "map-type").isNull()) {
             return;
@@ -191,33 +192,33 @@ final class SchemaRules {
         }
     }
 
-    private void listType(FieldPath path, JsonNode schema) {
+    private void validateListType(FieldPath path, JsonNode schema) {
         String listType = text(schema, X + "list-type");
-        boolean there =
+        boolean exists =
                 schema.has(X + "list-type") && !schema.path(X + "list-type").isNull();
         JsonNode items = schema.path("items");
-        if (there && !needType(path, schema, "array", "must be array if x-kubernetes-list-type is specified")) {
+        if (exists && !needType(path, schema, "array", "must be array if x-kubernetes-list-type is specified")) {
             // already reported
         } else if (listType.equals("set") && items.isObject()) {
             String must = "must be atomic as item of a list with x-kubernetes-list-type=set";
             JsonNode itemListType = items.path(X + "list-type");
-            JsonNode shown = itemListType.isMissingNode() ? Json.object().nullNode() : itemListType;
+            JsonNode badValue = itemListType.isMissingNode() ? Json.object().nullNode() : itemListType;
             if (text(items, "type").equals("array")
                     && itemListType.isString()
                     && !itemListType.stringValue().equals("atomic")) {
-                errors.invalid(path.child("items", X + "list-type"), shown, must);
+                errors.invalid(path.child("items", X + "list-type"), badValue, must);
             }
             if (text(items, "type").equals("object")
                     && !text(items, X + "map-type").equals("atomic")) {
-                errors.invalid(path.child("items", X + "map-type"), shown, must);
+                errors.invalid(path.child("items", X + "map-type"), badValue, must);
             }
         }
-        if (there && !List.of("atomic", "set", "map").contains(listType)) {
+        if (exists && !List.of("atomic", "set", "map").contains(listType)) {
             errors.notSupported(path.child(X + "list-type"), listType, List.of("atomic", "set", "map"));
         }
         if (!schema.path(X + "list-map-keys").isEmpty()) {
             String must = "must be map if x-kubernetes-list-map-keys is non-empty";
-            if (!there) {
+            if (!exists) {
                 errors.required(path.child(X + "list-type"), must);
             } else if (!listType.equals("map")) {
                 errors.invalid(path.child(X + "list-type"), listType, must);
@@ -235,7 +236,7 @@ final class SchemaRules {
         return actual.equals(type);
     }
 
-    private void listMap(FieldPath path, JsonNode schema) {
+    private void validateListMap(FieldPath path, JsonNode schema) {
         String listType = text(schema, X + "list-type");
         JsonNode items = schema.path("items");
         JsonNode keys = schema.path(X + "list-map-keys");
@@ -254,7 +255,7 @@ final class SchemaRules {
                         text(items, "type"),
                         "must be object if parent array's x-kubernetes-list-type is map");
             } else {
-                keys(path, keys, items);
+                validateKeys(path, keys, items);
             }
         }
         if (!items.isObject() || !(listType.equals("map") || listType.equals("set"))) {
@@ -265,11 +266,11 @@ final class SchemaRules {
                     path.child("items", "nullable"), "cannot be nullable when x-kubernetes-list-type is " + listType);
         }
         if (listType.equals("map")) {
-            keysAreThere(path.child("items", "properties"), keys, items);
+            validateKeysExist(path.child("items", "properties"), keys, items);
         }
     }
 
-    private void keys(FieldPath path, JsonNode keys, JsonNode items) {
+    private void validateKeys(FieldPath path, JsonNode keys, JsonNode items) {
         Set<String> seen = new HashSet<>();
         for (JsonNode key : keys) {
             String name = key.asString("");
@@ -289,7 +290,7 @@ final class SchemaRules {
         }
     }
 
-    private void keysAreThere(FieldPath path, JsonNode keys, JsonNode items) {
+    private void validateKeysExist(FieldPath path, JsonNode keys, JsonNode items) {
         Set<String> required = new HashSet<>();
         items.path("required").forEach(each -> required.add(each.asString("")));
         for (JsonNode key : keys) {
@@ -311,13 +312,13 @@ final class SchemaRules {
         }
     }
 
-    private void rules(FieldPath path, JsonNode rules, JsonNode schema) {
+    private void validateRules(FieldPath path, JsonNode rules, JsonNode schema) {
         for (int i = 0; i < rules.size(); i++) {
-            rule(path.index(i), rules.path(i), schema);
+            validateRule(path.index(i), rules.path(i), schema);
         }
     }
 
-    private void rule(FieldPath path, JsonNode rule, JsonNode schema) {
+    private void validateRule(FieldPath path, JsonNode rule, JsonNode schema) {
         String text = text(rule, "rule").strip();
         String message = text(rule, "message");
         if (text.isEmpty()) {

@@ -30,10 +30,10 @@ final class StructuralRules {
         ITEM("must not be empty for specified array items"),
         FIELD("must not be empty for specified object fields");
 
-        private final String untyped;
+        private final String missingTypeMessage;
 
-        Level(String untyped) {
-            this.untyped = untyped;
+        Level(String missingTypeMessage) {
+            this.missingTypeMessage = missingTypeMessage;
         }
     }
 
@@ -122,7 +122,7 @@ final class StructuralRules {
                 errors.invalid(path.child("type"), type, must);
             }
         } else if (type.isEmpty() && !intOrString && !preserves) {
-            errors.required(path.child("type"), level.untyped);
+            errors.required(path.child("type"), level.missingTypeMessage);
         }
         if (embedded && hasAdditional) {
             errors.forbidden(
@@ -131,7 +131,7 @@ final class StructuralRules {
         if (level == Level.ROOT && !type.isEmpty() && !type.equals("object")) {
             errors.invalid(path.child("type"), type, "must be object at the root");
         }
-        meta(schema, level, embedded, path.child("properties"));
+        validateMeta(schema, level, embedded, path.child("properties"));
         if (embedded && !preserves && schema.path("properties").isEmpty()) {
             errors.required(
                     path.child("properties"),
@@ -140,7 +140,7 @@ final class StructuralRules {
         }
     }
 
-    private void meta(JsonNode schema, Level level, boolean embedded, FieldPath path) {
+    private void validateMeta(JsonNode schema, Level level, boolean embedded, FieldPath path) {
         JsonNode properties = schema.path("properties");
         boolean object = level == Level.ROOT || embedded;
         for (String name : List.of("kind", "apiVersion")) {
@@ -156,17 +156,17 @@ final class StructuralRules {
         if (object && !text(metadata, "type").equals("object")) {
             errors.invalid(at.child("type"), text(metadata, "type"), "must be object");
         }
-        if (level == Level.ROOT && saysMoreThanNames(metadata)) {
+        if (level == Level.ROOT && restrictsMoreThanNames(metadata)) {
             errors.forbidden(
                     at,
                     "must not specify anything other than name and generateName, but metadata is implicitly specified");
         }
     }
 
-    private static boolean saysMoreThanNames(ObjectNode metadata) {
+    private static boolean restrictsMoreThanNames(ObjectNode metadata) {
         for (Map.Entry<String, JsonNode> keyword : metadata.properties()) {
             JsonNode value = keyword.getValue();
-            boolean said = !value.isNull()
+            boolean isSet = !value.isNull()
                     && !(value.isBoolean() && !value.booleanValue())
                     && !(value.isContainer() && value.isEmpty())
                     && !(value.isString() && value.stringValue().isEmpty());
@@ -177,7 +177,7 @@ final class StructuralRules {
                             .containsAll(keyword.getValue().propertyNames());
                 default -> false;
             };
-            if (said && !allowed) {
+            if (isSet && !allowed) {
                 return true;
             }
         }
@@ -189,18 +189,18 @@ final class StructuralRules {
         logic(schema, path, Json.same(schema.path("anyOf"), INT_OR_STRING));
     }
 
-    private void logic(JsonNode schema, FieldPath path, boolean anyOfMayType) {
-        if (!anyOfMayType) {
-            conditions(schema, "anyOf", path);
+    private void logic(JsonNode schema, FieldPath path, boolean allowTypeInAnyOf) {
+        if (!allowTypeInAnyOf) {
+            validateConditions(schema, "anyOf", path);
         }
         for (int i = 0; i < schema.path("allOf").size(); i++) {
             JsonNode each = schema.path("allOf").path(i);
             boolean first = i == 0 && Json.same(each.path("anyOf"), INT_OR_STRING);
-            condition(each, path.child("allOf").index(i), first);
+            validateCondition(each, path.child("allOf").index(i), first);
         }
-        conditions(schema, "oneOf", path);
+        validateConditions(schema, "oneOf", path);
         if (schema.path("not").isObject()) {
-            condition(schema.path("not"), path.child("not"), false);
+            validateCondition(schema.path("not"), path.child("not"), false);
         }
         String pattern = text(schema, "pattern");
         String problem = pattern.isEmpty() ? null : TextPattern.problem(pattern);
@@ -209,20 +209,20 @@ final class StructuralRules {
         }
     }
 
-    private void conditions(JsonNode schema, String keyword, FieldPath path) {
+    private void validateConditions(JsonNode schema, String keyword, FieldPath path) {
         JsonNode list = schema.path(keyword);
         for (int i = 0; i < list.size(); i++) {
-            condition(list.path(i), path.child(keyword).index(i), false);
+            validateCondition(list.path(i), path.child(keyword).index(i), false);
         }
     }
 
-    private void condition(JsonNode condition, FieldPath path, boolean anyOfMayType) {
-        logic(condition, path, anyOfMayType);
+    private void validateCondition(JsonNode condition, FieldPath path, boolean allowTypeInAnyOf) {
+        logic(condition, path, allowTypeInAnyOf);
         if (condition.path("items").isObject()) {
-            condition(condition.path("items"), path.child("items"), false);
+            validateCondition(condition.path("items"), path.child("items"), false);
         }
         for (Map.Entry<String, JsonNode> property : condition.path("properties").properties()) {
-            condition(property.getValue(), path.child("properties").key(property.getKey()), false);
+            validateCondition(property.getValue(), path.child("properties").key(property.getKey()), false);
         }
         for (String empty : List.of("type", "title", "description")) {
             if (!text(condition, empty).isEmpty()) {
@@ -255,28 +255,30 @@ final class StructuralRules {
     /** Every field that a value validation names must also be declared in the schema. */
     private void complete(JsonNode condition, JsonNode schema, FieldPath schemaPath, FieldPath path) {
         if (condition.path("not").isObject()) {
-            within(condition.path("not"), schema, schemaPath, path.child("not"));
+            validateCompleteness(condition.path("not"), schema, schemaPath, path.child("not"));
         }
         for (String keyword : List.of("allOf", "anyOf", "oneOf")) {
             JsonNode list = condition.path(keyword);
             for (int i = 0; i < list.size(); i++) {
-                within(list.path(i), schema, schemaPath, path.child(keyword).index(i));
+                validateCompleteness(
+                        list.path(i), schema, schemaPath, path.child(keyword).index(i));
             }
         }
     }
 
-    private void within(JsonNode condition, JsonNode schema, FieldPath schemaPath, FieldPath path) {
+    private void validateCompleteness(JsonNode condition, JsonNode schema, FieldPath schemaPath, FieldPath path) {
         if (!schema.isObject()) {
             errors.required(schemaPath, "because it is defined in " + path);
             return;
         }
         complete(condition, schema, schemaPath, path);
         if (condition.path("items").isObject()) {
-            within(condition.path("items"), schema.path("items"), schemaPath.child("items"), path.child("items"));
+            validateCompleteness(
+                    condition.path("items"), schema.path("items"), schemaPath.child("items"), path.child("items"));
         }
         for (Map.Entry<String, JsonNode> property : condition.path("properties").properties()) {
             String name = property.getKey();
-            within(
+            validateCompleteness(
                     property.getValue(),
                     schema.path("properties").path(name),
                     schemaPath.child("properties").key(name),

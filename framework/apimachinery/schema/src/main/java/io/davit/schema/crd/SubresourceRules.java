@@ -20,8 +20,8 @@ final class SubresourceRules {
         if (scale == null || !scale.isObject()) {
             return;
         }
-        replicas(path.child("scale.specReplicasPath"), scale.path("specReplicasPath"), ".spec", errors);
-        replicas(path.child("scale.statusReplicasPath"), scale.path("statusReplicasPath"), ".status", errors);
+        validateReplicas(path.child("scale.specReplicasPath"), scale.path("specReplicasPath"), ".spec", errors);
+        validateReplicas(path.child("scale.statusReplicasPath"), scale.path("statusReplicasPath"), ".status", errors);
         String selector = scale.path("labelSelectorPath").asString("");
         FieldPath at = path.child("scale.labelSelectorPath");
         if (!selector.isEmpty()
@@ -32,16 +32,16 @@ final class SubresourceRules {
         }
     }
 
-    static void columns(FieldPath path, @Nullable JsonNode columns, FieldErrors errors) {
+    static void validateColumns(FieldPath path, @Nullable JsonNode columns, FieldErrors errors) {
         if (columns == null) {
             return;
         }
         for (int i = 0; i < columns.size(); i++) {
-            column(path.index(i), columns.path(i), errors);
+            validateColumn(path.index(i), columns.path(i), errors);
         }
     }
 
-    private static void column(FieldPath path, JsonNode column, FieldErrors errors) {
+    private static void validateColumn(FieldPath path, JsonNode column, FieldErrors errors) {
         if (column.path("name").asString("").isEmpty()) {
             errors.required(path.child("name"), "");
         }
@@ -64,7 +64,7 @@ final class SubresourceRules {
         }
     }
 
-    private static void replicas(FieldPath path, JsonNode value, String below, FieldErrors errors) {
+    private static void validateReplicas(FieldPath path, JsonNode value, String below, FieldErrors errors) {
         String jsonPath = value.asString("");
         if (jsonPath.isEmpty()) {
             errors.required(path, "");

@@ -96,7 +96,7 @@ final class OpenApiRewriter {
             logic(source, schema);
         }
         if (source.path(X + "embedded-resource").asBoolean(false) && !(old && keepsUnknown(source))) {
-            embedded(schema);
+            addEmbeddedResourceFields(schema);
         }
         return schema;
     }
@@ -129,7 +129,7 @@ final class OpenApiRewriter {
         if (source.path("not").isObject()) {
             schema.set("not", condition(source.path("not")));
         }
-        if (source.path(X + "int-or-string").asBoolean(false) && !saysIntOrString(source)) {
+        if (source.path(X + "int-or-string").asBoolean(false) && !declaresIntOrString(source)) {
             if (schema.has("anyOf")) {
                 ArrayNode allOf = Json.array();
                 allOf.addObject().set("anyOf", intOrString());
@@ -148,7 +148,7 @@ final class OpenApiRewriter {
         return condition;
     }
 
-    private static boolean saysIntOrString(JsonNode source) {
+    private static boolean declaresIntOrString(JsonNode source) {
         return Json.same(source.path("anyOf"), intOrString())
                 || Json.same(source.path("allOf").path(0).path("anyOf"), intOrString());
     }
@@ -196,7 +196,7 @@ final class OpenApiRewriter {
         return source.path(X + "preserve-unknown-fields").asBoolean(false);
     }
 
-    private void embedded(ObjectNode schema) {
+    private void addEmbeddedResourceFields(ObjectNode schema) {
         ObjectNode properties = properties(schema);
         properties.set(
                 "apiVersion",
@@ -207,7 +207,8 @@ final class OpenApiRewriter {
                 text("kind is a string value representing the type of this object. In CamelCase." + CONVENTIONS
                         + "types-kinds"));
         properties.set("metadata", metadata());
-        ArrayNode required = schema.get("required") instanceof ArrayNode there ? there : schema.putArray("required");
+        ArrayNode required =
+                schema.get("required") instanceof ArrayNode existing ? existing : schema.putArray("required");
         for (String name : List.of("kind", "apiVersion")) {
             if (required.valueStream().noneMatch(each -> each.asString("").equals(name))) {
                 required.add(name);
@@ -216,7 +217,7 @@ final class OpenApiRewriter {
     }
 
     private static ObjectNode properties(ObjectNode schema) {
-        return schema.get("properties") instanceof ObjectNode there ? there : schema.putObject("properties");
+        return schema.get("properties") instanceof ObjectNode existing ? existing : schema.putObject("properties");
     }
 
     private static ObjectNode text(String description) {

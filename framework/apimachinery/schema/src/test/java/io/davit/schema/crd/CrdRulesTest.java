@@ -39,7 +39,7 @@ class CrdRulesTest {
 
     @ParameterizedTest
     @MethodSource("recorded")
-    void saysWhatKubernetesSays(Recorded recorded) {
+    void reportsTheSameErrorsAsKubernetes(Recorded recorded) {
         CrdRules.applyDefaults(recorded.crd());
         CrdRules.recordStorageVersion(recorded.crd());
 
@@ -64,8 +64,8 @@ class CrdRulesTest {
     private static List<Cause> nameCauses(ObjectNode crd) {
         String name = crd.path("metadata").path("name").asString("");
         return Names.dns1123Subdomain(name).stream()
-                .map(wrong -> new Cause(
-                        "FieldValueInvalid", "Invalid value: " + Json.quote(name) + ": " + wrong, "metadata.name"))
+                .map(problem -> new Cause(
+                        "FieldValueInvalid", "Invalid value: " + Json.quote(name) + ": " + problem, "metadata.name"))
                 .toList();
     }
 
@@ -92,7 +92,7 @@ class CrdRulesTest {
     }
 
     @Test
-    void keepsWhatAnEstablishedDefinitionStoresUnder() {
+    void storageFieldsOfAnEstablishedCrdAreImmutable() {
         ObjectNode old = crd("{'metadata':{'name':'things.a.b'},'spec':{'group':'a.b','scope':'Namespaced',"
                 + "'names':{'plural':'things','kind':'Thing'},'versions':[{'name':'v1','served':true,'storage':true,"
                 + "'schema':{'openAPIV3Schema':{'type':'object'}}}]},'status':{'storedVersions':['v1'],"
@@ -115,7 +115,7 @@ class CrdRulesTest {
     }
 
     @Test
-    void warnsOfFormatsThatNobodyChecks() {
+    void warnsOfUnsupportedFormats() {
         assertThat(
                         CrdRules.warnings(
                                 crd(
@@ -130,8 +130,8 @@ class CrdRulesTest {
         Random random = new Random(23);
         for (int i = 0; i < 5_000; i++) {
             ObjectNode crd = crd("{'metadata':{'name':'x'}}");
-            crd.set("spec", generated(random, 7));
-            crd.set("status", generated(random, 3));
+            crd.set("spec", generate(random, 7));
+            crd.set("status", generate(random, 3));
             CrdRules.applyDefaults(crd);
             CrdRules.recordStorageVersion(crd);
             assertThat(CrdRules.validateCreate(crd, RuleChecker.NONE)).isNotEmpty();
@@ -179,7 +179,7 @@ class CrdRulesTest {
         "storedVersions",
     };
 
-    private static JsonNode generated(Random random, int depth) {
+    private static JsonNode generate(Random random, int depth) {
         String[] words = {
             "object", "array", "string", "map", "set", "None", "Webhook", ".a.b", "v1", "(", "", "Cluster", "['a"
         };
@@ -192,11 +192,11 @@ class CrdRulesTest {
                         .put("x", words[random.nextInt(words.length)])
                         .path("x");
             case 3:
-                return Json.array().add(generated(random, depth - 1)).add(generated(random, depth - 1));
+                return Json.array().add(generate(random, depth - 1)).add(generate(random, depth - 1));
             default:
                 ObjectNode map = Json.object();
                 for (int n = random.nextInt(8); n >= 0; n--) {
-                    map.set(NAMES[random.nextInt(NAMES.length)], generated(random, depth - 1));
+                    map.set(NAMES[random.nextInt(NAMES.length)], generate(random, depth - 1));
                 }
                 return map;
         }

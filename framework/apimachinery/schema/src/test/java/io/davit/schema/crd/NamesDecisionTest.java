@@ -14,7 +14,7 @@ class NamesDecisionTest {
             crd("cats", "{'plural':'cats','singular':'cat','kind':'Cat','listKind':'CatList','shortNames':['c']}"));
 
     @Test
-    void acceptsWhatIsFree() {
+    void acceptsUnusedNames() {
         ObjectNode dogs = crd("dogs", "{'plural':'dogs','singular':'dog','kind':'Dog','listKind':'DogList'}");
 
         NamesDecision decision = NamesDecision.of(dogs, List.of(CATS, dogs));
@@ -28,7 +28,7 @@ class NamesDecisionTest {
     }
 
     @Test
-    void keepsBackWhatIsTakenAndTellsTheLastConflict() {
+    void rejectsUsedNamesAndReportsTheLastConflict() {
         ObjectNode felines = crd(
                 "felines",
                 "{'plural':'felines','singular':'cat','kind':'Cat','listKind':'CatList','shortNames':['fe']}");
@@ -44,7 +44,7 @@ class NamesDecisionTest {
     }
 
     @Test
-    void anEstablishedDefinitionStaysSoWithItsOldNames() {
+    void anEstablishedCrdKeepsItsAcceptedNames() {
         ObjectNode dogs = accepted(crd(
                 "dogs", "{'plural':'dogs','singular':'dog','kind':'Dog','listKind':'DogList','shortNames':['dg']}"));
         ((ObjectNode) dogs.at("/spec/names"))
@@ -59,7 +59,7 @@ class NamesDecisionTest {
     }
 
     @Test
-    void aBundleThatIsNoneKeepsItFromBeingEstablished() {
+    void anInvalidCaBundlePreventsEstablishment() {
         ObjectNode dogs = crd("dogs", "{'plural':'dogs','kind':'Dog'}");
         ((ObjectNode) dogs.path("spec"))
                 .set("conversion", json("{'webhook':{'clientConfig':{'caBundle':'bm90IGEgY2VydA=='}}}"));

@@ -23,7 +23,7 @@ class CustomSchemasTest {
                     + "'properties':{'x':{'type':'string'}}}}}}}");
 
     @Test
-    void version3SaysItAllAndAddsTheMetadata() {
+    void v3PublishesTheFullSchemaWithMetadata() {
         ObjectNode published = CustomSchemas.v3(SCHEMA, KIND);
 
         assertThat(published.path("description").asString()).isEqualTo("A thing.");
@@ -44,7 +44,7 @@ class CustomSchemasTest {
     }
 
     @Test
-    void version2LeavesOutWhatItWouldMisstate() {
+    void v2OmitsUnsupportedKeywords() {
         ObjectNode published = CustomSchemas.v2(SCHEMA, KIND);
 
         assertThat(published.at("/properties/metadata/$ref").asString())
@@ -58,7 +58,7 @@ class CustomSchemasTest {
     }
 
     @Test
-    void version2SaysNothingWhereTheRootKeepsUnknownFields() {
+    void v2OmitsSchemasThatPreserveUnknownFields() {
         Schema open = schema(
                 "{'type':'object','x-kubernetes-preserve-unknown-fields':true,'properties':{'a':{'type':'string'}}}");
 

@@ -16,34 +16,34 @@ import org.springframework.util.ObjectUtils;
  *
  * @param resolver null at build time, when the properties are unknown
  */
-record AnnotationPlaceholders(@Nullable UnaryOperator<String> resolver, List<String> mistakes) {
+record AnnotationPlaceholders(@Nullable UnaryOperator<String> resolver, List<String> errors) {
 
     private static final Set<String> INTERVALS = Set.of("every", "timeout", "deadline");
 
     /** Stands for an interval that is validated at startup. */
     private static final String ANY_INTERVAL = "1m";
 
-    /** @param place the annotated element, for messages */
+    /** @param location the annotated element, for messages */
     @SuppressWarnings("unchecked")
-    <A extends Annotation> A resolve(A annotation, String place) {
+    <A extends Annotation> A resolve(A annotation, String location) {
         if (!annotation.toString().contains("${")) {
             return annotation;
         }
         Map<String, Object> attributes = new HashMap<>(AnnotationUtils.getAnnotationAttributes(annotation));
         attributes.replaceAll((name, value) ->
-                ObjectUtils.nullSafeToString(value).contains("${") ? resolve(name, value, place) : value);
+                ObjectUtils.nullSafeToString(value).contains("${") ? resolve(name, value, location) : value);
         return (A) AnnotationUtils.synthesizeAnnotation(attributes, annotation.annotationType(), null);
     }
 
-    private Object resolve(String attribute, Object value, String place) {
+    private Object resolve(String attribute, Object value, String location) {
         if (!attribute.equals("selector") && !INTERVALS.contains(attribute)) {
-            mistakes.add("%s: %s must be a constant; only selectors and intervals can have placeholders"
-                    .formatted(place, attribute));
+            errors.add("%s: %s must be a constant; only selectors and intervals can have placeholders"
+                    .formatted(location, attribute));
         } else if (resolver != null) {
             try {
                 return resolver.apply((String) value);
             } catch (IllegalArgumentException e) {
-                mistakes.add("%s: %s: %s".formatted(place, attribute, e.getMessage()));
+                errors.add("%s: %s: %s".formatted(location, attribute, e.getMessage()));
             }
         }
         return INTERVALS.contains(attribute) ? ANY_INTERVAL : value;

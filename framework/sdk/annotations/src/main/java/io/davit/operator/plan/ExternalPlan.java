@@ -27,7 +27,7 @@ public final class ExternalPlan {
     }
 
     private void addInputs(Step step) {
-        step.takes()
+        step.inputNames()
                 .filter(cleanupInputs::add)
                 .map(plan::step)
                 .filter(source -> source.role() == Role.RELATED || source.role() == Role.EXTERNAL)
@@ -43,7 +43,7 @@ public final class ExternalPlan {
     public boolean storesState() {
         return storesSpec()
                 || credentials().findAny().isPresent()
-                || recorded().findAny().isPresent();
+                || recordedSteps().findAny().isPresent();
     }
 
     /** Returns whether a cleanup may need the last accepted spec, because a check may reject the current one. */
@@ -52,16 +52,17 @@ public final class ExternalPlan {
     }
 
     /** Returns the methods whose first call is recorded before it is made. */
-    public Stream<Step> recorded() {
+    public Stream<Step> recordedSteps() {
         return plan.steps().stream().filter(this::isRecorded);
     }
 
     public boolean isRecorded(Step step) {
-        return step.role() == Role.EXTERNAL && (!step.external().keep() || step.takesIdentity() || storesResult(step));
+        return step.role() == Role.EXTERNAL
+                && (!step.external().keep() || step.hasIdentityParameter() || storesResult(step));
     }
 
     public boolean storesResult(Step step) {
-        return step.role() == Role.EXTERNAL && (step.takesPrevious() || cleanupInputs.contains(step.name()));
+        return step.role() == Role.EXTERNAL && (step.hasPreviousParameter() || cleanupInputs.contains(step.name()));
     }
 
     /** Returns the methods whose Secrets or ConfigMaps the cleanups need. */
@@ -69,8 +70,8 @@ public final class ExternalPlan {
         return plan.steps().stream()
                 .filter(step -> step.role() == Role.RELATED || step.role() == Role.DESIRED)
                 .filter(step -> cleanupInputs.contains(step.name()))
-                .filter(step ->
-                        step.gives().type() == Secret.class || step.gives().type() == ConfigMap.class);
+                .filter(step -> step.resultShape().type() == Secret.class
+                        || step.resultShape().type() == ConfigMap.class);
     }
 
     /** Returns the cleanup methods in the order in which they run. */

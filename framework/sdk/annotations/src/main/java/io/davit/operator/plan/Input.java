@@ -31,12 +31,12 @@ public sealed interface Input {
      * @param many the cardinality of the parameter
      * @param ready whether the result must be ready first
      */
-    record Result(String step, Shape.Many many, boolean ready) implements Input {}
+    record Result(String step, Shape.Cardinality many, boolean ready) implements Input {}
 
     /**
      * The method's own previous result.
      *
      * @param many {@code OPTIONAL} or {@code LIST}
      */
-    record Previous(Shape.Many many) implements Input {}
+    record Previous(Shape.Cardinality many) implements Input {}
 }

@@ -8,18 +8,18 @@ import java.util.regex.Pattern;
 /** Parses intervals such as {@code 30s}, {@code 10m} and {@code 1h}. */
 final class Interval {
 
-    private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,8})([smhd])");
+    private static final Pattern PATTERN = Pattern.compile("([1-9][0-9]{0,8})([smhd])");
 
     private Interval() {}
 
     static Optional<Duration> parse(String text) {
-        Matcher form = FORM.matcher(text);
-        if (!form.matches()) {
+        Matcher matcher = PATTERN.matcher(text);
+        if (!matcher.matches()) {
             return Optional.empty();
         }
-        long amount = Long.parseLong(form.group(1));
+        long amount = Long.parseLong(matcher.group(1));
         return Optional.of(
-                switch (form.group(2)) {
+                switch (matcher.group(2)) {
                     case "s" -> Duration.ofSeconds(amount);
                     case "m" -> Duration.ofMinutes(amount);
                     case "h" -> Duration.ofHours(amount);

@@ -8,13 +8,13 @@ import java.util.regex.Pattern;
  */
 final class OperatorName {
 
-    private static final int LONGEST = 120;
-    private static final Pattern FORM =
+    private static final int MAX_LENGTH = 120;
+    private static final Pattern PATTERN =
             Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
 
     private OperatorName() {}
 
     static boolean isValid(String name) {
-        return name.length() <= LONGEST && FORM.matcher(name).matches();
+        return name.length() <= MAX_LENGTH && PATTERN.matcher(name).matches();
     }
 }

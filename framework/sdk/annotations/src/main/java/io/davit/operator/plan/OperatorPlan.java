@@ -62,7 +62,7 @@ public record OperatorPlan(
     /** Returns the {@code @Ready} method for the objects of a method, if there is one. */
     public Optional<Step> readinessOf(Step source) {
         return steps(Role.READY)
-                .filter(step -> step.takes().anyMatch(source.name()::equals))
+                .filter(step -> step.inputNames().anyMatch(source.name()::equals))
                 .findFirst();
     }
 
@@ -70,7 +70,7 @@ public record OperatorPlan(
      * Returns whether the operator starts without a kind that its methods use. That holds for kinds that a CRD outside
      * the resource's API group may define.
      */
-    public boolean mayBeMissing(Class<?> kind) {
+    public boolean toleratesMissing(Class<?> kind) {
         String group = Objects.requireNonNullElse(HasMetadata.getGroup(kind), "");
         return group.contains(".") && !group.equals(HasMetadata.getGroup(resource));
     }
@@ -117,15 +117,15 @@ public record OperatorPlan(
 
     /** Returns the field managers of the implementation that this operator replaces. */
     public Set<String> formerFieldManagers() {
-        return declared(Operator::formerFieldManagers);
+        return annotationValues(Operator::formerFieldManagers);
     }
 
     /** Returns the finalizers of the implementation that this operator replaces. */
     public Set<String> formerFinalizers() {
-        return declared(Operator::formerFinalizers);
+        return annotationValues(Operator::formerFinalizers);
     }
 
-    private Set<String> declared(Function<Operator, String[]> attribute) {
+    private Set<String> annotationValues(Function<Operator, String[]> attribute) {
         return Set.copyOf(annotation(type).map(attribute).map(List::of).orElse(List.of()));
     }
 

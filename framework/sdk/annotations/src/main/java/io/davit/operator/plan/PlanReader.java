@@ -38,14 +38,14 @@ final class PlanReader {
     private final Class<?> type;
     private final List<Method> methods;
     private final Map<String, Method> sources = new LinkedHashMap<>();
-    private final List<String> mistakes = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
 
     private final AnnotationPlaceholders placeholders;
 
     PlanReader(Class<?> type, @Nullable UnaryOperator<String> resolver) {
-        this.placeholders = new AnnotationPlaceholders(resolver, mistakes);
+        this.placeholders = new AnnotationPlaceholders(resolver, errors);
         this.type = type;
-        this.methods = annotated(type);
+        this.methods = annotatedMethods(type);
     }
 
     OperatorPlan read() {
@@ -56,17 +56,19 @@ final class PlanReader {
         Operator settings = OperatorPlan.annotation(type)
                 .map(each -> placeholders.resolve(each, type.getSimpleName()))
                 .orElse(null);
-        methods.forEach(this::readable);
+        methods.forEach(this::validateReadable);
         stopIfMistaken();
         Class<? extends HasMetadata> resource = resource();
         namesAreDistinct();
         stopIfMistaken();
-        methods.stream().filter(method -> role(method).gives()).forEach(each -> sources.put(each.getName(), each));
+        methods.stream()
+                .filter(method -> role(method).hasInjectableResult())
+                .forEach(each -> sources.put(each.getName(), each));
         List<Step> steps = methods.stream().map(this::step).toList();
-        new StepValidator(type, resource, steps, mistakes).check();
+        new StepValidator(type, resource, steps, errors).check();
         String name = name(resource);
         stopIfMistaken();
-        List<Step> ordered = StepOrder.of(type, steps, mistakes);
+        List<Step> ordered = StepOrder.of(type, steps, errors);
         stopIfMistaken();
         return new OperatorPlan(
                 type,
@@ -74,11 +76,11 @@ final class PlanReader {
                 resource,
                 settings == null ? "" : settings.selector(),
                 ordered,
-                settings == null ? List.of() : retired(settings));
+                settings == null ? List.of() : retiredKinds(settings));
     }
 
     /** Returns the annotated methods of the class and its supertypes in a deterministic order. */
-    static List<Method> annotated(Class<?> type) {
+    static List<Method> annotatedMethods(Class<?> type) {
         Map<String, Method> found = new TreeMap<>();
         for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
             add(at.getDeclaredMethods(), type, found);
@@ -99,21 +101,21 @@ final class PlanReader {
         }
     }
 
-    private void readable(Method method) {
+    private void validateReadable(Method method) {
         if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
-            mistakes.add(at(method) + " is private or static; make it a package-private instance method");
+            errors.add(at(method) + " is private or static; make it a package-private instance method");
         }
         if (Role.annotations(method).size() > 1) {
-            mistakes.add("%s is annotated with %s; write one method for each"
+            errors.add("%s is annotated with %s; write one method for each"
                     .formatted(at(method), String.join(" and ", Role.annotations(method))));
         }
         if (method.getParameterCount() == 0) {
-            mistakes.add(at(method) + " has no parameters; the first one is the resource");
+            errors.add(at(method) + " has no parameters; the first one is the resource");
         } else if (!HasMetadata.class.isAssignableFrom(first(method))) {
-            mistakes.add("%s: the first parameter must be the resource, not a %s"
+            errors.add("%s: the first parameter must be the resource, not a %s"
                     .formatted(at(method), first(method).getSimpleName()));
-        } else if (!method.getParameters()[0].isNamePresent() && mistakes.isEmpty()) {
-            mistakes.add(type.getSimpleName() + ": no parameter names; compile with -parameters");
+        } else if (!method.getParameters()[0].isNamePresent() && errors.isEmpty()) {
+            errors.add(type.getSimpleName() + ": no parameter names; compile with -parameters");
         }
     }
 
@@ -126,10 +128,10 @@ final class PlanReader {
         Class<?> kind = first(naming);
         methods.stream()
                 .filter(method -> !first(method).isAssignableFrom(kind))
-                .forEach(method -> mistakes.add("%s takes a %s first, %s a %s; an operator reconciles only one kind"
+                .forEach(method -> errors.add("%s takes a %s first, %s a %s; an operator reconciles only one kind"
                         .formatted(at(method), first(method).getSimpleName(), dot(naming), kind.getSimpleName())));
         if (!ResultValidator.isKind(kind)) {
-            mistakes.add("%s takes a %s first, which is not a kind; take a class with @Group and @Version"
+            errors.add("%s takes a %s first, which is not a kind; take a class with @Group and @Version"
                     .formatted(at(naming), kind.getSimpleName()));
         }
         return kind.asSubclass(HasMetadata.class);
@@ -140,7 +142,7 @@ final class PlanReader {
     }
 
     /** Returns what other methods receive from a method. Objects are converted to the declared kinds. */
-    private Shape gives(Method method) {
+    private Shape resultShape(Method method) {
         ResolvableType declared = ResolvableType.forMethodReturnType(method, type);
         if (role(method).hasSideEffects()) {
             return voidAsDone(Shape.of(AsyncResults.isAwaited(declared.toClass()) ? declared.getGeneric(0) : declared));
@@ -152,13 +154,15 @@ final class PlanReader {
             Class<?> common = Stream.of(desired.kinds()).allMatch(returned.type()::isAssignableFrom)
                     ? returned.type()
                     : HasMetadata.class;
-            return new Shape(returned.many(), desired.kinds().length == 1 ? desired.kinds()[0] : common);
+            return new Shape(returned.cardinality(), desired.kinds().length == 1 ? desired.kinds()[0] : common);
         }
         return returned;
     }
 
     private static Shape voidAsDone(Shape shape) {
-        return shape.type() == void.class || shape.type() == Void.class ? new Shape(shape.many(), Done.class) : shape;
+        return shape.type() == void.class || shape.type() == Void.class
+                ? new Shape(shape.cardinality(), Done.class)
+                : shape;
     }
 
     private Shape shape(Method method, Parameter parameter) {
@@ -170,7 +174,7 @@ final class PlanReader {
         Set<String> names = new HashSet<>();
         methods.stream()
                 .filter(method -> !names.add(method.getName()))
-                .forEach(method -> mistakes.add(
+                .forEach(method -> errors.add(
                         at(method) + " is overloaded; parameters are resolved by method name, so rename one"));
     }
 
@@ -182,7 +186,7 @@ final class PlanReader {
                 .filter(each -> each.annotationType().getPackageName().equals(Operator.class.getPackageName()))
                 .map(each -> placeholders.resolve(each, at(method)))
                 .toList();
-        return new Step(method, role(method), gives(method), List.copyOf(inputs), annotations);
+        return new Step(method, role(method), resultShape(method), List.copyOf(inputs), annotations);
     }
 
     private Input input(Method method, Parameter parameter) {
@@ -196,53 +200,53 @@ final class PlanReader {
             return new Input.Identity();
         }
         if (parameter.getType() == Progress.class || parameter.getType() == TaskContext.class) {
-            progress(method, parameter);
+            validateProgress(method, parameter);
             return new Input.Progress();
         }
         if (parameter.getType() == Admission.class) {
             if (role(method) != Role.CHECK) {
-                mistakes.add(at(method) + " takes an Admission; only a @Check method receives admission requests");
+                errors.add(at(method) + " takes an Admission; only a @Check method receives admission requests");
             } else if (!shape(method, parameter).type().isAssignableFrom(first(method))) {
-                mistakes.add(otherKind(at(method), method));
+                errors.add(otherKind(at(method), method));
             }
             return new Input.Asked();
         }
-        Shape wanted = shape(method, parameter);
+        Shape desired = shape(method, parameter);
         Method source = sources.get(parameter.getName());
         if (source == null) {
-            mistakes.add("%s: no method named '%s' provides this parameter%s"
-                    .formatted(at(method), parameter.getName(), suggestion(method, parameter.getName(), wanted)));
+            errors.add("%s: no method named '%s' provides this parameter%s"
+                    .formatted(at(method), parameter.getName(), suggestion(method, parameter.getName(), desired)));
             return new Input.Time();
         }
-        Shape given = gives(source);
+        Shape shape = resultShape(source);
         if (parameter.getType() == TaskState.class) {
-            if (role(source) != Role.TASK || !voidAsDone(wanted).type().isAssignableFrom(given.type())) {
-                mistakes.add("%s: '%s' is not a @Task method that returns %s"
-                        .formatted(at(method), parameter.getName(), wanted));
+            if (role(source) != Role.TASK || !voidAsDone(desired).type().isAssignableFrom(shape.type())) {
+                errors.add("%s: '%s' is not a @Task method that returns %s"
+                        .formatted(at(method), parameter.getName(), desired));
             } else if (role(method) == Role.READY || role(method) == Role.CLEANUP) {
-                mistakes.add("%s cannot take a TaskState; take the status instead".formatted(at(method)));
+                errors.add("%s cannot take a TaskState; take the status instead".formatted(at(method)));
             }
             return new Input.OfTask(parameter.getName());
         }
-        if (!wanted.type().isAssignableFrom(given.type())) {
-            mistakes.add("%s: '%s' is a %s, not a %s"
+        if (!desired.type().isAssignableFrom(shape.type())) {
+            errors.add("%s: '%s' is a %s, not a %s"
                     .formatted(
                             at(method),
                             parameter.getName(),
-                            given.type().getSimpleName(),
-                            wanted.type().getSimpleName()));
+                            shape.type().getSimpleName(),
+                            desired.type().getSimpleName()));
         } else if (role(method) == Role.READY) {
-            if (wanted.many() != Shape.Many.ONE) {
-                mistakes.add("%s is called for each object; declare '%s' as %s"
-                        .formatted(at(method), parameter.getName(), given.type().getSimpleName()));
+            if (desired.cardinality() != Shape.Cardinality.ONE) {
+                errors.add("%s is called for each object; declare '%s' as %s"
+                        .formatted(at(method), parameter.getName(), shape.type().getSimpleName()));
             }
         } else if (source.equals(method)) {
-            previous(method, parameter, wanted, given);
-            return new Input.Previous(wanted.many());
+            validatePrevious(method, parameter, desired, shape);
+            return new Input.Previous(desired.cardinality());
         } else {
-            result(method, parameter, wanted, given);
+            validateResult(method, parameter, desired, shape);
         }
-        return new Input.Result(parameter.getName(), wanted.many(), parameter.isAnnotationPresent(Ready.class));
+        return new Input.Result(parameter.getName(), desired.cardinality(), parameter.isAnnotationPresent(Ready.class));
     }
 
     /** Returns whether the type argument of the {@code Admission} parameter matches the method's resource parameter. */
@@ -255,44 +259,47 @@ final class PlanReader {
         return "%s takes a %s; declare Admission<%s> as its second parameter".formatted(at, kind, kind);
     }
 
-    private void progress(Method method, Parameter parameter) {
-        Class<?> type = gives(method).type();
+    private void validateProgress(Method method, Parameter parameter) {
+        Class<?> type = resultShape(method).type();
         Class<?> returned = type == Done.class ? Void.class : type;
         if (parameter.getType() == TaskContext.class && role(method) != Role.TASK) {
-            mistakes.add(at(method) + " takes a TaskContext; annotate it with @Task");
+            errors.add(at(method) + " takes a TaskContext; annotate it with @Task");
         } else if (role(method) != Role.EXTERNAL && role(method) != Role.TASK) {
-            mistakes.add(at(method) + " takes a Progress; only an @External method runs in the background");
+            errors.add(at(method) + " takes a Progress; only an @External method runs in the background");
         } else if (shape(method, parameter).type() != returned) {
-            mistakes.add("%s reports a different type than it returns; declare %s<%s>"
+            errors.add("%s reports a different type than it returns; declare %s<%s>"
                     .formatted(at(method), parameter.getType().getSimpleName(), returned.getSimpleName()));
         }
     }
 
-    private void previous(Method method, Parameter parameter, Shape wanted, Shape given) {
-        Shape.Many many = given.many() == Shape.Many.LIST ? Shape.Many.LIST : Shape.Many.OPTIONAL;
-        if (wanted.many() != many) {
-            mistakes.add("%s: '%s' is the method's previous result, which may not exist yet; declare it as %s"
-                    .formatted(at(method), parameter.getName(), new Shape(many, given.type())));
+    private void validatePrevious(Method method, Parameter parameter, Shape desired, Shape shape) {
+        Shape.Cardinality cardinality =
+                shape.cardinality() == Shape.Cardinality.LIST ? Shape.Cardinality.LIST : Shape.Cardinality.OPTIONAL;
+        if (desired.cardinality() != cardinality) {
+            errors.add("%s: '%s' is the method's previous result, which may not exist yet; declare it as %s"
+                    .formatted(at(method), parameter.getName(), new Shape(cardinality, shape.type())));
         }
     }
 
-    private void result(Method method, Parameter parameter, Shape wanted, Shape given) {
-        boolean list = given.many() == Shape.Many.LIST;
-        if (list != (wanted.many() == Shape.Many.LIST)) {
-            mistakes.add("%s: '%s' returns %s; declare it as %s"
-                    .formatted(at(method), parameter.getName(), list ? "a list" : "one object", given));
-        } else if (given.many() == Shape.Many.OPTIONAL && wanted.many() == Shape.Many.ONE) {
-            mistakes.add("%s: '%s' may be absent; declare it as %s".formatted(at(method), parameter.getName(), given));
-        } else if (role(method) == Role.CLEANUP && wanted.many() == Shape.Many.ONE) {
-            mistakes.add("%s: '%s' may be missing during cleanup; declare it as %s"
-                    .formatted(at(method), parameter.getName(), new Shape(Shape.Many.OPTIONAL, given.type())));
+    private void validateResult(Method method, Parameter parameter, Shape desired, Shape shape) {
+        boolean list = shape.cardinality() == Shape.Cardinality.LIST;
+        if (list != (desired.cardinality() == Shape.Cardinality.LIST)) {
+            errors.add("%s: '%s' returns %s; declare it as %s"
+                    .formatted(at(method), parameter.getName(), list ? "a list" : "one object", shape));
+        } else if (shape.cardinality() == Shape.Cardinality.OPTIONAL
+                && desired.cardinality() == Shape.Cardinality.ONE) {
+            errors.add("%s: '%s' may be absent; declare it as %s".formatted(at(method), parameter.getName(), shape));
+        } else if (role(method) == Role.CLEANUP && desired.cardinality() == Shape.Cardinality.ONE) {
+            errors.add("%s: '%s' may be missing during cleanup; declare it as %s"
+                    .formatted(at(method), parameter.getName(), new Shape(Shape.Cardinality.OPTIONAL, shape.type())));
         }
     }
 
-    private String suggestion(Method method, String name, Shape wanted) {
+    private String suggestion(Method method, String name, Shape desired) {
         return sources.values().stream()
                 .filter(source -> !source.equals(method))
-                .filter(source -> wanted.type().isAssignableFrom(gives(source).type()))
+                .filter(source ->
+                        desired.type().isAssignableFrom(resultShape(source).type()))
                 .map(Method::getName)
                 .min(Comparator.comparingInt(other -> EditDistance.distance(name, other)))
                 .map("; did you mean '%s'?"::formatted)
@@ -300,30 +307,29 @@ final class PlanReader {
     }
 
     private String name(Class<? extends HasMetadata> resource) {
-        Optional<String> given =
+        Optional<String> configured =
                 OperatorPlan.annotation(type).map(Operator::name).filter(name -> !name.isEmpty());
-        if (given.isEmpty() && !CustomResource.class.isAssignableFrom(resource)) {
-            mistakes.add(
+        if (configured.isEmpty() && !CustomResource.class.isAssignableFrom(resource)) {
+            errors.add(
                     "%s: %s is not a custom resource; set @Operator(name = \"…\"), which is used to label the objects it creates"
                             .formatted(type.getSimpleName(), resource.getSimpleName()));
             return "";
         }
-        String name = given.orElseGet(() -> HasMetadata.getFullResourceName(resource));
+        String name = configured.orElseGet(() -> HasMetadata.getFullResourceName(resource));
         if (!OperatorName.isValid(name)) {
-            mistakes.add(
-                    "%s: '%s' is not a valid operator name; use at most 120 lower case letters, digits, '-' and '.'"
-                            .formatted(type.getSimpleName(), name));
+            errors.add("%s: '%s' is not a valid operator name; use at most 120 lower case letters, digits, '-' and '.'"
+                    .formatted(type.getSimpleName(), name));
         }
         return name;
     }
 
-    private List<Class<? extends HasMetadata>> retired(Operator settings) {
+    private List<Class<? extends HasMetadata>> retiredKinds(Operator settings) {
         List<Class<? extends HasMetadata>> kinds = new ArrayList<>();
         for (Class<?> kind : settings.retired()) {
             if (HasMetadata.class.isAssignableFrom(kind)) {
                 kinds.add(kind.asSubclass(HasMetadata.class));
             } else {
-                mistakes.add("%s: retired lists %s, which is not a kind"
+                errors.add("%s: retired lists %s, which is not a kind"
                         .formatted(type.getSimpleName(), kind.getSimpleName()));
             }
         }
@@ -332,8 +338,8 @@ final class PlanReader {
     }
 
     private void stopIfMistaken() {
-        if (!mistakes.isEmpty()) {
-            throw new InvalidOperatorException(mistakes);
+        if (!errors.isEmpty()) {
+            throw new InvalidOperatorException(errors);
         }
     }
 

@@ -27,12 +27,12 @@ final class ResultValidator {
 
     private final Class<?> type;
     private final List<Step> steps;
-    private final List<String> mistakes;
+    private final List<String> errors;
 
-    ResultValidator(Class<?> type, List<Step> steps, List<String> mistakes) {
+    ResultValidator(Class<?> type, List<Step> steps, List<String> errors) {
         this.type = type;
         this.steps = steps;
-        this.mistakes = mistakes;
+        this.errors = errors;
     }
 
     /** Returns whether the class identifies an API resource. */
@@ -43,31 +43,34 @@ final class ResultValidator {
                 && HasMetadata.getGroup(kind) != null;
     }
 
-    void related(Step step) {
+    void validateRelated(Step step) {
         ResolvableType returned = ResolvableType.forMethodReturnType(step.method(), type);
         if (returned.toClass() != Selection.class && element(returned) != Ref.class) {
             add(step, " does not return a reference; return a Ref, an Optional or a List of Refs, or a Selection");
-        } else if (!isKind(step.gives().type())) {
-            notAKind(step, step.gives().type());
+        } else if (!isKind(step.resultShape().type())) {
+            notAKind(step, step.resultShape().type());
         }
-        if (step.takesPrevious()) {
+        if (step.hasPreviousParameter()) {
             add(step, " takes its own result; take the resource or the results of other methods");
         }
     }
 
-    void desired(Step step) {
+    void validateDesired(Step step) {
         Desired desired = step.desired();
         Class<?> element = element(ResolvableType.forMethodReturnType(step.method(), type));
         boolean anyKind = element == HasMetadata.class || element == GenericKubernetesResource.class;
         if (!HasMetadata.class.isAssignableFrom(element)) {
-            add(step, " returns %s; return one kind, such as ConfigMap, an Optional or a List of it", step.gives());
+            add(
+                    step,
+                    " returns %s; return one kind, such as ConfigMap, an Optional or a List of it",
+                    step.resultShape());
             return;
         }
         if (anyKind && desired.kinds().length == 0) {
             add(
                     step,
                     " returns %s, from which watches and RBAC rules cannot be derived; list the kinds with @Desired(kinds = …)",
-                    step.gives());
+                    step.resultShape());
             return;
         }
         step.kinds().stream().filter(kind -> !isKind(kind)).forEach(kind -> notAKind(step, kind));
@@ -77,18 +80,18 @@ final class ResultValidator {
             add(step, ": cascade applies to recreation only; add recreate = true");
         }
         if (desired.partial()) {
-            partial(step);
+            validatePartial(step);
         }
     }
 
-    private void partial(Step step) {
-        List<Class<?>> taken = step.takes()
+    private void validatePartial(Step step) {
+        List<Class<?>> inputs = step.inputNames()
                 .flatMap(this::step)
                 .filter(source -> source.role() == Role.RELATED)
-                .<Class<?>>map(source -> source.gives().type())
+                .<Class<?>>map(source -> source.resultShape().type())
                 .toList();
         step.kinds().stream()
-                .filter(kind -> !taken.contains(kind))
+                .filter(kind -> !inputs.contains(kind))
                 .forEach(kind -> add(
                         step,
                         " is partial, so it needs the objects that it changes; take a @Related method that references the %s",
@@ -96,14 +99,14 @@ final class ResultValidator {
         if (step.desired().recreate() || step.desired().once()) {
             add(step, " is partial, so it never creates objects; remove recreate and once");
         }
-        if (step.takesPrevious()) {
+        if (step.hasPreviousParameter()) {
             add(step, " is partial, so it has no previous result; read the objects from its @Related parameter");
         }
     }
 
-    void readiness(Step step) {
+    void validateReadiness(Step step) {
         boolean ofObjects = step.inputs().size() == 2
-                && step.takes()
+                && step.inputNames()
                         .flatMap(this::step)
                         .anyMatch(source ->
                                 source.role().hasObjects() || (source.role() == Role.TASK && !source.isVoid()));
@@ -120,9 +123,9 @@ final class ResultValidator {
             if (!parameters[i].isAnnotationPresent(RestartOnChange.class)) {
                 continue;
             }
-            Class<?> taken = Shape.of(ResolvableType.forMethodParameter(step.method(), i, type))
+            Class<?> parameterType = Shape.of(ResolvableType.forMethodParameter(step.method(), i, type))
                     .type();
-            if (taken != Secret.class && taken != ConfigMap.class) {
+            if (parameterType != Secret.class && parameterType != ConfigMap.class) {
                 add(
                         step,
                         ": @RestartOnChange applies only to Secrets and ConfigMaps, not to '%s'",
@@ -145,7 +148,10 @@ final class ResultValidator {
         } else if (HasMetadata.class.isAssignableFrom(kind) && !Modifier.isAbstract(kind.getModifiers())) {
             add(step, ": %s names no API version; annotate it with @Group and @Version", kind.getSimpleName());
         } else {
-            add(step, " returns %s; return one kind, such as ConfigMap, an Optional or a List of it", step.gives());
+            add(
+                    step,
+                    " returns %s; return one kind, such as ConfigMap, an Optional or a List of it",
+                    step.resultShape());
         }
     }
 
@@ -162,6 +168,6 @@ final class ResultValidator {
     }
 
     private void add(Step step, String format, Object... arguments) {
-        mistakes.add(type.getSimpleName() + "." + step.name() + format.formatted(arguments));
+        errors.add(type.getSimpleName() + "." + step.name() + format.formatted(arguments));
     }
 }

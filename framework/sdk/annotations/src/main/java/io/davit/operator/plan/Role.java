@@ -54,7 +54,7 @@ public enum Role {
     }
 
     /** Returns whether other methods may take the result as a parameter. */
-    boolean gives() {
+    boolean hasInjectableResult() {
         return hasObjects() || this == EXTERNAL || this == TASK;
     }
 

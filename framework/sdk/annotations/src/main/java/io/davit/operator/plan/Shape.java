@@ -17,13 +17,13 @@ import org.springframework.core.ResolvableType;
  *
  * @param type the type of the objects, whether they are returned or only referenced
  */
-public record Shape(Many many, Class<?> type) {
+public record Shape(Cardinality cardinality, Class<?> type) {
 
     private static final Set<Class<?>> WRAPPERS =
             Set.of(Ref.class, Progress.class, TaskContext.class, TaskState.class, Admission.class);
 
     /** The cardinality: exactly one, zero or one, or any number. */
-    public enum Many {
+    public enum Cardinality {
         ONE,
         OPTIONAL,
         LIST
@@ -36,22 +36,24 @@ public record Shape(Many many, Class<?> type) {
     static Shape of(ResolvableType type) {
         Class<?> container = type.toClass();
         if (!type.hasGenerics() || type.getType() instanceof Class<?>) {
-            return new Shape(Many.ONE, container);
+            return new Shape(Cardinality.ONE, container);
         }
         ResolvableType argument = type.getGeneric(0);
         if (container == Optional.class) {
-            return new Shape(Many.OPTIONAL, of(argument).type());
+            return new Shape(Cardinality.OPTIONAL, of(argument).type());
         }
         if (container == List.class || container == Selection.class) {
-            return new Shape(Many.LIST, of(argument).type());
+            return new Shape(Cardinality.LIST, of(argument).type());
         }
-        return WRAPPERS.contains(container) ? new Shape(Many.ONE, argument.toClass()) : new Shape(Many.ONE, container);
+        return WRAPPERS.contains(container)
+                ? new Shape(Cardinality.ONE, argument.toClass())
+                : new Shape(Cardinality.ONE, container);
     }
 
     /** Returns the type as written in source code, such as {@code List<Secret>}. */
     @Override
     public String toString() {
-        return switch (many) {
+        return switch (cardinality) {
             case ONE -> type.getSimpleName();
             case OPTIONAL -> "Optional<" + type.getSimpleName() + ">";
             case LIST -> "List<" + type.getSimpleName() + ">";

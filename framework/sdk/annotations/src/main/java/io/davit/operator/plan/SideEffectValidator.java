@@ -12,27 +12,27 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /** Validates {@code @External}, {@code @Task} and {@code @Cleanup} methods. */
-record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, List<String> mistakes) {
+record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, List<String> errors) {
     private static final Pattern TASK_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,49}");
 
     void check(Step step) {
         switch (step.role()) {
-            case EXTERNAL -> external(step);
-            case TASK -> task(step);
-            case CLEANUP -> cleanup(step);
+            case EXTERNAL -> validateExternal(step);
+            case TASK -> validateTask(step);
+            case CLEANUP -> validateCleanup(step);
             default -> {}
         }
         boolean hasIdentity = step.role() == Role.EXTERNAL
                 || (step.role() == Role.CLEANUP && !step.cleanup().value().isEmpty());
-        if (step.takesIdentity() && !hasIdentity) {
+        if (step.hasIdentityParameter() && !hasIdentity) {
             add(step, " takes an ExternalIdentity; only an @External method, or a @Cleanup that names one, has it");
         }
-        Class<?> result = step.gives().type();
+        Class<?> result = step.resultShape().type();
         if (step.role().hasSideEffects() && (AsyncResults.isUnsupported(result) || AsyncResults.isAwaited(result))) {
             add(
                     step,
                     " returns a %s, which cannot be awaited; return a value, or one Future, CompletionStage or Mono"
-                            .formatted(step.gives()));
+                            .formatted(step.resultShape()));
         }
         if (!step.storedName().equals(step.name())
                 && steps(step.role())
@@ -43,7 +43,7 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
         }
     }
 
-    private void external(Step step) {
+    private void validateExternal(Step step) {
         External external = step.external();
         if (!external.keep()
                 && steps(Role.CLEANUP)
@@ -51,16 +51,16 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
                         .noneMatch(name -> name.isEmpty() || name.equals(step.name()))) {
             add(step, " manages an external resource; add a @Cleanup method or set keep = true");
         }
-        interval(step, "every", external.every());
+        validateInterval(step, "every", external.every());
         if (!external.timeout().isEmpty()) {
-            interval(step, "timeout", external.timeout());
+            validateInterval(step, "timeout", external.timeout());
         }
         if (external.endless() && !step.runsInBackground()) {
             add(step, " is endless; add a Progress parameter to report its result");
         }
     }
 
-    private void cleanup(Step step) {
+    private void validateCleanup(Step step) {
         String name = step.cleanup().value();
         if (!name.isEmpty()
                 && steps(Role.EXTERNAL)
@@ -68,26 +68,27 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
                                 other.name().equals(name) && !other.external().keep())) {
             add(step, ": '%s' is not an @External method with keep = false".formatted(name));
         }
-        interval(step, "timeout", step.cleanup().timeout());
+        validateInterval(step, "timeout", step.cleanup().timeout());
     }
 
-    private void task(Step step) {
+    private void validateTask(Step step) {
         Task task = step.task();
         if (!CustomResource.class.isAssignableFrom(resource)) {
             add(step, " stores its outcome in the status, so it needs a custom resource");
         } else if (!step.isVoid()) {
-            if (step.gives().many() != Shape.Many.ONE
-                    || step.gives().type() != StepValidator.argument(resource, StepValidator.STATUS)) {
-                add(step, " returns %s; a task returns the resource's status or nothing".formatted(step.gives()));
+            if (step.resultShape().cardinality() != Shape.Cardinality.ONE
+                    || step.resultShape().type() != StepValidator.argument(resource, StepValidator.STATUS_ARGUMENT)) {
+                add(step, " returns %s; a task returns the resource's status or nothing".formatted(step.resultShape()));
             }
             steps(Role.REPORTED)
-                    .filter(other -> other.gives().type() == step.gives().type()
-                            && other.takes().noneMatch(step.name()::equals))
+                    .filter(other ->
+                            other.resultShape().type() == step.resultShape().type()
+                                    && other.inputNames().noneMatch(step.name()::equals))
                     .forEach(other -> add(
                             other,
                             " would overwrite the status of a task; take '%s' as a parameter".formatted(step.name())));
         }
-        if (step.takesPrevious()) {
+        if (step.hasPreviousParameter()) {
             add(step, " takes its own result; read the last checkpoint from the resource's status");
         }
         if (!TASK_NAME.matcher(step.storedName()).matches()) {
@@ -100,7 +101,7 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
             add(step, ": attempts must be at least 1");
         }
         if (!task.deadline().isEmpty()) {
-            interval(step, "deadline", task.deadline());
+            validateInterval(step, "deadline", task.deadline());
         }
         if (!task.cancelledBy().isEmpty() && !isBooleanField(task.cancelledBy())) {
             add(
@@ -122,7 +123,7 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
         return owner == boolean.class || owner == Boolean.class;
     }
 
-    private void interval(Step step, String attribute, String value) {
+    private void validateInterval(Step step, String attribute, String value) {
         if (Interval.parse(value).isEmpty()) {
             add(
                     step,
@@ -136,6 +137,6 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
     }
 
     private void add(Step step, String message) {
-        mistakes.add(type.getSimpleName() + "." + step.name() + message);
+        errors.add(type.getSimpleName() + "." + step.name() + message);
     }
 }

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 /**
  * An annotated method of an operator.
  *
- * @param gives the method's result type
+ * @param resultShape the method's result type
  * @param inputs the source of each argument, starting with the resource
  * @param annotations the method's Davit annotations, with their placeholders resolved
  */
-public record Step(Method method, Role role, Shape gives, List<Input> inputs, List<Annotation> annotations) {
+public record Step(Method method, Role role, Shape resultShape, List<Input> inputs, List<Annotation> annotations) {
 
-    public Step(Method method, Role role, Shape gives, List<Input> inputs) {
-        this(method, role, gives, inputs, List.of(method.getAnnotations()));
+    public Step(Method method, Role role, Shape resultShape, List<Input> inputs) {
+        this(method, role, resultShape, inputs, List.of(method.getAnnotations()));
     }
 
     public String name() {
@@ -36,8 +36,8 @@ public record Step(Method method, Role role, Shape gives, List<Input> inputs, Li
         if (role != Role.RELATED && role.hasObjects() && desired().kinds().length > 0) {
             return Stream.of(desired().kinds()).distinct().toList();
         }
-        return role.hasObjects() && HasMetadata.class.isAssignableFrom(gives.type())
-                ? List.of(gives.type().asSubclass(HasMetadata.class))
+        return role.hasObjects() && HasMetadata.class.isAssignableFrom(resultShape.type())
+                ? List.of(resultShape.type().asSubclass(HasMetadata.class))
                 : List.of();
     }
 
@@ -68,12 +68,12 @@ public record Step(Method method, Role role, Shape gives, List<Input> inputs, Li
 
     /** Returns the name under which the method's state is stored. */
     public String storedName() {
-        String given = switch (role) {
+        String explicitName = switch (role) {
             case EXTERNAL -> external().name();
             case TASK -> task().name();
             default -> "";
         };
-        return given.isEmpty() ? name() : given;
+        return explicitName.isEmpty() ? name() : explicitName;
     }
 
     /** Returns the time limit of one call. */
@@ -96,11 +96,11 @@ public record Step(Method method, Role role, Shape gives, List<Input> inputs, Li
 
     /** Returns whether a method with side effects returns no value. */
     public boolean isVoid() {
-        return gives.type() == Done.class;
+        return resultShape.type() == Done.class;
     }
 
     /** Returns whether the method takes the identity of its external resource. */
-    public boolean takesIdentity() {
+    public boolean hasIdentityParameter() {
         return inputs.stream().anyMatch(Input.Identity.class::isInstance);
     }
 
@@ -110,16 +110,16 @@ public record Step(Method method, Role role, Shape gives, List<Input> inputs, Li
     }
 
     /** Returns the names of the methods whose results this one takes. */
-    public Stream<String> takes() {
+    public Stream<String> inputNames() {
         return inputs.stream().flatMap(input -> switch (input) {
-            case Input.Result given -> Stream.of(given.step());
-            case Input.OfTask given -> Stream.of(given.step());
+            case Input.Result explicitName -> Stream.of(explicitName.step());
+            case Input.OfTask explicitName -> Stream.of(explicitName.step());
             default -> Stream.empty();
         });
     }
 
     /** Returns whether the method takes its own previous result. */
-    public boolean takesPrevious() {
+    public boolean hasPreviousParameter() {
         return inputs.stream().anyMatch(Input.Previous.class::isInstance);
     }
 

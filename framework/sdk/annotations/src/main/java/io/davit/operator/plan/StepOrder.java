@@ -14,7 +14,7 @@ final class StepOrder {
 
     private StepOrder() {}
 
-    static List<Step> of(Class<?> type, List<Step> steps, List<String> mistakes) {
+    static List<Step> of(Class<?> type, List<Step> steps, List<String> errors) {
         Map<String, Step> open = new LinkedHashMap<>();
         steps.stream()
                 .sorted(Comparator.comparing(Step::role).thenComparing(Step::name))
@@ -22,10 +22,10 @@ final class StepOrder {
         List<Step> ordered = new ArrayList<>();
         while (!open.isEmpty()) {
             Optional<Step> next = open.values().stream()
-                    .filter(step -> step.takes().noneMatch(open::containsKey))
+                    .filter(step -> step.inputNames().noneMatch(open::containsKey))
                     .findFirst();
             if (next.isEmpty()) {
-                mistakes.add(type.getSimpleName() + "." + circle(open) + " form a dependency cycle");
+                errors.add(type.getSimpleName() + "." + circle(open) + " form a dependency cycle");
                 return List.of();
             }
             ordered.add(next.get());
@@ -36,12 +36,18 @@ final class StepOrder {
 
     /** Follows unresolved dependencies until a method repeats, and describes that cycle. */
     private static String circle(Map<String, Step> open) {
-        List<String> way = new ArrayList<>();
+        List<String> path = new ArrayList<>();
         Step at = open.values().iterator().next();
-        while (!way.contains(at.name())) {
-            way.add(at.name());
-            at = at.takes().map(open::get).filter(Objects::nonNull).findFirst().orElseThrow();
+        while (!path.contains(at.name())) {
+            path.add(at.name());
+            at = at.inputNames()
+                    .map(open::get)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElseThrow();
         }
-        return way.subList(way.indexOf(at.name()), way.size()).stream().sorted().collect(Collectors.joining(" and ."));
+        return path.subList(path.indexOf(at.name()), path.size()).stream()
+                .sorted()
+                .collect(Collectors.joining(" and ."));
     }
 }

@@ -20,96 +20,99 @@ import org.springframework.core.ResolvableType;
 final class StepValidator {
 
     private static final Pattern PART = Pattern.compile("[a-z0-9]([-a-z0-9]{0,28}[a-z0-9])?");
-    static final int SPEC = 0;
-    static final int STATUS = 1;
+    static final int SPEC_ARGUMENT = 0;
+    static final int STATUS_ARGUMENT = 1;
 
     private final Class<?> type;
     private final Class<? extends HasMetadata> resource;
     private final List<Step> steps;
-    private final List<String> mistakes;
+    private final List<String> errors;
     private final ResultValidator results;
 
-    StepValidator(Class<?> type, Class<? extends HasMetadata> resource, List<Step> steps, List<String> mistakes) {
+    StepValidator(Class<?> type, Class<? extends HasMetadata> resource, List<Step> steps, List<String> errors) {
         this.type = type;
         this.resource = resource;
         this.steps = steps;
-        this.mistakes = mistakes;
-        this.results = new ResultValidator(type, steps, mistakes);
+        this.errors = errors;
+        this.results = new ResultValidator(type, steps, errors);
     }
 
     void check() {
         steps.forEach(this::check);
         partsAreDistinct();
-        steps.forEach(source -> atMostOne(
-                Role.READY, step -> step.takes().anyMatch(source.name()::equals), "the readiness of " + source.name()));
-        atMostOne(Role.CLEANUP, step -> step.cleanup().value().isEmpty(), "@Cleanup");
-        steps.forEach(source -> atMostOne(
+        steps.forEach(source -> requireAtMostOne(
+                Role.READY,
+                step -> step.inputNames().anyMatch(source.name()::equals),
+                "the readiness of " + source.name()));
+        requireAtMostOne(Role.CLEANUP, step -> step.cleanup().value().isEmpty(), "@Cleanup");
+        steps.forEach(source -> requireAtMostOne(
                 Role.CLEANUP, step -> step.cleanup().value().equals(source.name()), "the cleanup of " + source.name()));
-        atMostOne(Role.TASK, step -> !step.isVoid(), "the status");
-        atMostOne(Role.DEFAULTS, step -> true, "@Defaults");
-        atMostOne(Role.REPORTED, step -> step.gives().type() != Condition.class, "the status");
+        requireAtMostOne(Role.TASK, step -> !step.isVoid(), "the status");
+        requireAtMostOne(Role.DEFAULTS, step -> true, "@Defaults");
+        requireAtMostOne(Role.REPORTED, step -> step.resultShape().type() != Condition.class, "the status");
     }
 
     private void check(Step step) {
         switch (step.role()) {
             case DEFAULTS -> {
-                takesTheResourceAlone(step);
-                returns(step, SPEC, "the spec");
+                requireOnlyResourceParameter(step);
+                returns(step, SPEC_ARGUMENT, "the spec");
             }
-            case CHECK -> takesTheResourceAlone(step);
-            case RELATED -> results.related(step);
+            case CHECK -> requireOnlyResourceParameter(step);
+            case RELATED -> results.validateRelated(step);
             case DESIRED, PARTIAL -> {
-                results.desired(step);
-                part(step);
+                results.validateDesired(step);
+                validatePart(step);
             }
-            case READY -> results.readiness(step);
+            case READY -> results.validateReadiness(step);
 
             case REPORTED -> {
-                if (step.gives().type() != Condition.class) {
-                    returns(step, STATUS, "the status or a Condition");
+                if (step.resultShape().type() != Condition.class) {
+                    returns(step, STATUS_ARGUMENT, "the status or a Condition");
                 }
             }
             case EXTERNAL, TASK, CLEANUP -> {}
         }
-        new SideEffectValidator(type, resource, steps, mistakes).check(step);
-        IntStream.range(0, step.method().getParameterCount()).forEach(index -> readiness(step, index));
+        new SideEffectValidator(type, resource, steps, errors).check(step);
+        IntStream.range(0, step.method().getParameterCount()).forEach(index -> validateReadiness(step, index));
         results.restarts(step);
     }
 
-    private void takesTheResourceAlone(Step step) {
+    private void requireOnlyResourceParameter(Step step) {
         if (step.inputs().stream().skip(1).anyMatch(input -> !(input instanceof Input.Asked))) {
-            mistakes.add(at(step) + " must take only the resource; it runs before all other methods");
+            errors.add(at(step) + " must take only the resource; it runs before all other methods");
         }
     }
 
-    private void part(Step step) {
+    private void validatePart(Step step) {
         String part = step.desired().value();
         if (!part.isEmpty() && !PART.matcher(part).matches()) {
-            mistakes.add("%s: '%s' is not a valid name suffix; use at most 30 lower case letters, digits and '-'"
+            errors.add("%s: '%s' is not a valid name suffix; use at most 30 lower case letters, digits and '-'"
                     .formatted(at(step), part));
         }
     }
 
     /** Checks that a method returning the spec or status uses the type that the resource class declares. */
-    private void returns(Step step, int argument, String what) {
+    private void returns(Step step, int argument, String description) {
         if (!CustomResource.class.isAssignableFrom(resource)) {
-            mistakes.add("%s: %s is not a custom resource, so the operator cannot return %s"
-                    .formatted(at(step), resource.getSimpleName(), what));
+            errors.add("%s: %s is not a custom resource, so the operator cannot return %s"
+                    .formatted(at(step), resource.getSimpleName(), description));
             return;
         }
-        Type named = argument(resource, argument);
-        boolean mayBeEmpty = argument == STATUS && step.gives().many() == Shape.Many.OPTIONAL;
-        Class<?> given = mayBeEmpty
-                ? step.gives().type()
+        Type declared = argument(resource, argument);
+        boolean optional =
+                argument == STATUS_ARGUMENT && step.resultShape().cardinality() == Shape.Cardinality.OPTIONAL;
+        Class<?> actual = optional
+                ? step.resultShape().type()
                 : ResolvableType.forMethodReturnType(step.method(), type).toClass();
-        if (named != null && named != given) {
-            mistakes.add("%s returns %s; %s of %s is %s"
+        if (declared != null && declared != actual) {
+            errors.add("%s returns %s; %s of %s is %s"
                     .formatted(
                             at(step),
-                            step.gives(),
-                            what,
+                            step.resultShape(),
+                            description,
                             resource.getSimpleName(),
-                            named instanceof Class<?> known ? known.getSimpleName() : named.getTypeName()));
+                            declared instanceof Class<?> expected ? expected.getSimpleName() : declared.getTypeName()));
         }
     }
 
@@ -118,13 +121,13 @@ final class StepValidator {
         return ResolvableType.forClass(resource).as(CustomResource.class).resolveGeneric(index);
     }
 
-    private void readiness(Step step, int index) {
+    private void validateReadiness(Step step, int index) {
         Parameter parameter = step.method().getParameters()[index];
         if (parameter.isAnnotationPresent(Ready.class)
                 && !HasMetadata.class.isAssignableFrom(
                         Shape.of(ResolvableType.forMethodParameter(step.method(), index, type))
                                 .type())) {
-            mistakes.add("%s: @Ready applies only to Kubernetes objects, not to '%s'"
+            errors.add("%s: @Ready applies only to Kubernetes objects, not to '%s'"
                     .formatted(at(step), parameter.getName()));
         }
     }
@@ -145,7 +148,7 @@ final class StepValidator {
         parts.forEach((part, methods) -> {
             List<String> names = methods.stream().sorted().toList();
             if (names.size() > 1) {
-                mistakes.add("%s.%s both return a %s; distinguish them with @Desired(\"%s\")"
+                errors.add("%s.%s both return a %s; distinguish them with @Desired(\"%s\")"
                         .formatted(
                                 type.getSimpleName(),
                                 String.join(" and .", names),
@@ -155,15 +158,15 @@ final class StepValidator {
         });
     }
 
-    private void atMostOne(Role role, Predicate<Step> which, String what) {
+    private void requireAtMostOne(Role role, Predicate<Step> filter, String description) {
         List<String> names = steps.stream()
-                .filter(step -> step.role() == role && which.test(step))
+                .filter(step -> step.role() == role && filter.test(step))
                 .map(Step::name)
                 .sorted()
                 .toList();
         if (names.size() > 1) {
-            mistakes.add("%s.%s: only one method can be or return %s"
-                    .formatted(type.getSimpleName(), String.join(" and .", names), what));
+            errors.add("%s.%s: only one method can be or return %s"
+                    .formatted(type.getSimpleName(), String.join(" and .", names), description));
         }
     }
 

@@ -27,7 +27,7 @@ final class WebhookReader {
     private static final String UNASKED = "admissionregistration.k8s.io";
 
     private final Class<?> type;
-    private final List<String> mistakes = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
 
     WebhookReader(Class<?> type) {
         this.type = type;
@@ -35,36 +35,38 @@ final class WebhookReader {
 
     WebhookPlan read() {
         Webhook settings = Objects.requireNonNull(type.getAnnotation(Webhook.class), () -> type + " has no @Webhook");
-        List<Method> methods = PlanReader.annotated(type);
+        List<Method> methods = PlanReader.annotatedMethods(type);
         if (methods.isEmpty()) {
-            mistakes.add(type.getSimpleName() + ": no admission methods found; annotate one with @Check or @Defaults");
+            errors.add(type.getSimpleName() + ": no admission methods found; annotate one with @Check or @Defaults");
         }
         if (!OperatorName.isValid(settings.name())) {
-            mistakes.add("%s: '%s' is not a valid webhook name; use at most 120 lower case letters, digits, '-' and '.'"
+            errors.add("%s: '%s' is not a valid webhook name; use at most 120 lower case letters, digits, '-' and '.'"
                     .formatted(type.getSimpleName(), settings.name()));
         }
         List<Step> steps = methods.stream().map(this::step).toList();
-        if (!mistakes.isEmpty()) {
-            throw new InvalidOperatorException(mistakes);
+        if (!errors.isEmpty()) {
+            throw new InvalidOperatorException(errors);
         }
         return new WebhookPlan(type, settings, steps);
     }
 
     private Step step(Method method) {
         Role role = Role.of(method).orElseThrow();
-        Shape gives = Shape.of(method.getGenericReturnType());
+        Shape resultShape = Shape.of(method.getGenericReturnType());
         if (role != Role.CHECK && role != Role.DEFAULTS) {
-            mistakes.add(
+            errors.add(
                     at(method) + " is allowed only in an @Operator; a webhook has only @Check and @Defaults methods");
         } else if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
-            mistakes.add(at(method) + " is private or static; make it a package-private instance method");
+            errors.add(at(method) + " is private or static; make it a package-private instance method");
         } else if (isOfOneKind(method) && role == Role.DEFAULTS) {
             returnsTheObject(method);
         }
         List<Input> inputs = new ArrayList<>();
         inputs.add(new Input.Resource());
-        Stream.of(method.getParameters()).skip(1).forEach(parameter -> inputs.add(asked(method, role, parameter)));
-        return new Step(method, role, gives, List.copyOf(inputs));
+        Stream.of(method.getParameters())
+                .skip(1)
+                .forEach(parameter -> inputs.add(requestInput(method, role, parameter)));
+        return new Step(method, role, resultShape, List.copyOf(inputs));
     }
 
     private boolean isOfOneKind(Method method) {
@@ -72,14 +74,13 @@ final class WebhookReader {
         if (!HasMetadata.class.isAssignableFrom(kind)
                 || Modifier.isAbstract(kind.getModifiers())
                 || HasMetadata.getVersion(kind) == null) {
-            mistakes.add(
-                    "%s: the first parameter must be a concrete kind, such as Pod; a webhook cannot match all kinds"
-                            .formatted(at(method)));
+            errors.add("%s: the first parameter must be a concrete kind, such as Pod; a webhook cannot match all kinds"
+                    .formatted(at(method)));
             return false;
         }
         String group = HasMetadata.getGroup(kind);
         if (NEVER.contains(group) || UNASKED.equals(group)) {
-            mistakes.add("%s: webhooks cannot intercept %s, because a failing one would lock out all users"
+            errors.add("%s: webhooks cannot intercept %s, because a failing one would lock out all users"
                     .formatted(at(method), kind.getSimpleName()));
             return false;
         }
@@ -88,18 +89,19 @@ final class WebhookReader {
 
     private void returnsTheObject(Method method) {
         Class<?> kind = method.getParameterTypes()[0];
-        Type spec =
-                CustomResource.class.isAssignableFrom(kind) ? StepValidator.argument(kind, StepValidator.SPEC) : null;
-        Type given = method.getGenericReturnType();
-        if (given != kind && method.getReturnType() != spec) {
-            mistakes.add("%s returns %s; return the %s with its defaults"
-                    .formatted(at(method), Shape.of(given), kind.getSimpleName()));
+        Type spec = CustomResource.class.isAssignableFrom(kind)
+                ? StepValidator.argument(kind, StepValidator.SPEC_ARGUMENT)
+                : null;
+        Type type = method.getGenericReturnType();
+        if (type != kind && method.getReturnType() != spec) {
+            errors.add("%s returns %s; return the %s with its defaults"
+                    .formatted(at(method), Shape.of(type), kind.getSimpleName()));
         }
     }
 
-    private Input asked(Method method, Role role, Parameter parameter) {
+    private Input requestInput(Method method, Role role, Parameter parameter) {
         if (role != Role.CHECK || parameter.getType() != Admission.class) {
-            mistakes.add("%s: '%s' is not a supported parameter; %s"
+            errors.add("%s: '%s' is not a supported parameter; %s"
                     .formatted(
                             at(method),
                             parameter.getName(),
@@ -107,7 +109,7 @@ final class WebhookReader {
                                     ? "a @Check method takes the object and an Admission"
                                     : "a @Defaults method takes only the object"));
         } else if (!PlanReader.isOfTheSameKind(method, parameter)) {
-            mistakes.add(PlanReader.otherKind(at(method), method));
+            errors.add(PlanReader.otherKind(at(method), method));
         }
         return new Input.Asked();
     }

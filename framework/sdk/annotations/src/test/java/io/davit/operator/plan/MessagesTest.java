@@ -167,9 +167,9 @@ class MessagesTest {
     }
 
     @Test
-    void whatTheModelCannotDoNamesTheAlternative() {
+    void unsupportedSignaturesSuggestAnAlternative() {
         assertThat(catchThrowableOfType(InvalidOperatorException.class, () -> OperatorPlan.of(Unsupported.class))
-                        .mistakes())
+                        .errors())
                 .containsExactlyInAnyOrder(
                         "Unsupported.rendered returns List<HasMetadata>, from which watches and RBAC rules cannot be derived; list the kinds with @Desired(kinds = …)",
                         "Unsupported.set returns Set; return one kind, such as ConfigMap, an Optional or a List of it",
@@ -193,7 +193,7 @@ class MessagesTest {
         abstract Secret login(R resource);
     }
 
-    static Stream<Arguments> mistakes() {
+    static Stream<Arguments> errors() {
         return Stream.of(
                 Arguments.of(
                         TwoRoles.class,
@@ -226,14 +226,14 @@ class MessagesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("mistakes")
-    void nameTheRemedy(Class<?> operator, String message) {
+    @MethodSource("errors")
+    void errorsIncludeTheRemedy(Class<?> operator, String message) {
         assertThat(catchThrowableOfType(InvalidOperatorException.class, () -> OperatorPlan.of(operator)))
                 .hasMessage(message);
     }
 
     @Test
-    void namesTheCompilersOption(@TempDir Path directory) throws IOException, ReflectiveOperationException {
+    void suggestsTheParametersCompilerFlag(@TempDir Path directory) throws IOException, ReflectiveOperationException {
         Path source = Files.writeString(directory.resolve("WebPages.java"), """
                 import io.fabric8.kubernetes.api.model.*;
                 class WebPages {

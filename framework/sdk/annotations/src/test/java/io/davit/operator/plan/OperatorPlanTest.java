@@ -83,7 +83,7 @@ class OperatorPlanTest {
     }
 
     @Test
-    void ordersMethodsByWhatTheyTake() {
+    void ordersMethodsByTheirDependencies() {
         OperatorPlan plan = OperatorPlan.of(Pages.class);
 
         assertThat(plan.steps())
@@ -96,14 +96,16 @@ class OperatorPlanTest {
     }
 
     @Test
-    void tellsWhereEachParameterComesFrom() {
+    void resolvesTheSourceOfEachParameter() {
         OperatorPlan plan = OperatorPlan.of(Pages.class);
 
         assertThat(step(plan, "html").inputs())
-                .containsExactly(new Input.Resource(), new Input.Previous(Shape.Many.OPTIONAL));
+                .containsExactly(new Input.Resource(), new Input.Previous(Shape.Cardinality.OPTIONAL));
         assertThat(step(plan, "outside").inputs())
                 .containsExactly(
-                        new Input.Resource(), new Input.Result("server", Shape.Many.ONE, true), new Input.Time());
+                        new Input.Resource(),
+                        new Input.Result("server", Shape.Cardinality.ONE, true),
+                        new Input.Time());
     }
 
     @Operator
@@ -157,8 +159,8 @@ class OperatorPlanTest {
     }
 
     @Test
-    void tellsAllMistakesWithTheirRemedies() {
-        assertThat(mistakesOf(Misspelt.class))
+    void reportsAllErrorsWithTheirRemedies() {
+        assertThat(errorsOf(Misspelt.class))
                 .containsExactlyInAnyOrder(
                         "Misspelt.server: no method named 'htm' provides this parameter; did you mean 'html'?",
                         "Misspelt.server: 'html' is a ConfigMap, not a Secret",
@@ -188,8 +190,8 @@ class OperatorPlanTest {
     }
 
     @Test
-    void namesTheMethodsThatWaitForEachOther() {
-        assertThat(mistakesOf(Circle.class)).containsExactly("Circle.b and .c form a dependency cycle");
+    void reportsDependencyCycles() {
+        assertThat(errorsOf(Circle.class)).containsExactly("Circle.b and .c form a dependency cycle");
     }
 
     static class Namespaces {
@@ -200,8 +202,8 @@ class OperatorPlanTest {
     }
 
     @Test
-    void othersKindsNeedANameOfTheOperator() {
-        assertThat(mistakesOf(Namespaces.class))
+    void foreignKindsRequireAnOperatorName() {
+        assertThat(errorsOf(Namespaces.class))
                 .singleElement()
                 .asString()
                 .contains("Namespace is not a custom resource", "@Operator(name = ");
@@ -218,14 +220,14 @@ class OperatorPlanTest {
     }
 
     @Test
-    void aCleanupTakesWhatIsLeft() {
-        assertThat(mistakesOf(Late.class))
+    void resolvesTheParametersOfACleanupMethod() {
+        assertThat(errorsOf(Late.class))
                 .containsExactly("Late.drop: 'html' may be missing during cleanup; declare it as Optional<ConfigMap>");
     }
 
-    private static List<String> mistakesOf(Class<?> type) {
+    private static List<String> errorsOf(Class<?> type) {
         return catchThrowableOfType(InvalidOperatorException.class, () -> OperatorPlan.of(type))
-                .mistakes();
+                .errors();
     }
 
     private static Step step(OperatorPlan plan, String name) {

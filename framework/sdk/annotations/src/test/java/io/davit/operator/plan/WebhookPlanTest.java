@@ -77,7 +77,7 @@ class WebhookPlanTest {
     static class Empty {}
 
     @Test
-    void tellsAllMistakesAtOnce() {
+    void reportsAllErrorsAtOnce() {
         assertThatThrownBy(() -> WebhookPlan.of(BadRules.class))
                 .isInstanceOf(InvalidOperatorException.class)
                 .message()

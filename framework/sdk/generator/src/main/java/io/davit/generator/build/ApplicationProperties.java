@@ -40,12 +40,13 @@ final class ApplicationProperties {
     /** Returns the value with its placeholders resolved, as far as the files define them. */
     String get(String name, String fallback) {
         return PLACEHOLDERS
-                .replacePlaceholders(values.getOrDefault(relaxed(name), fallback), key -> values.get(relaxed(key)))
+                .replacePlaceholders(
+                        values.getOrDefault(relaxedName(name), fallback), key -> values.get(relaxedName(key)))
                 .strip();
     }
 
     void set(String name, String value) {
-        values.put(relaxed(name), value);
+        values.put(relaxedName(name), value);
     }
 
     private void read(Path file) {
@@ -79,11 +80,11 @@ final class ApplicationProperties {
         if (value instanceof Map<?, ?> map) {
             map.forEach((key, nested) -> flatten((name.isEmpty() ? "" : name + ".") + key, nested, flat));
         } else {
-            flat.put(relaxed(name), Objects.toString(value, ""));
+            flat.put(relaxedName(name), Objects.toString(value, ""));
         }
     }
 
-    private static String relaxed(String name) {
+    private static String relaxedName(String name) {
         return name.replaceAll("[-_]", "").toLowerCase(Locale.ROOT);
     }
 }

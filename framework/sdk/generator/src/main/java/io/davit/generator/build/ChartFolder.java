@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class ChartFolder {
 
     private static final String MAIN = "Chart.yaml";
-    private static final String MADE = "# Made from classes by Davit: change those, or add files of your own.\n";
+    private static final String GENERATED_HEADER =
+            "# Made from classes by Davit: change those, or add files of your own.\n";
 
     private ChartFolder() {}
 
@@ -27,18 +28,18 @@ final class ChartFolder {
             chart.putAll(new TextFileDirectory(additions).read());
             ChartValues.mergeExtra(chart);
         }
-        chart.merge(MAIN, MADE, (text, made) -> made + text);
+        chart.merge(MAIN, GENERATED_HEADER, (text, created) -> created + text);
     }
 
     static void write(Path folder, Map<String, String> chart) {
-        refuseOthers(folder);
+        rejectOthers(folder);
         new TextFileDirectory(folder).write(chart, (file, text) -> true);
     }
 
-    private static void refuseOthers(Path folder) {
+    private static void rejectOthers(Path folder) {
         Path main = folder.resolve(MAIN);
         try {
-            if (Files.exists(main) ? !TextFileDirectory.text(main).startsWith(MADE) : !isEmpty(folder)) {
+            if (Files.exists(main) ? !TextFileDirectory.text(main).startsWith(GENERATED_HEADER) : !isEmpty(folder)) {
                 throw new IllegalArgumentException(
                         "chart: %s contains files that Davit did not generate; use a dedicated directory"
                                 .formatted(folder));

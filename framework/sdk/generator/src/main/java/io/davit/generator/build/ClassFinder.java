@@ -34,7 +34,7 @@ final class ClassFinder {
 
     private final ClassLoader loader;
     private final boolean optional;
-    private final List<Class<?>> found = new ArrayList<>();
+    private final List<Class<?>> classes = new ArrayList<>();
 
     private ClassFinder(ClassLoader loader, boolean optional) {
         this.loader = loader;
@@ -42,33 +42,33 @@ final class ClassFinder {
     }
 
     /**
-     * @param places class directories and JARs
+     * @param roots class directories and JARs
      */
-    static List<Class<?>> in(Collection<Path> places, ClassLoader loader) {
-        return new ClassFinder(loader, false).search(places);
+    static List<Class<?>> scan(Collection<Path> roots, ClassLoader loader) {
+        return new ClassFinder(loader, false).search(roots);
     }
 
     /** Scans libraries, skipping classes whose dependencies are missing. */
-    static List<Class<?>> inLibraries(Collection<Path> places, ClassLoader loader) {
-        return new ClassFinder(loader, true).search(places);
+    static List<Class<?>> scanLibraries(Collection<Path> roots, ClassLoader loader) {
+        return new ClassFinder(loader, true).search(roots);
     }
 
-    private List<Class<?>> search(Collection<Path> places) {
+    private List<Class<?>> search(Collection<Path> roots) {
         try {
-            for (Path place : places) {
-                if (Files.isDirectory(place)) {
-                    folder(place);
-                } else if (Files.exists(place)) {
-                    jar(place);
+            for (Path root : roots) {
+                if (Files.isDirectory(root)) {
+                    scanFolder(root);
+                } else if (Files.exists(root)) {
+                    scanJar(root);
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return found;
+        return classes;
     }
 
-    private void folder(Path folder) throws IOException {
+    private void scanFolder(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file :
                     files.filter(each -> each.toString().endsWith(END)).sorted().toList()) {
@@ -77,7 +77,7 @@ final class ClassFinder {
         }
     }
 
-    private void jar(Path path) throws IOException {
+    private void scanJar(Path path) throws IOException {
         try (JarFile jar = new JarFile(path.toFile())) {
             for (JarEntry entry :
                     jar.stream().filter(each -> each.getName().endsWith(END)).toList()) {
@@ -97,7 +97,7 @@ final class ClassFinder {
         }
         String name = file.substring(0, file.length() - END.length()).replace('/', '.');
         try {
-            found.add(Class.forName(name, false, loader));
+            classes.add(Class.forName(name, false, loader));
         } catch (ClassNotFoundException | LinkageError e) {
             if (!optional) {
                 throw new IllegalArgumentException(

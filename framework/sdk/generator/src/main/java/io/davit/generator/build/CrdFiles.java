@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** Reads and writes CRD files, named as fabric8 and java-operator-sdk expect: {@code webpages.example.com-v1.yml}. */
 final class CrdFiles {
 
-    private static final String MADE = "# Made from classes by Davit: change those.\n";
+    private static final String GENERATED_HEADER = "# Made from classes by Davit: change those.\n";
     private static final String END = "-v1.yml";
 
     private CrdFiles() {}
@@ -23,14 +23,16 @@ final class CrdFiles {
         Map<String, String> files = new TreeMap<>();
         for (CustomResourceDefinition definition : definitions) {
             String name = definition.getMetadata().getName();
-            files.put(name + END, sources.named(name).map(SourceCrd::text).orElseGet(() -> MADE + Yaml.of(definition)));
+            files.put(
+                    name + END,
+                    sources.find(name).map(SourceCrd::text).orElseGet(() -> GENERATED_HEADER + Yaml.of(definition)));
         }
         return files;
     }
 
     /** Returns whether a file was written by an earlier run of the generator. */
-    static boolean isMade(String name, String text) {
-        return name.endsWith(END) && (text.startsWith(MADE) || text.startsWith(SourceCrd.HEADER));
+    static boolean isGenerated(String name, String text) {
+        return name.endsWith(END) && (text.startsWith(GENERATED_HEADER) || text.startsWith(SourceCrd.HEADER));
     }
 
     /**

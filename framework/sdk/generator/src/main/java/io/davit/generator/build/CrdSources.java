@@ -23,15 +23,15 @@ final class CrdSources {
 
     private final List<SourceCrd> all = new ArrayList<>();
     private final Map<String, SourceCrd> used = new HashMap<>();
-    private final Collection<Class<?>> own;
+    private final Collection<Class<?>> projectClasses;
     private final Consumer<String> warnings;
 
     /**
      * @param sources files, and directories of files
-     * @param own the classes of this module
+     * @param projectClasses the classes of this module
      */
-    CrdSources(List<Path> sources, Collection<Class<?>> own, Consumer<String> warnings) {
-        this.own = own;
+    CrdSources(List<Path> sources, Collection<Class<?>> projectClasses, Consumer<String> warnings) {
+        this.projectClasses = projectClasses;
         this.warnings = warnings;
         sources.stream()
                 .map(source -> source.toAbsolutePath().normalize())
@@ -40,18 +40,18 @@ final class CrdSources {
     }
 
     private void read(Path source) {
-        List<SourceCrd> found = new ArrayList<>();
+        List<SourceCrd> crds = new ArrayList<>();
         if (Files.isRegularFile(source)) {
-            found.addAll(SourceCrd.parse(source.toString(), TextFileDirectory.text(source)));
+            crds.addAll(SourceCrd.parse(source.toString(), TextFileDirectory.text(source)));
         }
         new TextFileDirectory(source)
                 .read(name -> name.endsWith(".yaml") || name.endsWith(".yml") || name.endsWith(".json"))
-                .forEach((name, text) -> found.addAll(SourceCrd.parse(source + "/" + name, text)));
-        if (found.isEmpty()) {
+                .forEach((name, text) -> crds.addAll(SourceCrd.parse(source + "/" + name, text)));
+        if (crds.isEmpty()) {
             throw new IllegalArgumentException("crdSources: %s %s"
                     .formatted(source, Files.exists(source) ? "has no CustomResourceDefinition" : "does not exist"));
         }
-        all.addAll(found);
+        all.addAll(crds);
     }
 
     /** Returns the source of a kind's CRD, or nothing if the CRD is to be generated. */
@@ -69,8 +69,8 @@ final class CrdSources {
         // For this module's kinds, a copy on the class path is the output of an earlier build.
         Optional<SourceCrd> source = matching.stream()
                 .findFirst()
-                .or(() -> own.contains(kind) ? Optional.empty() : SourceCrd.onClassPath(kind));
-        source.ifPresent(found -> used.put(found.name(), found));
+                .or(() -> projectClasses.contains(kind) ? Optional.empty() : SourceCrd.onClassPath(kind));
+        source.ifPresent(crd -> used.put(crd.name(), crd));
         if (source.isEmpty() && isGenerated(kind)) {
             warnings.accept(
                     ("%s appears to be generated from a CRD, but that CRD is not in crdSources. The CRD that is generated from the"
@@ -81,7 +81,7 @@ final class CrdSources {
     }
 
     /** Returns the source that {@link #of} has found for a CRD name. */
-    Optional<SourceCrd> named(String name) {
+    Optional<SourceCrd> find(String name) {
         return Optional.ofNullable(used.get(name));
     }
 

@@ -68,15 +68,15 @@ public final class Generation {
     public static List<String> run(Map<String, String> settings, Consumer<String> warnings) {
         SpringBootVersions.check(warnings);
         ClassLoader loader = Generation.class.getClassLoader();
-        GeneratorSettings given = GeneratorSettings.of(settings, loader);
-        List<Class<?>> own = ClassFinder.in(given.classes(), loader);
-        List<Class<?>> classes = withLibraries(own, given, loader);
-        refuseMistakes(classes, loader);
-        CrdSources sources = new CrdSources(given.crdSources(), own, warnings);
-        Descriptions descriptions = new Descriptions(given.sources());
+        GeneratorSettings generatorSettings = GeneratorSettings.of(settings, loader);
+        List<Class<?>> projectClasses = ClassFinder.scan(generatorSettings.classes(), loader);
+        List<Class<?>> classes = withLibraries(projectClasses, generatorSettings, loader);
+        rejectErrors(classes, loader);
+        CrdSources sources = new CrdSources(generatorSettings.crdSources(), projectClasses, warnings);
+        Descriptions descriptions = new Descriptions(generatorSettings.sources());
         List<CustomResourceDefinition> definitions =
                 CrdGenerator.of(OwnKinds.of(classes), sources::of, descriptions, warnings);
-        List<Permission> permissions = new ArrayList<>(rights(given, classes, warnings));
+        List<Permission> permissions = new ArrayList<>(permissions(generatorSettings, classes, warnings));
         WebhookClasses webhooks = WebhookClasses.in(classes, loader);
         boolean isLibrary = permissions.isEmpty() && !webhooks.any();
         List<CustomResourceDefinition> migrated = definitions.stream()
@@ -84,23 +84,24 @@ public final class Generation {
                 .toList();
         migrated.stream().flatMap(StorageMigrationPermissions::of).forEach(permissions::add);
         Map<String, String> files = CrdFiles.of(definitions, sources);
-        if (given.definitions() != null) {
-            new TextFileDirectory(given.definitions()).write(files, CrdFiles::isMade);
-            writeResources(given.definitions(), descriptions, migrated);
+        if (generatorSettings.definitions() != null) {
+            new TextFileDirectory(generatorSettings.definitions()).write(files, CrdFiles::isGenerated);
+            writeResources(generatorSettings.definitions(), descriptions, migrated);
         }
         List<CustomResourceDefinition> shipped = definitions.stream()
-                .map(each -> sources.named(each.getMetadata().getName())
+                .map(each -> sources.find(each.getMetadata().getName())
                         .map(SourceCrd::verbatim)
                         .orElse(each))
                 .toList();
-        chart(given, shipped, RbacGenerator.merged(permissions), webhooks, warnings)
+        chart(generatorSettings, shipped, RbacGenerator.merge(permissions), webhooks, warnings)
                 .ifPresent(chart -> {
-                    if (given.chart() != null) {
-                        ChartFolder.write(given.chart(), chart);
+                    if (generatorSettings.chart() != null) {
+                        ChartFolder.write(generatorSettings.chart(), chart);
                     }
-                    new RenderedFormats(given, chart, warnings).write(() -> WebhookClasses.entries(classes, loader));
+                    new RenderedFormats(generatorSettings, chart, warnings)
+                            .write(() -> WebhookClasses.entries(classes, loader));
                 });
-        return changes(given, classes, definitions, files);
+        return changes(generatorSettings, classes, definitions, files);
     }
 
     /** Writes what the application reads at run time, if the CRDs are written to its class path. */
@@ -122,30 +123,34 @@ public final class Generation {
                 .write(files, (name, text) -> name.equals(MIGRATED) || name.equals(Descriptions.FILE));
     }
 
-    private static List<Permission> rights(GeneratorSettings given, List<Class<?>> classes, Consumer<String> warnings) {
-        RecordedPermissions found =
-                given.rights() == null ? RecordedPermissions.NONE : PermissionsFile.read(given.rights());
-        found.withheld()
+    private static List<Permission> permissions(
+            GeneratorSettings settings, List<Class<?>> classes, Consumer<String> warnings) {
+        RecordedPermissions permissions = settings.permissions() == null
+                ? RecordedPermissions.NONE
+                : PermissionsFile.read(settings.permissions());
+        permissions
+                .withheld()
                 .forEach(permission -> warnings.accept(
                         "the chart does not grant %s on %s, which %s declares, because it is withheld in %s"
                                 .formatted(
                                         String.join(", ", permission.verbs()),
                                         permission.resource(),
                                         String.join("; ", permission.reasons()),
-                                        given.rights())));
-        return found.applyTo(RbacGenerator.each(classes, warnings));
+                                        settings.permissions())));
+        return permissions.applyTo(RbacGenerator.each(classes, warnings));
     }
 
-    private static List<Class<?>> withLibraries(List<Class<?>> own, GeneratorSettings given, ClassLoader loader) {
-        List<Class<?>> classes = new ArrayList<>(own);
-        ClassFinder.inLibraries(given.libraries(), loader).stream()
+    private static List<Class<?>> withLibraries(
+            List<Class<?>> projectClasses, GeneratorSettings settings, ClassLoader loader) {
+        List<Class<?>> classes = new ArrayList<>(projectClasses);
+        ClassFinder.scanLibraries(settings.libraries(), loader).stream()
                 .filter(type -> !CustomResource.class.isAssignableFrom(type))
                 .forEach(classes::add);
         return classes;
     }
 
-    private static void refuseMistakes(Collection<Class<?>> classes, ClassLoader loader) {
-        List<String> mistakes = new ArrayList<>();
+    private static void rejectErrors(Collection<Class<?>> classes, ClassLoader loader) {
+        List<String> errors = new ArrayList<>();
         classes.forEach(type -> {
             try {
                 if (type.isAnnotationPresent(Operator.class)) {
@@ -155,50 +160,50 @@ public final class Generation {
                     WebhookPlan.of(type);
                 }
             } catch (InvalidOperatorException e) {
-                mistakes.addAll(e.mistakes());
+                errors.addAll(e.errors());
             }
         });
-        if (mistakes.isEmpty()) {
-            mistakes.addAll(WebhookClasses.mistakes(classes, loader));
+        if (errors.isEmpty()) {
+            errors.addAll(WebhookClasses.errors(classes, loader));
         }
-        if (!mistakes.isEmpty()) {
-            throw new IllegalArgumentException(String.join("\n", mistakes));
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", errors));
         }
     }
 
     /** A project that needs no permissions and has no webhooks is a library of types and gets no chart. */
     private static Optional<Map<String, String>> chart(
-            GeneratorSettings given,
+            GeneratorSettings settings,
             List<CustomResourceDefinition> definitions,
-            List<Permission> rights,
+            List<Permission> permissions,
             WebhookClasses webhooks,
             Consumer<String> warnings) {
-        if (rights.isEmpty() && !webhooks.any()) {
+        if (permissions.isEmpty() && !webhooks.any()) {
             return Optional.empty();
         }
         Map<String, String> chart = webhooks.any()
-                ? ChartWebhooks.of(given.application(), definitions, rights, webhooks.converted())
-                : Chart.of(given.application(), definitions, rights);
+                ? ChartWebhooks.of(settings.application(), definitions, permissions, webhooks.convertedCrds())
+                : Chart.of(settings.application(), definitions, permissions);
         try {
-            List<Path> roots = Stream.concat(given.classes().stream(), given.sources().stream())
+            List<Path> roots = Stream.concat(settings.classes().stream(), settings.sources().stream())
                     .toList();
             ManagementEndpoints.of(new ApplicationProperties(roots)).applyTo(chart);
         } catch (IllegalArgumentException e) {
             warnings.accept("the chart's probes use the default paths: " + e.getMessage());
         }
-        ChartFolder.customize(chart, given.additions());
+        ChartFolder.customize(chart, settings.additions());
         return Optional.of(chart);
     }
 
     private static List<String> changes(
-            GeneratorSettings given,
+            GeneratorSettings settings,
             List<Class<?>> classes,
             List<CustomResourceDefinition> definitions,
             Map<String, String> files) {
-        if (given.baseline() == null) {
+        if (settings.baseline() == null) {
             return List.of();
         }
-        TextFileDirectory baseline = new TextFileDirectory(given.baseline());
+        TextFileDirectory baseline = new TextFileDirectory(settings.baseline());
         Map<String, String> before = baseline.read();
         List<OperatorPlan> operators = classes.stream()
                 .filter(type -> type.isAnnotationPresent(Operator.class))
@@ -208,10 +213,10 @@ public final class Generation {
         if (before.containsKey(OperatorBaseline.FILE)) {
             changes.addAll(OperatorBaseline.changesSince(before.get(OperatorBaseline.FILE), operators));
         }
-        if (given.update()) {
+        if (settings.update()) {
             Map<String, String> release = new HashMap<>(files);
             release.put(OperatorBaseline.FILE, OperatorBaseline.text(operators));
-            baseline.write(release, CrdFiles::isMade);
+            baseline.write(release, CrdFiles::isGenerated);
         }
         return changes.stream().map(BreakingChange::toString).toList();
     }

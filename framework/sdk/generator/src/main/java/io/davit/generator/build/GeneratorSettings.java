@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param manifestValues the file of chart values for the plain manifests and the OLM bundle
  * @param bundle the output directory for the OLM bundle
  * @param bundleFiles the project's own files for the OLM bundle
- * @param rights the file of permissions recorded by tests
+ * @param permissions the file of permissions recorded by tests
  * @param baseline the CRDs of the previous release
  * @param update whether to rewrite the baseline
  */
@@ -45,12 +45,12 @@ record GeneratorSettings(
         @Nullable Path manifestValues,
         @Nullable Path bundle,
         @Nullable Path bundleFiles,
-        @Nullable Path rights,
+        @Nullable Path permissions,
         @Nullable Path baseline,
         boolean update,
         Application application) {
 
-    private static final Set<String> KNOWN = Set.of(
+    private static final Set<String> KEYS = Set.of(
             "classes",
             "libraries",
             "sources",
@@ -72,59 +72,59 @@ record GeneratorSettings(
             "image",
             "kubeVersion");
 
-    static GeneratorSettings of(Map<String, String> given, ClassLoader loader) {
-        refuseUnknown(given);
-        String name = given.getOrDefault("name", "operator");
-        boolean probes = WebServer.isIn(
+    static GeneratorSettings of(Map<String, String> settings, ClassLoader loader) {
+        rejectUnknown(settings);
+        String name = settings.getOrDefault("name", "operator");
+        boolean probes = WebServer.isPresent(
                 loader,
-                Stream.concat(paths(given, "classes").stream(), paths(given, "sources").stream())
+                Stream.concat(paths(settings, "classes").stream(), paths(settings, "sources").stream())
                         .toList());
         return new GeneratorSettings(
-                paths(given, "classes"),
-                paths(given, "libraries"),
-                paths(given, "sources"),
-                paths(given, "crdSources"),
-                path(given, "definitions"),
-                path(given, "chart"),
-                path(given, "additions"),
-                path(given, "manifests"),
-                given.get("namespace"),
-                path(given, "manifestValues"),
-                path(given, "bundle"),
-                path(given, "bundleFiles"),
-                path(given, "rights"),
-                path(given, "baseline"),
-                Boolean.parseBoolean(given.get("update")),
+                paths(settings, "classes"),
+                paths(settings, "libraries"),
+                paths(settings, "sources"),
+                paths(settings, "crdSources"),
+                path(settings, "definitions"),
+                path(settings, "chart"),
+                path(settings, "additions"),
+                path(settings, "manifests"),
+                settings.get("namespace"),
+                path(settings, "manifestValues"),
+                path(settings, "bundle"),
+                path(settings, "bundleFiles"),
+                path(settings, "rights"),
+                path(settings, "baseline"),
+                Boolean.parseBoolean(settings.get("update")),
                 new Application(
                         name,
-                        given.getOrDefault("version", "0.0.0"),
-                        given.getOrDefault("description", ""),
-                        given.getOrDefault("image", name),
+                        settings.getOrDefault("version", "0.0.0"),
+                        settings.getOrDefault("description", ""),
+                        settings.getOrDefault("image", name),
                         probes,
                         probes && WebServer.hasPrometheus(loader),
-                        given.containsKey("kubeVersion")
-                                ? KubeVersion.parse(given.get("kubeVersion"))
+                        settings.containsKey("kubeVersion")
+                                ? KubeVersion.parse(settings.get("kubeVersion"))
                                 : KubeVersion.OLDEST));
     }
 
-    private static void refuseUnknown(Map<String, String> given) {
-        Set<String> unknown = new TreeSet<>(given.keySet());
-        unknown.removeAll(KNOWN);
+    private static void rejectUnknown(Map<String, String> settings) {
+        Set<String> unknown = new TreeSet<>(settings.keySet());
+        unknown.removeAll(KEYS);
         if (!unknown.isEmpty()) {
             throw new IllegalArgumentException("unknown setting %s; known settings are %s"
-                    .formatted(String.join(", ", unknown), String.join(", ", new TreeSet<>(KNOWN))));
+                    .formatted(String.join(", ", unknown), String.join(", ", new TreeSet<>(KEYS))));
         }
     }
 
-    private static List<Path> paths(Map<String, String> given, String name) {
-        return Arrays.stream(given.getOrDefault(name, "").split(File.pathSeparator))
+    private static List<Path> paths(Map<String, String> settings, String name) {
+        return Arrays.stream(settings.getOrDefault(name, "").split(File.pathSeparator))
                 .filter(path -> !path.isEmpty())
                 .map(Path::of)
                 .toList();
     }
 
-    private static @Nullable Path path(Map<String, String> given, String name) {
-        String value = given.get(name);
+    private static @Nullable Path path(Map<String, String> settings, String name) {
+        String value = settings.get(name);
         return value == null ? null : Path.of(value);
     }
 }

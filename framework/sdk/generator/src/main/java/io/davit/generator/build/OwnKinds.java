@@ -34,8 +34,8 @@ final class OwnKinds {
 
     /** Returns the classes without the kinds that operators use but whose API group none of them reconciles. */
     static List<Class<?>> of(Collection<Class<?>> classes) {
-        OwnKinds own = new OwnKinds(classes);
-        return classes.stream().filter(type -> !own.isForeign(type)).collect(Collectors.toList());
+        OwnKinds ownKinds = new OwnKinds(classes);
+        return classes.stream().filter(type -> !ownKinds.isForeign(type)).collect(Collectors.toList());
     }
 
     private boolean isForeign(Class<?> type) {

@@ -22,34 +22,34 @@ final class RenderedFormats {
 
     private static final String HEADER = "# Rendered from the Helm chart by Davit. Do not edit.\n";
 
-    private final GeneratorSettings given;
+    private final GeneratorSettings settings;
     private final Map<String, String> chart;
     private final Consumer<String> warnings;
 
-    RenderedFormats(GeneratorSettings given, Map<String, String> chart, Consumer<String> warnings) {
-        this.given = given;
+    RenderedFormats(GeneratorSettings settings, Map<String, String> chart, Consumer<String> warnings) {
+        this.settings = settings;
         this.chart = chart;
         this.warnings = warnings;
     }
 
     /** @param webhooks returns the admission webhooks, as {@link OlmBundle} takes them */
     void write(Supplier<List<?>> webhooks) {
-        Path file = given.manifestValues();
+        Path file = settings.manifestValues();
         String values = file != null && Files.exists(file) ? TextFileDirectory.text(file) : "";
-        Map<String, String> own =
-                given.bundleFiles() == null ? Map.of() : new TextFileDirectory(given.bundleFiles()).read();
+        Map<String, String> projectFiles =
+                settings.bundleFiles() == null ? Map.of() : new TextFileDirectory(settings.bundleFiles()).read();
         write(
-                given.manifests(),
+                settings.manifests(),
                 "the plain manifests",
                 "skipManifests",
-                !values.isEmpty() || given.namespace() != null,
-                () -> PlainManifests.of(new ChartRenderer(chart), given.namespace(), values));
+                !values.isEmpty() || settings.namespace() != null,
+                () -> PlainManifests.of(new ChartRenderer(chart), settings.namespace(), values));
         write(
-                given.bundle(),
+                settings.bundle(),
                 "the OLM bundle",
                 "skipBundle",
-                !own.keySet().stream().allMatch(BundleExamples::isExample),
-                () -> OlmBundle.of(new ChartRenderer(chart), values, webhooks.get(), own));
+                !projectFiles.keySet().stream().allMatch(BundleExamples::isExample),
+                () -> OlmBundle.of(new ChartRenderer(chart), values, webhooks.get(), projectFiles));
     }
 
     private void write(

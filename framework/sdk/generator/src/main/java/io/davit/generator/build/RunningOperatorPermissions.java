@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public final class RunningOperatorPermissions {
 
-    private static final Map<Path, List<Class<?>>> FOUND = new ConcurrentHashMap<>();
+    private static final Map<Path, List<Class<?>>> CLASS_CACHE = new ConcurrentHashMap<>();
 
     private RunningOperatorPermissions() {}
 
@@ -36,7 +36,8 @@ public final class RunningOperatorPermissions {
     public static List<Permission> of(Collection<? extends Class<?>> running) {
         Set<Class<?>> classes = new LinkedHashSet<>(running);
         running.stream()
-                .flatMap(type -> home(type).stream().flatMap(home -> classesIn(home, type.getClassLoader())))
+                .flatMap(type ->
+                        codeLocation(type).stream().flatMap(location -> classesIn(location, type.getClassLoader())))
                 .filter(type -> !isOperator(type))
                 .forEach(classes::add);
         return RbacGenerator.each(classes, warning -> {});
@@ -57,17 +58,19 @@ public final class RunningOperatorPermissions {
                                 each.annotationType().getName().equals("org.springframework.stereotype.Component"));
     }
 
-    private static Stream<Class<?>> classesIn(Path home, ClassLoader loader) {
-        return FOUND.computeIfAbsent(home, any -> ClassFinder.inLibraries(List.of(home), loader)).stream();
+    private static Stream<Class<?>> classesIn(Path location, ClassLoader loader) {
+        return CLASS_CACHE
+                .computeIfAbsent(location, any -> ClassFinder.scanLibraries(List.of(location), loader))
+                .stream();
     }
 
-    private static Optional<Path> home(Class<?> type) {
+    private static Optional<Path> codeLocation(Class<?> type) {
         CodeSource source = type.getProtectionDomain().getCodeSource();
-        URL place = source == null ? null : source.getLocation();
+        URL url = source == null ? null : source.getLocation();
         try {
-            return place == null || !place.getProtocol().equals("file")
+            return url == null || !url.getProtocol().equals("file")
                     ? Optional.empty()
-                    : Optional.of(Path.of(place.toURI()));
+                    : Optional.of(Path.of(url.toURI()));
         } catch (URISyntaxException e) {
             return Optional.empty();
         }

@@ -59,16 +59,16 @@ record TextFileDirectory(Path path) {
      * @param ours selects, by path and content, the files to delete if they are not among the new ones
      */
     void write(Map<String, String> texts, BiPredicate<String, String> ours) {
-        Map<String, String> present = read();
+        Map<String, String> existing = read();
         try {
             for (Map.Entry<String, String> text : texts.entrySet()) {
-                if (!text.getValue().equals(present.remove(text.getKey()))) {
+                if (!text.getValue().equals(existing.remove(text.getKey()))) {
                     Path file = path.resolve(text.getKey());
                     Files.createDirectories(file.getParent());
                     Files.writeString(file, text.getValue());
                 }
             }
-            for (Map.Entry<String, String> left : present.entrySet()) {
+            for (Map.Entry<String, String> left : existing.entrySet()) {
                 if (ours.test(left.getKey(), left.getValue())) {
                     Files.delete(path.resolve(left.getKey()));
                 }

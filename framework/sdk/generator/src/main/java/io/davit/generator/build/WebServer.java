@@ -18,7 +18,7 @@ final class WebServer {
     }
 
     /** @param roots the directories of the application's configuration files */
-    static boolean isIn(ClassLoader loader, List<Path> roots) {
+    static boolean isPresent(ClassLoader loader, List<Path> roots) {
         return loader.getResource(ACTUATOR) != null && (hasWebFramework(loader) || hasManagementServer(roots));
     }
 

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * The admission and conversion webhooks of an application.
  *
  * @param any whether it has any
- * @param converted the names of the CRDs that have a conversion webhook
+ * @param convertedCrds the names of the CRDs that have a conversion webhook
  */
-record WebhookClasses(boolean any, Set<String> converted) {
+record WebhookClasses(boolean any, Set<String> convertedCrds) {
 
     private static final String LIBRARY = "io/davit/webhook/Webhooks.class";
     private static final String ENDPOINT = "io.davit.webhook.review.ReviewEndpoint";
@@ -33,19 +33,20 @@ record WebhookClasses(boolean any, Set<String> converted) {
         if (loader.getResource(LIBRARY) == null) {
             return new WebhookClasses(false, Set.of());
         }
-        Set<String> converted = new TreeSet<>();
-        classes.stream().flatMap(WebhookClasses::converted).forEach(converted::add);
+        Set<String> convertedCrds = new TreeSet<>();
+        classes.stream().flatMap(WebhookClasses::convert).forEach(convertedCrds::add);
         return new WebhookClasses(
-                !converted.isEmpty() || classes.stream().anyMatch(WebhookClasses::checksOrCompletes), converted);
+                !convertedCrds.isEmpty() || classes.stream().anyMatch(WebhookClasses::checksOrCompletes),
+                convertedCrds);
     }
 
     /**
      * Returns an error for each {@code @Webhook} class and each check that takes an {@code Admission} if {@code
      * davit-webhook} is missing, because they would never be called.
      */
-    static List<String> mistakes(Collection<Class<?>> classes, ClassLoader loader) {
+    static List<String> errors(Collection<Class<?>> classes, ClassLoader loader) {
         return loader.getResource(LIBRARY) == null
-                ? classes.stream().flatMap(WebhookClasses::unasked).toList()
+                ? classes.stream().flatMap(WebhookClasses::unregisteredWebhooks).toList()
                 : List.of();
     }
 
@@ -66,7 +67,7 @@ record WebhookClasses(boolean any, Set<String> converted) {
         }
     }
 
-    private static Stream<String> unasked(Class<?> type) {
+    private static Stream<String> unregisteredWebhooks(Class<?> type) {
         if (type.isAnnotationPresent(Webhook.class)) {
             return Stream.of(
                     type.getSimpleName() + " is a @Webhook, which requires io.davit:davit-webhook; add the dependency");
@@ -89,7 +90,7 @@ record WebhookClasses(boolean any, Set<String> converted) {
                                 .anyMatch(step -> step.role() == Role.CHECK || step.role() == Role.DEFAULTS));
     }
 
-    private static Stream<String> converted(Class<?> type) {
+    private static Stream<String> convert(Class<?> type) {
         if (!Conversion.class.isAssignableFrom(type) || Modifier.isAbstract(type.getModifiers())) {
             return Stream.empty();
         }

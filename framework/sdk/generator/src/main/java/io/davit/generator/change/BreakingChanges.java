@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** Compares CRDs with those of the previous release. */
 public final class BreakingChanges {
 
-    private final List<BreakingChange> found = new ArrayList<>();
+    private final List<BreakingChange> changes = new ArrayList<>();
 
     private BreakingChanges() {}
 
@@ -30,7 +30,7 @@ public final class BreakingChanges {
                 .collect(Collectors.toMap(definition -> definition.getMetadata().getName(), Function.identity()));
         before.forEach(definition ->
                 changes.compare(definition, byName.get(definition.getMetadata().getName())));
-        return List.copyOf(changes.found);
+        return List.copyOf(changes.changes);
     }
 
     private void compare(
@@ -73,13 +73,13 @@ public final class BreakingChanges {
     }
 
     private void compare(String name, CustomResourceDefinitionVersion before, CustomResourceDefinition definition) {
-        String place = name + " " + before.getName();
+        String location = name + " " + before.getName();
         Optional<CustomResourceDefinitionVersion> same = definition.getSpec().getVersions().stream()
                 .filter(version -> version.getName().equals(before.getName()))
                 .findFirst();
         if (same.isEmpty() && Boolean.TRUE.equals(before.getStorage())) {
             add(
-                    place,
+                    location,
                     "was removed, but objects are stored in this version",
                     "keep it with @Version(storage = false) until every cluster has migrated them");
             return;
@@ -87,19 +87,19 @@ public final class BreakingChanges {
         if (Boolean.TRUE.equals(before.getServed())
                 && same.filter(version -> Boolean.TRUE.equals(version.getServed()))
                         .isEmpty()) {
-            add(place, "is no longer served", "set @Version(deprecated = true), and remove it a release later");
+            add(location, "is no longer served", "set @Version(deprecated = true), and remove it a release later");
         }
         same.ifPresent(after -> {
-            new SchemaComparison(place, found).compare(schema(before), schema(after));
-            subresources(place, before, after);
+            new SchemaComparison(location, changes).compare(schema(before), schema(after));
+            compareSubresources(location, before, after);
         });
     }
 
-    private void subresources(
-            String place, CustomResourceDefinitionVersion before, CustomResourceDefinitionVersion after) {
+    private void compareSubresources(
+            String location, CustomResourceDefinitionVersion before, CustomResourceDefinitionVersion after) {
         if (hasScale(before) && !hasScale(after)) {
             add(
-                    place,
+                    location,
                     "loses its scale subresource, which breaks autoscalers",
                     "keep @SpecReplicas and @StatusReplicas");
         }
@@ -108,7 +108,9 @@ public final class BreakingChanges {
                 .filter(path -> after.getSelectableFields().stream()
                         .noneMatch(field -> field.getJsonPath().equals(path)))
                 .forEach(path -> add(
-                        place + " " + path.substring(1), "is no longer a selectable field", "keep @SelectableField"));
+                        location + " " + path.substring(1),
+                        "is no longer a selectable field",
+                        "keep @SelectableField"));
     }
 
     private static boolean hasScale(CustomResourceDefinitionVersion version) {
@@ -121,7 +123,7 @@ public final class BreakingChanges {
                 : version.getSchema().getOpenAPIV3Schema();
     }
 
-    private void add(String place, String problem, String remedy) {
-        found.add(new BreakingChange(place, problem, remedy));
+    private void add(String location, String problem, String remedy) {
+        changes.add(new BreakingChange(location, problem, remedy));
     }
 }

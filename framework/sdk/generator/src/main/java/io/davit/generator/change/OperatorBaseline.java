@@ -36,7 +36,7 @@ public final class OperatorBaseline {
     /** @param name the value of {@code @Desired} */
     private record Dependent(String kind, String resource, String name, boolean keep) {
 
-        boolean isAmong(List<Dependent> others) {
+        boolean isContainedIn(List<Dependent> others) {
             return others.stream().anyMatch(other -> other.resource.equals(resource) && other.name.equals(name));
         }
 
@@ -79,7 +79,7 @@ public final class OperatorBaseline {
     }
 
     private static Optional<BreakingChange> compare(Released operator, Dependent before, OperatorPlan plan) {
-        String place = operator.name() + " " + before.kind();
+        String location = operator.name() + " " + before.kind();
         List<Dependent> ofKind = dependents(plan).stream()
                 .filter(each -> each.resource().equals(before.resource()))
                 .toList();
@@ -87,18 +87,18 @@ public final class OperatorBaseline {
                 plan.retired().stream().map(HasMetadata::getFullResourceName).anyMatch(before.resource()::equals);
         if (ofKind.isEmpty() && !retired && !before.keep()) {
             return Optional.of(new BreakingChange(
-                    place,
+                    location,
                     "is no longer desired or watched, so the existing objects stay",
                     "add @Operator(retired = %s.class) to delete them".formatted(before.kind())));
         }
-        if (before.isAmong(ofKind)) {
+        if (before.isContainedIn(ofKind)) {
             return Optional.empty();
         }
         return ofKind.stream()
-                .filter(after -> !after.isAmong(operator.dependents()))
+                .filter(after -> !after.isContainedIn(operator.dependents()))
                 .findFirst()
                 .map(after -> new BreakingChange(
-                        place,
+                        location,
                         "changes from %s to %s, so objects with the default name are replaced by new ones without their data"
                                 .formatted(before.annotation(), after.annotation()),
                         "keep %s, or set the former metadata.name in the method".formatted(before.annotation())));

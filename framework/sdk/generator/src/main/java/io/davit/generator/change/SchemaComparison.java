@@ -29,11 +29,11 @@ final class SchemaComparison {
             "float", Set.of("double"));
 
     private final String version;
-    private final List<BreakingChange> found;
+    private final List<BreakingChange> changes;
 
-    SchemaComparison(String version, List<BreakingChange> found) {
+    SchemaComparison(String version, List<BreakingChange> changes) {
         this.version = version;
-        this.found = found;
+        this.changes = changes;
     }
 
     void compare(JSONSchemaProps before, JSONSchemaProps after) {
@@ -47,9 +47,9 @@ final class SchemaComparison {
             add(path, "changes from %s to %s".formatted(from, to), RENAME);
             return;
         }
-        fields(path, before, after);
-        entries(path, before, after);
-        limits(path, before, after);
+        compareFields(path, before, after);
+        compareEntries(path, before, after);
+        compareLimits(path, before, after);
         if (before.getItems() != null && after.getItems() != null) {
             compare(
                     path + "[*]",
@@ -68,19 +68,20 @@ final class SchemaComparison {
         return from.equals(to) || WIDER.getOrDefault(from, Set.of()).contains(to);
     }
 
-    private void fields(String path, JSONSchemaProps before, JSONSchemaProps after) {
-        Map<String, JSONSchemaProps> present = after.getProperties();
+    private void compareFields(String path, JSONSchemaProps before, JSONSchemaProps after) {
+        Map<String, JSONSchemaProps> existing = after.getProperties();
         before.getProperties().forEach((name, schema) -> {
             String field = path + "." + name;
-            if (present.containsKey(name)) {
-                compare(field, schema, present.get(name));
+            if (existing.containsKey(name)) {
+                compare(field, schema, existing.get(name));
             } else if (!keepsUnknown(after) && after.getAdditionalProperties() == null && !isStatus(field)) {
                 add(field, "was removed, so its stored values are pruned", KEEP);
             }
         });
         after.getRequired().stream()
                 .filter(name -> !before.getRequired().contains(name))
-                .filter(name -> !present.containsKey(name) || present.get(name).getDefault() == null)
+                .filter(name ->
+                        !existing.containsKey(name) || existing.get(name).getDefault() == null)
                 .forEach(name -> add(
                         path + "." + name,
                         "is now required, so objects without it can no longer be updated",
@@ -99,7 +100,7 @@ final class SchemaComparison {
         return Boolean.TRUE.equals(schema.getXKubernetesPreserveUnknownFields());
     }
 
-    private void entries(String path, JSONSchemaProps before, JSONSchemaProps after) {
+    private void compareEntries(String path, JSONSchemaProps before, JSONSchemaProps after) {
         if (before.getAdditionalProperties() == null
                 || before.getAdditionalProperties().getSchema() == null) {
             return;
@@ -115,17 +116,17 @@ final class SchemaComparison {
         }
     }
 
-    private void limits(String path, JSONSchemaProps before, JSONSchemaProps after) {
-        values(path, before.getEnum(), after.getEnum());
-        least(path, "value", before.getMinimum(), chosen(after.getMinimum()));
-        most(path, "value", before.getMaximum(), chosen(after.getMaximum()));
-        least(path, "length", before.getMinLength(), after.getMinLength());
-        most(path, "length", before.getMaxLength(), after.getMaxLength());
-        least(path, "number of elements", before.getMinItems(), after.getMinItems());
-        most(path, "number of elements", before.getMaxItems(), after.getMaxItems());
-        least(path, "number of keys", before.getMinProperties(), after.getMinProperties());
-        most(path, "number of keys", before.getMaxProperties(), after.getMaxProperties());
-        format(path, before.getFormat(), after);
+    private void compareLimits(String path, JSONSchemaProps before, JSONSchemaProps after) {
+        compareValues(path, before.getEnum(), after.getEnum());
+        compareMinimum(path, "value", before.getMinimum(), explicitBound(after.getMinimum()));
+        compareMaximum(path, "value", before.getMaximum(), explicitBound(after.getMaximum()));
+        compareMinimum(path, "length", before.getMinLength(), after.getMinLength());
+        compareMaximum(path, "length", before.getMaxLength(), after.getMaxLength());
+        compareMinimum(path, "number of elements", before.getMinItems(), after.getMinItems());
+        compareMaximum(path, "number of elements", before.getMaxItems(), after.getMaxItems());
+        compareMinimum(path, "number of keys", before.getMinProperties(), after.getMinProperties());
+        compareMaximum(path, "number of keys", before.getMaxProperties(), after.getMaxProperties());
+        compareFormat(path, before.getFormat(), after);
         patterns(after)
                 .filter(pattern -> !TypeLimits.isOfAType(pattern))
                 .filter(pattern -> patterns(before).noneMatch(pattern::equals))
@@ -141,19 +142,19 @@ final class SchemaComparison {
     }
 
     /** Returns null for a bound implied by the Java type, because the operator could never read a value beyond it. */
-    private static @Nullable Double chosen(@Nullable Double bound) {
+    private static @Nullable Double explicitBound(@Nullable Double bound) {
         return bound == null || TypeLimits.isOfAType(bound) ? null : bound;
     }
 
-    private void values(String path, List<JsonNode> before, List<JsonNode> after) {
+    private void compareValues(String path, List<JsonNode> before, List<JsonNode> after) {
         if (before.isEmpty() && !after.isEmpty()) {
             add(path, "now accepts only %s".formatted(text(after)), CORRECT);
             return;
         }
-        List<JsonNode> gone = new ArrayList<>(before);
-        gone.removeAll(after);
-        if (!gone.isEmpty() && !after.isEmpty()) {
-            add(path, "no longer accepts " + text(gone), KEEP);
+        List<JsonNode> removed = new ArrayList<>(before);
+        removed.removeAll(after);
+        if (!removed.isEmpty() && !after.isEmpty()) {
+            add(path, "no longer accepts " + text(removed), KEEP);
         }
     }
 
@@ -165,15 +166,15 @@ final class SchemaComparison {
         return Objects.requireNonNullElse(rule.getMessage(), rule.getRule());
     }
 
-    private void least(String path, String what, @Nullable Number before, @Nullable Number after) {
+    private void compareMinimum(String path, String description, @Nullable Number before, @Nullable Number after) {
         if (after != null && (before == null || after.doubleValue() > before.doubleValue())) {
-            add(path, "now requires a %s of at least %s".formatted(what, text(after)), CORRECT);
+            add(path, "now requires a %s of at least %s".formatted(description, text(after)), CORRECT);
         }
     }
 
-    private void most(String path, String what, @Nullable Number before, @Nullable Number after) {
+    private void compareMaximum(String path, String description, @Nullable Number before, @Nullable Number after) {
         if (after != null && (before == null || after.doubleValue() < before.doubleValue())) {
-            add(path, "now requires a %s of at most %s".formatted(what, text(after)), CORRECT);
+            add(path, "now requires a %s of at most %s".formatted(description, text(after)), CORRECT);
         }
     }
 
@@ -182,7 +183,7 @@ final class SchemaComparison {
     }
 
     /** An integer without a format comes from a generator that emits no formats. */
-    private void format(String path, @Nullable String before, JSONSchemaProps after) {
+    private void compareFormat(String path, @Nullable String before, JSONSchemaProps after) {
         String format = after.getFormat();
         boolean unnamed = before == null && "integer".equals(after.getType());
         if (format != null && !unnamed && !isWider(Objects.requireNonNullElse(before, ""), format)) {
@@ -200,14 +201,14 @@ final class SchemaComparison {
         boolean same = Objects.equals(before.getXKubernetesListType(), type)
                 && before.getXKubernetesListMapKeys().equals(after.getXKubernetesListMapKeys());
         if (type != null && !type.equals("atomic") && !same) {
-            String what = type.equals("map")
+            String description = type.equals("map")
                     ? "element with the same " + String.join(" and ", after.getXKubernetesListMapKeys())
                     : "element";
-            add(path, "now rejects a duplicate %s".formatted(what), CORRECT);
+            add(path, "now rejects a duplicate %s".formatted(description), CORRECT);
         }
     }
 
     private void add(String path, String problem, String remedy) {
-        found.add(new BreakingChange(path.isEmpty() ? version : version + " " + path.substring(1), problem, remedy));
+        changes.add(new BreakingChange(path.isEmpty() ? version : version + " " + path.substring(1), problem, remedy));
     }
 }

@@ -7,7 +7,7 @@ package io.davit.generator.chart;
  * @param version the application version, also used as the image tag
  * @param description one sentence, or empty
  * @param image the image without a tag, such as {@code ghcr.io/example/web-pages}
- * @param answersProbes whether it serves Spring Boot's health endpoints
+ * @param servesProbes whether it serves Spring Boot's health endpoints
  * @param servesMetrics whether it serves Spring Boot's Prometheus endpoint
  * @param kubeVersion the minimum Kubernetes version for its own code and templates
  */
@@ -16,7 +16,7 @@ public record Application(
         String version,
         String description,
         String image,
-        boolean answersProbes,
+        boolean servesProbes,
         boolean servesMetrics,
         KubeVersion kubeVersion) {
 
@@ -30,6 +30,6 @@ public record Application(
 
     Application requiring(KubeVersion required) {
         return new Application(
-                name, version, description, image, answersProbes, servesMetrics, kubeVersion.max(required));
+                name, version, description, image, servesProbes, servesMetrics, kubeVersion.max(required));
     }
 }

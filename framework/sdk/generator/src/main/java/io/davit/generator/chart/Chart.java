@@ -50,7 +50,9 @@ public final class Chart {
 
     /** Returns the file contents by path within the chart. */
     public static SortedMap<String, String> of(
-            Application application, Collection<CustomResourceDefinition> definitions, Collection<Permission> rights) {
+            Application application,
+            Collection<CustomResourceDefinition> definitions,
+            Collection<Permission> permissions) {
         SortedMap<String, String> files = new TreeMap<>();
         TEMPLATES.forEach(path -> files.put(path, resource(path)));
         files.put("Chart.yaml", Yaml.of(chart(application.requiring(KubeVersion.of(definitions)))));
@@ -58,18 +60,18 @@ public final class Chart {
                 "values.yaml",
                 resource("values.yaml")
                         .replace("${image}", Yaml.text(application.image()))
-                        .replace("${probes}", String.valueOf(application.answersProbes()))
+                        .replace("${probes}", String.valueOf(application.servesProbes()))
                         .replace("${metrics}", String.valueOf(application.servesMetrics())));
-        files.put("files/rbac/aggregated.yaml", aggregated(definitions));
-        files.put("files/rbac/cluster.yaml", RoleRules.of(rights, PermissionScope.CLUSTER));
-        files.put("files/rbac/watched.yaml", RoleRules.of(rights, PermissionScope.WATCHED));
-        String own = RoleRules.of(rights, PermissionScope.OWN);
-        if (!own.isEmpty()) {
-            files.put("files/rbac/own.yaml", own);
+        files.put("files/rbac/aggregated.yaml", aggregatedRoles(definitions));
+        files.put("files/rbac/cluster.yaml", RoleRules.of(permissions, PermissionScope.CLUSTER));
+        files.put("files/rbac/watched.yaml", RoleRules.of(permissions, PermissionScope.WATCHED));
+        String ownNamespaceRules = RoleRules.of(permissions, PermissionScope.OWN);
+        if (!ownNamespaceRules.isEmpty()) {
+            files.put("files/rbac/own.yaml", ownNamespaceRules);
             files.put("templates/rbac-own.yaml", resource("templates/rbac-own.yaml"));
         }
-        definitions.forEach(definition ->
-                files.put("files/crds/" + definition.getMetadata().getName() + ".yaml", Yaml.of(kept(definition))));
+        definitions.forEach(definition -> files.put(
+                "files/crds/" + definition.getMetadata().getName() + ".yaml", Yaml.of(withKeepPolicy(definition))));
         return files;
     }
 
@@ -92,7 +94,7 @@ public final class Chart {
      * Aggregates read access only, because the classes do not show what a resource's author could make the operator do
      * with its permissions.
      */
-    private static String aggregated(Collection<CustomResourceDefinition> definitions) {
+    private static String aggregatedRoles(Collection<CustomResourceDefinition> definitions) {
         List<String> namespaced = definitions.stream()
                 .filter(definition -> "Namespaced".equals(definition.getSpec().getScope()))
                 .map(definition -> definition.getMetadata().getName())
@@ -106,7 +108,7 @@ public final class Chart {
      * Annotates the CRD so that Helm, Argo CD and Flux keep it on uninstall and when an upgrade drops it. Deleting a CRD
      * deletes its custom resources.
      */
-    private static CustomResourceDefinition kept(CustomResourceDefinition definition) {
+    private static CustomResourceDefinition withKeepPolicy(CustomResourceDefinition definition) {
         return new CustomResourceDefinitionBuilder(definition)
                 .editMetadata()
                 .addToAnnotations("helm.sh/resource-policy", "keep")
@@ -118,10 +120,10 @@ public final class Chart {
 
     /** Adds the options that the author has not set. Client-side apply fails for a CRD of more than 256 KiB. */
     private static String syncOptions(CustomResourceDefinition definition) {
-        String own = definition.getMetadata().getAnnotations().getOrDefault(SYNC_OPTIONS, "");
+        String ownNamespaceRules = definition.getMetadata().getAnnotations().getOrDefault(SYNC_OPTIONS, "");
         Stream<String> added = Stream.of("Prune=false", "Delete=false", "ServerSideApply=true")
-                .filter(option -> !own.contains(option.substring(0, option.indexOf('=') + 1)));
-        return Stream.concat(Stream.of(own), added)
+                .filter(option -> !ownNamespaceRules.contains(option.substring(0, option.indexOf('=') + 1)));
+        return Stream.concat(Stream.of(ownNamespaceRules), added)
                 .filter(option -> !option.isEmpty())
                 .collect(Collectors.joining(","));
     }

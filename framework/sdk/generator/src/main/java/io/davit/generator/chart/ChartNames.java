@@ -12,9 +12,9 @@ final class ChartNames {
     private ChartNames() {}
 
     /** Returns a name of lowercase letters, digits and dashes. */
-    static String name(String given) {
+    static String name(String rawName) {
         String name =
-                given.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+                rawName.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
         return name.isEmpty() ? "operator" : name;
     }
 
@@ -22,10 +22,10 @@ final class ChartNames {
      * Returns a semantic version: {@code 1.2} becomes {@code 1.2.0}, and {@code 1.2.3.Final} becomes {@code
      * 1.2.3-Final}.
      */
-    static String version(String given) {
-        Matcher parts = VERSION.matcher(given);
+    static String version(String rawName) {
+        Matcher parts = VERSION.matcher(rawName);
         if (!parts.matches()) {
-            return "0.0.0" + suffix(given);
+            return "0.0.0" + suffix(rawName);
         }
         return number(parts.group(1)) + "." + number(parts.group(2)) + "." + number(parts.group(3))
                 + suffix(parts.group(4));
@@ -36,8 +36,8 @@ final class ChartNames {
     }
 
     /** SemVer forbids leading zeros in dot-separated numeric identifiers, so the suffix is written without dots. */
-    private static String suffix(String given) {
-        String letters = given.replaceAll("[^0-9A-Za-z]+", "-").replaceAll("^-|-$", "");
+    private static String suffix(String rawName) {
+        String letters = rawName.replaceAll("[^0-9A-Za-z]+", "-").replaceAll("^-|-$", "");
         return letters.isEmpty() ? "" : letters.matches("0\\d+") ? "-r" + letters : "-" + letters;
     }
 }

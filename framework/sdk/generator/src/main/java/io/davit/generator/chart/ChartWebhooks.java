@@ -22,12 +22,13 @@ public final class ChartWebhooks {
     public static SortedMap<String, String> of(
             Application application,
             Collection<CustomResourceDefinition> definitions,
-            Collection<Permission> rights,
+            Collection<Permission> permissions,
             Set<String> converted) {
-        List<CustomResourceDefinition> asking = definitions.stream()
-                .map(each -> converted.contains(each.getMetadata().getName()) ? asking(each) : each)
+        List<CustomResourceDefinition> convertedCrds = definitions.stream()
+                .map(each -> converted.contains(each.getMetadata().getName()) ? withWebhookConversion(each) : each)
                 .toList();
-        SortedMap<String, String> files = Chart.of(application.requiring(KubeVersion.WEBHOOKS), asking, rights);
+        SortedMap<String, String> files =
+                Chart.of(application.requiring(KubeVersion.WEBHOOKS), convertedCrds, permissions);
         files.put("templates/webhooks.yaml", Chart.resource("templates/webhooks.yaml"));
         files.put(
                 "files/webhooks/converted.yaml",
@@ -41,7 +42,7 @@ public final class ChartWebhooks {
      * apiVersion}. The template that installs the CRD fills in the Service reference, and the operator injects the CA
      * bundle.
      */
-    private static CustomResourceDefinition asking(CustomResourceDefinition definition) {
+    private static CustomResourceDefinition withWebhookConversion(CustomResourceDefinition definition) {
         return new CustomResourceDefinitionBuilder(definition)
                 .editSpec()
                 .withNewConversion()

@@ -12,8 +12,8 @@ final class RoleRules {
 
     private RoleRules() {}
 
-    static String of(Collection<Permission> rights, PermissionScope scope) {
-        return rights.stream()
+    static String of(Collection<Permission> permissions, PermissionScope scope) {
+        return permissions.stream()
                 .filter(permission -> permission.scope() == scope)
                 .map(RoleRules::rule)
                 .collect(Collectors.joining());
@@ -28,11 +28,11 @@ final class RoleRules {
 
     private static String list(List<String> texts) {
         return texts.stream()
-                .map(text -> text.matches("[-a-z0-9./]*[a-z][-a-z0-9./]*") ? Yaml.text(text) : quoted(text))
+                .map(text -> text.matches("[-a-z0-9./]*[a-z][-a-z0-9./]*") ? Yaml.text(text) : quote(text))
                 .collect(Collectors.joining(", ", "[", "]\n"));
     }
 
-    private static String quoted(String text) {
+    private static String quote(String text) {
         return "'" + text.replace("'", "''") + "'";
     }
 }

@@ -24,52 +24,54 @@ final class BuiltInConstraints {
      */
     private static final String EMAIL = "^$|^.+@[^@\\s]+$";
 
-    private static final long ENDLESS = Long.MAX_VALUE;
+    private static final long UNBOUNDED = Long.MAX_VALUE;
 
     private BuiltInConstraints() {}
 
-    static Stream<Limit> limits(String name, AnnotationAttributes given) {
+    static Stream<Limit> limits(String name, AnnotationAttributes attributes) {
         return switch (name) {
-            case "Required", "NotNull" -> Stream.of(new Limit.Present());
-            case "NotEmpty" -> Stream.of(new Limit.Present(), new Limit.Size(1, ENDLESS));
-            case "NotBlank" -> Stream.of(new Limit.Present(), new Limit.Matches("\\S"));
-            case "Size" -> Stream.of(new Limit.Size(given.number("min"), max(given.number("max"))));
-            case "Min", "DecimalMin" -> Stream.of(new Limit.AtLeast(given.decimal("value"), given.is("inclusive")));
-            case "Max", "DecimalMax" -> Stream.of(new Limit.AtMost(given.decimal("value"), given.is("inclusive")));
-            case "Positive" -> Stream.of(new Limit.AtLeast(BigDecimal.ZERO, false));
-            case "PositiveOrZero" -> Stream.of(new Limit.AtLeast(BigDecimal.ZERO, true));
-            case "Negative" -> Stream.of(new Limit.AtMost(BigDecimal.ZERO, false));
-            case "NegativeOrZero" -> Stream.of(new Limit.AtMost(BigDecimal.ZERO, true));
-            case "Digits" -> digits(BigDecimal.TEN.pow((int) given.number("integer")));
+            case "Required", "NotNull" -> Stream.of(new Limit.Required());
+            case "NotEmpty" -> Stream.of(new Limit.Required(), new Limit.Size(1, UNBOUNDED));
+            case "NotBlank" -> Stream.of(new Limit.Required(), new Limit.Matches("\\S"));
+            case "Size" -> Stream.of(new Limit.Size(attributes.number("min"), max(attributes.number("max"))));
+            case "Min", "DecimalMin" ->
+                Stream.of(new Limit.Minimum(attributes.decimal("value"), attributes.is("inclusive")));
+            case "Max", "DecimalMax" ->
+                Stream.of(new Limit.Maximum(attributes.decimal("value"), attributes.is("inclusive")));
+            case "Positive" -> Stream.of(new Limit.Minimum(BigDecimal.ZERO, false));
+            case "PositiveOrZero" -> Stream.of(new Limit.Minimum(BigDecimal.ZERO, true));
+            case "Negative" -> Stream.of(new Limit.Maximum(BigDecimal.ZERO, false));
+            case "NegativeOrZero" -> Stream.of(new Limit.Maximum(BigDecimal.ZERO, true));
+            case "Digits" -> digits(BigDecimal.TEN.pow((int) attributes.number("integer")));
             case "AssertTrue" -> Stream.of(new Limit.Equal(true));
             case "AssertFalse" -> Stream.of(new Limit.Equal(false));
-            case "Pattern" -> Stream.of(pattern(given));
-            case "Email" -> Stream.concat(Stream.of(new Limit.Matches(EMAIL)), furtherPattern(given));
+            case "Pattern" -> Stream.of(pattern(attributes));
+            case "Email" -> Stream.concat(Stream.of(new Limit.Matches(EMAIL)), additionalPattern(attributes));
             default -> Stream.empty();
         };
     }
 
     /** Jakarta Validation uses {@code Integer.MAX_VALUE} for an unbounded size. */
-    private static long max(long given) {
-        return given >= Integer.MAX_VALUE ? ENDLESS : given;
+    private static long max(long value) {
+        return value >= Integer.MAX_VALUE ? UNBOUNDED : value;
     }
 
-    private static Stream<Limit> digits(BigDecimal beyond) {
-        return Stream.of(new Limit.AtLeast(beyond.negate(), false), new Limit.AtMost(beyond, false));
+    private static Stream<Limit> digits(BigDecimal exclusiveBound) {
+        return Stream.of(new Limit.Minimum(exclusiveBound.negate(), false), new Limit.Maximum(exclusiveBound, false));
     }
 
-    private static Limit pattern(AnnotationAttributes given) {
-        return given.values().containsKey("regexp")
-                ? Re2Pattern.whole(given.text("regexp"), flags(given))
-                : new Limit.Matches(given.text("value"));
+    private static Limit pattern(AnnotationAttributes attributes) {
+        return attributes.values().containsKey("regexp")
+                ? Re2Pattern.fullMatch(attributes.text("regexp"), flags(attributes))
+                : new Limit.Matches(attributes.text("value"));
     }
 
-    private static Stream<Limit> furtherPattern(AnnotationAttributes given) {
-        return given.text("regexp").equals(".*") ? Stream.empty() : Stream.of(pattern(given));
+    private static Stream<Limit> additionalPattern(AnnotationAttributes attributes) {
+        return attributes.text("regexp").equals(".*") ? Stream.empty() : Stream.of(pattern(attributes));
     }
 
-    private static Set<String> flags(AnnotationAttributes given) {
-        return given.values().get("flags") instanceof Object[] flags
+    private static Set<String> flags(AnnotationAttributes attributes) {
+        return attributes.values().get("flags") instanceof Object[] flags
                 ? Arrays.stream(flags).map(Object::toString).collect(Collectors.toSet())
                 : Set.of();
     }

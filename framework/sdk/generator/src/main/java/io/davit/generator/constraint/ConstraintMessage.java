@@ -11,7 +11,7 @@ final class ConstraintMessage {
     private static final Pattern PARAMETER = Pattern.compile("\\$?\\{([^{}]*)}");
 
     /** Default messages for constraints whose regular expression would not explain the problem. */
-    private static final Map<String, String> USUAL =
+    private static final Map<String, String> DEFAULT_MESSAGES =
             Map.of("NotBlank", "must not be blank", "Email", "must be an e-mail address");
 
     private ConstraintMessage() {}
@@ -21,11 +21,11 @@ final class ConstraintMessage {
      * default message.
      */
     static @Nullable String of(AnnotationAttributes constraint) {
-        String own = own(constraint);
-        return own == null ? USUAL.get(constraint.type().getSimpleName()) : own;
+        String custom = customMessage(constraint);
+        return custom == null ? DEFAULT_MESSAGES.get(constraint.type().getSimpleName()) : custom;
     }
 
-    private static @Nullable String own(AnnotationAttributes constraint) {
+    private static @Nullable String customMessage(AnnotationAttributes constraint) {
         if (!(constraint.values().get("message") instanceof String text) || text.isBlank()) {
             return null;
         }

@@ -49,15 +49,15 @@ final class ConstraintReader {
             return BuiltInConstraints.limits(name.substring(FABRIC8.length()), constraint)
                     .map(limit -> new Constraint(limit, null));
         }
-        if (!isConstraint(constraint.type()) || !isForEverybody(constraint)) {
+        if (!isConstraint(constraint.type()) || !isInDefaultGroup(constraint)) {
             return Stream.empty();
         }
-        Stream<Constraint> own = LIBRARIES.stream()
+        Stream<Constraint> direct = LIBRARIES.stream()
                 .map(library -> library + "constraints.")
                 .filter(name::startsWith)
                 .flatMap(start -> BuiltInConstraints.limits(name.substring(start.length()), constraint))
                 .map(limit -> new Constraint(limit, ConstraintMessage.of(constraint)));
-        return Stream.concat(own, parts(constraint));
+        return Stream.concat(direct, parts(constraint));
     }
 
     private static boolean isConstraint(Class<?> type) {
@@ -69,25 +69,25 @@ final class ConstraintReader {
     }
 
     /** Returns whether the constraint is in the default validation group. Other groups are not always validated. */
-    private static boolean isForEverybody(AnnotationAttributes constraint) {
+    private static boolean isInDefaultGroup(AnnotationAttributes constraint) {
         return !(constraint.values().get("groups") instanceof Class<?>[] groups)
                 || groups.length == 0
                 || Arrays.stream(groups).anyMatch(group -> isOf(group, "groups.Default"));
     }
 
     /** Returns the composing constraints of a constraint, with its attribute overrides applied. */
-    private static Stream<Constraint> parts(AnnotationAttributes whole) {
-        return Arrays.stream(whole.type().getAnnotations())
+    private static Stream<Constraint> parts(AnnotationAttributes composed) {
+        return Arrays.stream(composed.type().getAnnotations())
                 .map(AnnotationAttributes::of)
-                .map(part -> overridden(part, whole))
+                .map(part -> overridden(part, composed))
                 .flatMap(ConstraintReader::read);
     }
 
-    private static AnnotationAttributes overridden(AnnotationAttributes part, AnnotationAttributes whole) {
+    private static AnnotationAttributes overridden(AnnotationAttributes part, AnnotationAttributes composed) {
         AnnotationAttributes result = part;
-        for (Method attribute : whole.type().getDeclaredMethods()) {
+        for (Method attribute : composed.type().getDeclaredMethods()) {
             String name = overrides(attribute, part.type());
-            Object value = whole.values().get(attribute.getName());
+            Object value = composed.values().get(attribute.getName());
             if (name != null && value != null) {
                 result = result.with(name, value);
             }

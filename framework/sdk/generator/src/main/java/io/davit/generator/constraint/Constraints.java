@@ -26,18 +26,18 @@ public final class Constraints {
 
     /** Returns whether the constraints reject null. */
     public boolean needValue() {
-        return all.stream().anyMatch(each -> each.limit() instanceof Limit.Present);
+        return all.stream().anyMatch(each -> each.limit() instanceof Limit.Required);
     }
 
     /** Returns whether the constraints reject the default value of a primitive field. */
-    public boolean refuseZero() {
+    public boolean rejectZero() {
         return all.stream().anyMatch(each -> switch (each.limit()) {
-            case Limit.AtLeast(BigDecimal value, boolean inclusive) ->
+            case Limit.Minimum(BigDecimal value, boolean inclusive) ->
                 value.signum() > 0 || (value.signum() == 0 && !inclusive);
-            case Limit.AtMost(BigDecimal value, boolean inclusive) ->
+            case Limit.Maximum(BigDecimal value, boolean inclusive) ->
                 value.signum() < 0 || (value.signum() == 0 && !inclusive);
             case Limit.Equal(boolean value) -> value;
-            case Limit.Present() -> false;
+            case Limit.Required() -> false;
             case Limit.Size size -> false;
             case Limit.Matches matches -> false;
             case Limit.Unchecked unchecked -> false;

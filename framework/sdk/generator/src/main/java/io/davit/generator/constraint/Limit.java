@@ -6,14 +6,14 @@ import java.math.BigDecimal;
 sealed interface Limit {
 
     /** The value is required. */
-    record Present() implements Limit {}
+    record Required() implements Limit {}
 
     /** The length of a string, or the number of elements or entries. */
     record Size(long min, long max) implements Limit {}
 
-    record AtLeast(BigDecimal value, boolean inclusive) implements Limit {}
+    record Minimum(BigDecimal value, boolean inclusive) implements Limit {}
 
-    record AtMost(BigDecimal value, boolean inclusive) implements Limit {}
+    record Maximum(BigDecimal value, boolean inclusive) implements Limit {}
 
     record Equal(boolean value) implements Limit {}
 
@@ -23,7 +23,7 @@ sealed interface Limit {
     record Matches(String expression) implements Limit {}
 
     /**
-     * @param why the reason why the API server cannot enforce it
+     * @param reason the reason why the API server cannot enforce it
      */
-    record Unchecked(String why) implements Limit {}
+    record Unchecked(String reason) implements Limit {}
 }

@@ -16,9 +16,9 @@ record NumericBound(BigDecimal value, boolean exclusive, boolean integer) {
         if (!integer) {
             return new NumericBound(value, !inclusive, false);
         }
-        BigDecimal whole = value.setScale(0, RoundingMode.CEILING);
-        boolean next = !inclusive && whole.compareTo(value) == 0;
-        return new NumericBound(next ? whole.add(BigDecimal.ONE) : whole, false, true);
+        BigDecimal rounded = value.setScale(0, RoundingMode.CEILING);
+        boolean next = !inclusive && rounded.compareTo(value) == 0;
+        return new NumericBound(next ? rounded.add(BigDecimal.ONE) : rounded, false, true);
     }
 
     static NumericBound to(BigDecimal value, boolean inclusive, boolean integer) {
@@ -28,24 +28,24 @@ record NumericBound(BigDecimal value, boolean exclusive, boolean integer) {
 
     void asMinimum(JSONSchemaProps schema) {
         double rounded = value.doubleValue();
-        double least = new BigDecimal(rounded).compareTo(value) > 0 ? Math.nextDown(rounded) : rounded;
-        if (isNarrower(schema.getMinimum(), schema.getMinimum() == null ? 0 : least - schema.getMinimum())) {
-            schema.setMinimum(least);
+        double min = new BigDecimal(rounded).compareTo(value) > 0 ? Math.nextDown(rounded) : rounded;
+        if (isNarrower(schema.getMinimum(), schema.getMinimum() == null ? 0 : min - schema.getMinimum())) {
+            schema.setMinimum(min);
             schema.setExclusiveMinimum(exclusive ? true : null);
         }
     }
 
     void asMaximum(JSONSchemaProps schema) {
         double rounded = value.doubleValue();
-        double most = new BigDecimal(rounded).compareTo(value) < 0 ? Math.nextUp(rounded) : rounded;
-        if (isNarrower(schema.getMaximum(), schema.getMaximum() == null ? 0 : schema.getMaximum() - most)) {
-            schema.setMaximum(most);
+        double max = new BigDecimal(rounded).compareTo(value) < 0 ? Math.nextUp(rounded) : rounded;
+        if (isNarrower(schema.getMaximum(), schema.getMaximum() == null ? 0 : schema.getMaximum() - max)) {
+            schema.setMaximum(max);
             schema.setExclusiveMaximum(exclusive ? true : null);
         }
     }
 
-    private boolean isNarrower(@Nullable Double present, double by) {
-        return present == null || by > 0 || (by == 0 && exclusive);
+    private boolean isNarrower(@Nullable Double existing, double by) {
+        return existing == null || by > 0 || (by == 0 && exclusive);
     }
 
     /** Returns the bound as a CEL literal, in which a double needs a decimal point. */

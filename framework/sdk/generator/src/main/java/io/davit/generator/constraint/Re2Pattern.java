@@ -20,16 +20,16 @@ final class Re2Pattern {
             "Space");
 
     private final String source;
-    private final StringBuilder written = new StringBuilder();
+    private final StringBuilder output = new StringBuilder();
     private int at;
-    private boolean inClass;
+    private boolean inCharacterClass;
 
     private Re2Pattern(String source) {
         this.source = source;
     }
 
     /** Returns the limit that requires the entire string to match the expression. */
-    static Limit whole(String expression, Set<String> flags) {
+    static Limit fullMatch(String expression, Set<String> flags) {
         StringBuilder letters = new StringBuilder();
         for (String flag : flags) {
             if (!FLAGS.containsKey(flag)) {
@@ -40,22 +40,22 @@ final class Re2Pattern {
         try {
             String translated = new Re2Pattern(expression).translate();
             Pattern.compile(translated);
-            return new Limit.Matches((letters.isEmpty() ? "" : "(?" + letters + ")") + anchored(translated, flags));
+            return new Limit.Matches((letters.isEmpty() ? "" : "(?" + letters + ")") + anchor(translated, flags));
         } catch (PatternSyntaxException e) {
             return new Limit.Unchecked("its regular expression engine (RE2) does not support "
                     + (e.getPattern().isEmpty() ? e.getDescription() : e.getPattern()));
         }
     }
 
-    private static String anchored(String expression, Set<String> flags) {
+    private static String anchor(String expression, Set<String> flags) {
         if (flags.contains("MULTILINE")) {
             return "\\A(?:" + expression + ")\\z";
         }
         if (expression.indexOf('|') >= 0) {
             return "^(?:" + expression + ")$";
         }
-        boolean ended = expression.endsWith("$") && !expression.endsWith("\\$");
-        return (expression.startsWith("^") ? "" : "^") + expression + (ended ? "" : "$");
+        boolean hasEndAnchor = expression.endsWith("$") && !expression.endsWith("\\$");
+        return (expression.startsWith("^") ? "" : "^") + expression + (hasEndAnchor ? "" : "$");
     }
 
     private String translate() {
@@ -64,38 +64,38 @@ final class Re2Pattern {
             switch (next) {
                 case '\\' -> escape();
                 case '[' -> {
-                    if (inClass) {
+                    if (inCharacterClass) {
                         throw new PatternSyntaxException("nested class", "[ inside of [ ]");
                     }
-                    inClass = true;
+                    inCharacterClass = true;
                     copy(1);
                     copy(at < source.length() && source.charAt(at) == '^' ? 1 : 0);
                 }
                 case ']' -> {
-                    inClass = false;
+                    inCharacterClass = false;
                     copy(1);
                 }
                 default -> {
-                    if (inClass && source.startsWith("&&", at)) {
+                    if (inCharacterClass && source.startsWith("&&", at)) {
                         throw new PatternSyntaxException("intersection of classes", "&&");
                     }
                     copy(1);
                 }
             }
         }
-        return written.toString();
+        return output.toString();
     }
 
     private void escape() {
         if (source.startsWith("\\u", at) && source.length() >= at + 6) {
-            written.append("\\x{").append(source, at + 2, at + 6).append('}');
+            output.append("\\x{").append(source, at + 2, at + 6).append('}');
             at += 6;
             return;
         }
         int end = source.indexOf('}', at);
         if (source.startsWith("\\p{", at) && end > 0 && POSIX.contains(source.substring(at + 3, end))) {
             String name = "[:" + source.substring(at + 3, end).toLowerCase(Locale.ROOT) + ":]";
-            written.append(inClass ? name : "[" + name + "]");
+            output.append(inCharacterClass ? name : "[" + name + "]");
             at = end + 1;
             return;
         }
@@ -103,7 +103,7 @@ final class Re2Pattern {
     }
 
     private void copy(int length) {
-        written.append(source, at, at + length);
+        output.append(source, at, at + length);
         at += length;
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class SchemaKeywords {
 
     /** A rule with a longer regular expression could exceed the API server's cost limit. */
-    private static final int LONGEST_IN_RULE = 100;
+    private static final int MAX_RULE_PATTERN_LENGTH = 100;
 
     private final JSONSchemaProps schema;
     private final String type;
@@ -34,13 +34,13 @@ final class SchemaKeywords {
     Optional<String> add(Constraint constraint) {
         String message = rules ? constraint.message() : null;
         return switch (constraint.limit()) {
-            case Limit.Present() -> Optional.empty();
+            case Limit.Required() -> Optional.empty();
             case Limit.Size(long min, long max) -> size(min > 0 ? min : null, max < Long.MAX_VALUE ? max : null);
-            case Limit.AtLeast(BigDecimal value, boolean inclusive) -> atLeast(value, inclusive, message);
-            case Limit.AtMost(BigDecimal value, boolean inclusive) -> atMost(value, inclusive, message);
+            case Limit.Minimum(BigDecimal value, boolean inclusive) -> setMinimum(value, inclusive, message);
+            case Limit.Maximum(BigDecimal value, boolean inclusive) -> setMaximum(value, inclusive, message);
             case Limit.Equal(boolean value) -> equal(value);
             case Limit.Matches(String expression) -> matches(expression, message);
-            case Limit.Unchecked(String why) -> Optional.of(why);
+            case Limit.Unchecked(String reason) -> Optional.of(reason);
         };
     }
 
@@ -72,7 +72,7 @@ final class SchemaKeywords {
         return choice.apply(one, other);
     }
 
-    private Optional<String> atLeast(BigDecimal value, boolean inclusive, @Nullable String message) {
+    private Optional<String> setMinimum(BigDecimal value, boolean inclusive, @Nullable String message) {
         if (isNoNumber()) {
             return Optional.of("the value is not a number");
         }
@@ -85,7 +85,7 @@ final class SchemaKeywords {
         return Optional.empty();
     }
 
-    private Optional<String> atMost(BigDecimal value, boolean inclusive, @Nullable String message) {
+    private Optional<String> setMaximum(BigDecimal value, boolean inclusive, @Nullable String message) {
         if (isNoNumber()) {
             return Optional.of("the value is not a number");
         }
@@ -114,21 +114,21 @@ final class SchemaKeywords {
         if (!type.equals("string") || schema.getFormat() != null) {
             return Optional.of("the value is not a plain string");
         }
-        if (message != null && expression.length() <= LONGEST_IN_RULE) {
-            rule("self.matches(" + quoted(expression) + ")", message);
+        if (message != null && expression.length() <= MAX_RULE_PATTERN_LENGTH) {
+            rule("self.matches(" + quote(expression) + ")", message);
         } else if (schema.getPattern() == null) {
             schema.setPattern(expression);
         } else if (!schema.getPattern().equals(expression)) {
-            JSONSchemaProps further = new JSONSchemaProps();
-            further.setPattern(expression);
+            JSONSchemaProps additional = new JSONSchemaProps();
+            additional.setPattern(expression);
             List<JSONSchemaProps> all = new ArrayList<>(schema.getAllOf());
-            all.add(further);
+            all.add(additional);
             schema.setAllOf(all);
         }
         return Optional.empty();
     }
 
-    private static String quoted(String text) {
+    private static String quote(String text) {
         return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
     }
 

@@ -21,15 +21,15 @@ final class CelRules {
 
     private static io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule rule(ValidationRule written) {
         return new io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule(
-                given(written.fieldPath()),
-                given(written.message()),
-                given(written.messageExpression()),
+                emptyToNull(written.fieldPath()),
+                emptyToNull(written.message()),
+                emptyToNull(written.messageExpression()),
                 written.optionalOldSelf() ? true : null,
-                given(written.reason()),
+                emptyToNull(written.reason()),
                 written.value());
     }
 
-    private static @Nullable String given(String text) {
+    private static @Nullable String emptyToNull(String text) {
         return text.isEmpty() ? null : text;
     }
 }

@@ -7,14 +7,14 @@ public final class CrdGenerationException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;
 
-    private final List<String> mistakes;
+    private final List<String> errors;
 
-    CrdGenerationException(List<String> mistakes) {
-        super(String.join("\n", mistakes));
-        this.mistakes = List.copyOf(mistakes);
+    CrdGenerationException(List<String> errors) {
+        super(String.join("\n", errors));
+        this.errors = List.copyOf(errors);
     }
 
-    public List<String> mistakes() {
-        return mistakes;
+    public List<String> errors() {
+        return errors;
     }
 }

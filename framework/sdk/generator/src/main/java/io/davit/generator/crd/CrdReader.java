@@ -24,45 +24,45 @@ import java.util.stream.Collectors;
 /** Builds one CRD from the classes that are versions of the same kind. */
 final class CrdReader {
 
-    private final List<String> mistakes = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
     private final VersionReader versions;
     private final Function<Class<?>, Optional<SourceCrd>> sources;
 
     CrdReader(Function<Class<?>, Optional<SourceCrd>> sources, Descriptions descriptions, Consumer<String> warnings) {
         this.sources = sources;
-        versions = new VersionReader(descriptions, new Diagnostics(mistakes, warnings));
+        versions = new VersionReader(descriptions, new Diagnostics(errors, warnings));
     }
 
     List<CustomResourceDefinition> read(List<Class<?>> kinds, List<Class<?>> reconciled) {
         kinds.forEach(this::checkName);
-        if (!mistakes.isEmpty()) {
-            throw new CrdGenerationException(mistakes);
+        if (!errors.isEmpty()) {
+            throw new CrdGenerationException(errors);
         }
         Map<String, List<Class<?>>> byName = new TreeMap<>();
         kinds.forEach(kind -> byName.computeIfAbsent(CustomResource.getCRDName(kind), name -> new ArrayList<>())
                 .add(kind));
-        List<CustomResourceDefinition> made = new ArrayList<>();
+        List<CustomResourceDefinition> created = new ArrayList<>();
         byName.forEach((name, classes) -> {
             Optional<SourceCrd> source = sources.apply(classes.getFirst());
             if (source.isPresent()) {
-                made.add(existing(source.get(), classes));
+                created.add(readExisting(source.get(), classes));
             } else {
                 check(name, classes);
                 CustomResourceDefinition definition = definition(classes);
                 if (classes.stream().anyMatch(reconciled::contains)) {
                     StatusSchema.defaultToUnobserved(definition);
                 }
-                made.add(definition);
+                created.add(definition);
             }
         });
-        if (!mistakes.isEmpty()) {
-            throw new CrdGenerationException(mistakes);
+        if (!errors.isEmpty()) {
+            throw new CrdGenerationException(errors);
         }
-        return List.copyOf(made);
+        return List.copyOf(created);
     }
 
     /** Returns the existing CRD, and checks that the classes address the resources that it defines. */
-    private CustomResourceDefinition existing(SourceCrd source, List<Class<?>> kinds) {
+    private CustomResourceDefinition readExisting(SourceCrd source, List<Class<?>> kinds) {
         CustomResourceDefinition definition = source.definition();
         CustomResourceDefinitionSpec spec = definition.getSpec();
         List<String> defined = spec.getVersions().stream()
@@ -87,35 +87,36 @@ final class CrdReader {
         return definition;
     }
 
-    private void agree(SourceCrd source, Class<?> kind, String what, String declared, List<String> defined) {
+    private void agree(SourceCrd source, Class<?> kind, String description, String declared, List<String> defined) {
         if (!defined.contains(declared)) {
-            mistakes.add("%s has the %s %s, but its CRD in %s has %s; correct or regenerate the class"
-                    .formatted(kind.getSimpleName(), what, declared, source.file(), String.join(" and ", defined)));
+            errors.add("%s has the %s %s, but its CRD in %s has %s; correct or regenerate the class"
+                    .formatted(
+                            kind.getSimpleName(), description, declared, source.file(), String.join(" and ", defined)));
         }
     }
 
     private void checkName(Class<?> kind) {
         if (HasMetadata.getGroup(kind) == null || HasMetadata.getVersion(kind) == null) {
-            mistakes.add(
+            errors.add(
                     "%s has no group or version; add @Group(\"example.com\") with a domain that you own, and @Version(\"v1\")"
                             .formatted(kind.getSimpleName()));
         }
     }
 
     private void check(String name, List<Class<?>> kinds) {
-        same(name, kinds, "kind", HasMetadata::getKind);
-        same(name, kinds, "singular", HasMetadata::getSingular);
-        same(name, kinds, "scope", CrdReader::scope);
-        Map<String, List<Class<?>>> named = kinds.stream().collect(Collectors.groupingBy(HasMetadata::getVersion));
-        named.forEach((version, classes) -> {
+        requireSame(name, kinds, "kind", HasMetadata::getKind);
+        requireSame(name, kinds, "singular", HasMetadata::getSingular);
+        requireSame(name, kinds, "scope", CrdReader::scope);
+        Map<String, List<Class<?>>> byName = kinds.stream().collect(Collectors.groupingBy(HasMetadata::getVersion));
+        byName.forEach((version, classes) -> {
             if (classes.size() > 1) {
-                mistakes.add("%s: %s are all %s; give each its own @Version".formatted(name, simple(classes), version));
+                errors.add("%s: %s are all %s; give each its own @Version".formatted(name, simple(classes), version));
             }
         });
         List<Class<?>> stored =
                 kinds.stream().filter(CustomResource::getStorage).toList();
         if (stored.size() != 1) {
-            mistakes.add(
+            errors.add(
                     stored.isEmpty()
                             ? "%s: no storage version; set @Version(storage = true) on one of %s"
                                     .formatted(name, simple(kinds))
@@ -124,14 +125,14 @@ final class CrdReader {
         }
     }
 
-    private void same(String name, List<Class<?>> kinds, String what, Function<Class<?>, String> of) {
+    private void requireSame(String name, List<Class<?>> kinds, String description, Function<Class<?>, String> of) {
         Map<String, List<Class<?>>> values =
                 kinds.stream().collect(Collectors.groupingBy(of, TreeMap::new, Collectors.toList()));
         if (values.size() > 1) {
-            mistakes.add("%s: its versions differ in their %s: %s"
+            errors.add("%s: its versions differ in their %s: %s"
                     .formatted(
                             name,
-                            what,
+                            description,
                             values.entrySet().stream()
                                     .map(each -> each.getKey() + " (" + simple(each.getValue()) + ")")
                                     .collect(Collectors.joining(", "))));

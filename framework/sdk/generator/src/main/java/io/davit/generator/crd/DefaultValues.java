@@ -24,10 +24,10 @@ final class DefaultValues {
     void set(JSONSchemaProps schema, String written, SchemaPath schemaPath) {
         String type = Objects.requireNonNullElse(schema.getType(), "");
         JsonNode value = type.equals("string") ? TextNode.valueOf(written) : parse(written);
-        if (!form(type).test(value)) {
-            diagnostics.mistake("%s: the default '%s' is not of type %s", schemaPath, written, type);
+        if (!typePredicate(type).test(value)) {
+            diagnostics.error("%s: the default '%s' is not of type %s", schemaPath, written, type);
         } else if (!schema.getEnum().isEmpty() && !schema.getEnum().contains(value)) {
-            diagnostics.mistake("%s: the default '%s' is not one of %s", schemaPath, written, values(schema));
+            diagnostics.error("%s: the default '%s' is not one of %s", schemaPath, written, values(schema));
         }
         schema.setDefault(value);
     }
@@ -49,7 +49,7 @@ final class DefaultValues {
         }
     }
 
-    private static Predicate<JsonNode> form(String type) {
+    private static Predicate<JsonNode> typePredicate(String type) {
         return switch (type) {
             case "integer" -> JsonNode::isIntegralNumber;
             case "number" -> JsonNode::isNumber;

@@ -29,7 +29,7 @@ public final class Descriptions {
 
     private final List<Path> sourceRoots;
     private final Map<Class<?>, Map<String, String>> byTopLevelClass = new HashMap<>();
-    private final Map<ClassLoader, Map<String, String>> saved = new HashMap<>();
+    private final Map<ClassLoader, Map<String, String>> savedDescriptions = new HashMap<>();
     private final Map<String, String> used = new TreeMap<>();
 
     public Descriptions(List<Path> sourceRoots) {
@@ -71,7 +71,7 @@ public final class Descriptions {
         }
         return type.getClassLoader() == null
                 ? Map.of()
-                : saved.computeIfAbsent(type.getClassLoader(), Descriptions::load);
+                : savedDescriptions.computeIfAbsent(type.getClassLoader(), Descriptions::load);
     }
 
     private static Map<String, String> load(ClassLoader loader) {

@@ -43,7 +43,7 @@ final class DeserializationCheck {
     /** Rejects a class that Jackson cannot instantiate. */
     void checkCreation(JavaType type, SchemaPath schemaPath) {
         if (KotlinClasses.contain(type.getRawClass()) && !KotlinClasses.areSupported() && !canCreate(type)) {
-            diagnostics.mistake(
+            diagnostics.error(
                     "%s: %s is a Kotlin class; add the dependency com.fasterxml.jackson.module:jackson-module-kotlin",
                     schemaPath, type.getRawClass().getSimpleName());
             return;
@@ -58,14 +58,14 @@ final class DeserializationCheck {
                     || instantiator(bean).canInstantiate()) {
                 return;
             }
-            diagnostics.mistake(
+            diagnostics.error(
                     type.isAbstract()
                             ? "%s: Jackson cannot tell which %s to create; add @JsonTypeInfo(use = NAME, property = \"type\") and @JsonSubTypes to it"
                             : "%s: Jackson cannot create a %s; make it a record, or add a no-argument constructor or a @JsonCreator",
                     schemaPath,
                     name);
         } catch (JsonMappingException | IllegalArgumentException e) {
-            diagnostics.mistake("%s: Jackson cannot read a %s: %s", schemaPath, name, String.valueOf(e.getMessage()));
+            diagnostics.error("%s: Jackson cannot read a %s: %s", schemaPath, name, String.valueOf(e.getMessage()));
         }
     }
 
@@ -101,7 +101,7 @@ final class DeserializationCheck {
         if (schemaPath.path().equals(".status." + field.getName())
                 && KotlinClasses.contain(owner.getRawClass())
                 && needsValue(field, owner)) {
-            diagnostics.mistake(
+            diagnostics.error(
                     "%s: a status may have only conditions, so make this property nullable or give it a default value",
                     schemaPath);
         }
@@ -110,10 +110,10 @@ final class DeserializationCheck {
         }
         JsonTypeInfo polymorphic = field.getAnnotation(JsonTypeInfo.class);
         if (polymorphic != null && polymorphic.use() != JsonTypeInfo.Id.NONE) {
-            diagnostics.mistake("%s: move @JsonTypeInfo from the field to its type", schemaPath);
+            diagnostics.error("%s: move @JsonTypeInfo from the field to its type", schemaPath);
         }
         if (isReadOnly(field, owner)) {
-            diagnostics.mistake(
+            diagnostics.error(
                     "%s: %s has a getter but no way to set it, so a value would be dropped; add @JsonIgnore or a setter",
                     schemaPath, owner.getRawClass().getSimpleName());
         }
@@ -189,15 +189,17 @@ final class DeserializationCheck {
         return type.getName().startsWith("java.") && !type.isInterface();
     }
 
-    private static boolean isCustom(@Nullable JsonDeserialize how) {
-        return how != null
-                && (hasDeserializer(how)
-                        || how.builder() != Void.class
-                        || how.as() != Void.class
-                        || how.converter() != Converter.None.class);
+    private static boolean isCustom(@Nullable JsonDeserialize annotation) {
+        return annotation != null
+                && (hasDeserializer(annotation)
+                        || annotation.builder() != Void.class
+                        || annotation.as() != Void.class
+                        || annotation.converter() != Converter.None.class);
     }
 
-    private static boolean hasDeserializer(@Nullable JsonDeserialize how) {
-        return how != null && how.using() != JsonDeserializer.None.class && how.using() != KubernetesDeserializer.class;
+    private static boolean hasDeserializer(@Nullable JsonDeserialize annotation) {
+        return annotation != null
+                && annotation.using() != JsonDeserializer.None.class
+                && annotation.using() != KubernetesDeserializer.class;
     }
 }

@@ -6,16 +6,16 @@ import java.util.function.Consumer;
 /**
  * Collects errors and warnings about the classes.
  *
- * @param mistakes errors that prevent generating a CRD
+ * @param errors errors that prevent generating a CRD
  * @param warnings receives what the API server cannot validate
  */
 @SuppressWarnings("AnnotateFormatMethod")
-record Diagnostics(List<String> mistakes, Consumer<String> warnings) {
+record Diagnostics(List<String> errors, Consumer<String> warnings) {
 
-    void mistake(String message, Object... arguments) {
+    void error(String message, Object... arguments) {
         String text = message.formatted(arguments);
-        if (!mistakes.contains(text)) {
-            mistakes.add(text);
+        if (!errors.contains(text)) {
+            errors.add(text);
         }
     }
 

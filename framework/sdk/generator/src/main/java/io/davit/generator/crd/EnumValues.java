@@ -13,16 +13,16 @@ final class EnumValues {
 
     private EnumValues() {}
 
-    static Set<String> shown(JavaType type, Set<String> values) {
+    static Set<String> withoutIgnored(JavaType type, Set<String> values) {
         Set<String> ignored = Arrays.stream(type.getRawClass().getFields())
                 .filter(field -> field.isEnumConstant() && field.isAnnotationPresent(JsonIgnore.class))
-                .map(EnumValues::written)
+                .map(EnumValues::jsonName)
                 .collect(Collectors.toSet());
         return values.stream().filter(value -> !ignored.contains(value)).collect(Collectors.toSet());
     }
 
-    private static String written(Field constant) {
-        JsonProperty named = constant.getAnnotation(JsonProperty.class);
-        return named == null || named.value().isEmpty() ? constant.getName() : named.value();
+    private static String jsonName(Field constant) {
+        JsonProperty property = constant.getAnnotation(JsonProperty.class);
+        return property == null || property.value().isEmpty() ? constant.getName() : property.value();
     }
 }

@@ -31,9 +31,9 @@ final class FieldIndex {
     <A extends Annotation> Map<String, A> all(Class<A> annotation) {
         Map<String, A> found = new java.util.TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         fields.forEach((path, field) -> {
-            A present = field.property().getAnnotation(annotation);
-            if (present != null) {
-                found.put(path, present);
+            A existing = field.property().getAnnotation(annotation);
+            if (existing != null) {
+                found.put(path, existing);
             }
         });
         return found;

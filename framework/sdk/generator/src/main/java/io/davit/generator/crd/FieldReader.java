@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class FieldReader {
 
     /** Every resource has these fields, and the API server knows their schemas. */
-    private static final Set<String> OF_ALL = Set.of("apiVersion", "kind", "metadata");
+    private static final Set<String> STANDARD_FIELDS = Set.of("apiVersion", "kind", "metadata");
 
     private final SchemaReader schemas;
     private final DeserializationCheck deserialization;
@@ -48,7 +48,7 @@ final class FieldReader {
     }
 
     /** Returns a visitor that adds each visited field to the object's schema. */
-    JsonObjectFormatVisitor into(JSONSchemaProps object, JavaType owner, SchemaPath schemaPath) {
+    JsonObjectFormatVisitor visitorFor(JSONSchemaProps object, JavaType owner, SchemaPath schemaPath) {
         Map<String, JSONSchemaProps> properties = new TreeMap<>();
         Set<String> required = new TreeSet<>();
         object.setProperties(properties);
@@ -62,7 +62,8 @@ final class FieldReader {
 
             @Override
             public void optionalProperty(BeanProperty field) {
-                if (field instanceof AnyGetterWriter || (schemaPath.isRoot() && OF_ALL.contains(field.getName()))) {
+                if (field instanceof AnyGetterWriter
+                        || (schemaPath.isRoot() && STANDARD_FIELDS.contains(field.getName()))) {
                     return;
                 }
                 read(field, owner.getRawClass(), schemaPath).ifPresent(schema -> {
@@ -86,16 +87,16 @@ final class FieldReader {
         }
     }
 
-    private Optional<JSONSchemaProps> read(BeanProperty field, Class<?> owner, SchemaPath around) {
+    private Optional<JSONSchemaProps> read(BeanProperty field, Class<?> owner, SchemaPath parent) {
         String name = field.getName();
-        SchemaPath schemaPath = around.field(name);
+        SchemaPath schemaPath = parent.field(name);
         DeclaredType declaredType = DeclaredType.of(field);
-        Optional<SchemaSwaps.Swap> swap = around.swaps().at(owner, name);
+        Optional<SchemaSwaps.Swap> swap = parent.swaps().at(owner, name);
         Class<?> other = Optional.ofNullable(field.getAnnotation(SchemaFrom.class))
                 .<Class<?>>map(SchemaFrom::type)
                 .orElse(null);
         if (swap.isPresent()) {
-            schemaPath = schemaPath.past(owner, name);
+            schemaPath = schemaPath.skipSwap(owner, name);
             other = swap.get().depth() > 0 ? null : swap.get().target();
         }
         if (other == void.class) {
@@ -106,7 +107,7 @@ final class FieldReader {
         }
         JSONSchemaProps schema = schemas.read(declaredType, schemaPath);
         describe(field, schema, schemaPath);
-        around.marks().add(schemaPath.path(), field, schema);
+        parent.marks().add(schemaPath.path(), field, schema);
         return Optional.of(schema);
     }
 
@@ -125,8 +126,8 @@ final class FieldReader {
         }
         constrain(schema, annotations(field), schemaPath);
         CelRules.add(schema, rules(field));
-        Default named = field.getAnnotation(Default.class);
-        String value = named == null ? metadata.getDefaultValue() : named.value();
+        Default annotation = field.getAnnotation(Default.class);
+        String value = annotation == null ? metadata.getDefaultValue() : annotation.value();
         if (value != null) {
             defaults.set(schema, value, schemaPath);
         }
@@ -147,8 +148,8 @@ final class FieldReader {
     void constrain(JSONSchemaProps schema, Iterable<Annotation> annotations, SchemaPath schemaPath) {
         Constraints.of(annotations)
                 .applyTo(schema, !schemaPath.isRepeated())
-                .forEach(why -> diagnostics.warning(
-                        "%s: the API server cannot enforce a constraint, because %s", schemaPath, why));
+                .forEach(reason -> diagnostics.warning(
+                        "%s: the API server cannot enforce a constraint, because %s", schemaPath, reason));
     }
 
     private boolean isRequired(BeanProperty field, JavaType owner, JSONSchemaProps schema) {
@@ -158,6 +159,6 @@ final class FieldReader {
         Constraints constraints = Constraints.of(annotations(field));
         return deserialization.needsValue(field, owner)
                 || constraints.needValue()
-                || (field.getType().isPrimitive() && constraints.refuseZero());
+                || (field.getType().isPrimitive() && constraints.rejectZero());
     }
 }

@@ -48,14 +48,14 @@ final class KindClasses {
         }
         return type.isAnnotationPresent(Operator.class)
                 ? Stream.of(OperatorPlan.of(type).resource())
-                : Stream.concat(Reconcilers.resourceOf(type).stream(), converted(type));
+                : Stream.concat(Reconcilers.resourceOf(type).stream(), convert(type));
     }
 
     private static boolean isKind(Class<?> type) {
         return CustomResource.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers());
     }
 
-    private static Stream<Class<?>> converted(Class<?> type) {
+    private static Stream<Class<?>> convert(Class<?> type) {
         JavaType[] versions = TypeFactory.defaultInstance()
                 .findTypeParameters(TypeFactory.defaultInstance().constructType(type), Conversion.class);
         return versions == null ? Stream.empty() : Stream.of(versions).map(JavaType::getRawClass);

@@ -41,7 +41,7 @@ final class KnownTypes {
     private static final String QUANTITY =
             "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$";
 
-    private static final Map<Class<?>, Supplier<JSONSchemaProps>> KNOWN = Map.ofEntries(
+    private static final Map<Class<?>, Supplier<JSONSchemaProps>> SCHEMAS = Map.ofEntries(
             Map.entry(Quantity.class, KnownTypes::quantity),
             Map.entry(IntOrString.class, () -> TypeLimits.withRangeOf(int.class, Schemas.intOrString())),
             Map.entry(Duration.class, KnownTypes::duration),
@@ -54,7 +54,7 @@ final class KnownTypes {
             Map.entry(LocalDate.class, () -> Schemas.string("date")),
             Map.entry(OptionalInt.class, () -> Schemas.integer("int32")),
             Map.entry(OptionalLong.class, () -> Schemas.integer("int64")),
-            Map.entry(OptionalDouble.class, () -> Schemas.typed("number")),
+            Map.entry(OptionalDouble.class, () -> Schemas.ofType("number")),
             Map.entry(int.class, () -> Schemas.integer("int32")),
             Map.entry(Integer.class, () -> Schemas.integer("int32")),
             Map.entry(long.class, () -> Schemas.integer("int64")),
@@ -98,9 +98,9 @@ final class KnownTypes {
     }
 
     static Optional<JSONSchemaProps> schema(Class<?> type) {
-        Supplier<JSONSchemaProps> known = KNOWN.getOrDefault(type, TREES.get(type.getName()));
-        if (known != null) {
-            return Optional.of(known.get());
+        Supplier<JSONSchemaProps> factory = SCHEMAS.getOrDefault(type, TREES.get(type.getName()));
+        if (factory != null) {
+            return Optional.of(factory.get());
         }
         if (type.isInterface() && (HasMetadata.class.isAssignableFrom(type) || type == KubernetesResource.class)) {
             return Optional.of(Schemas.resource());

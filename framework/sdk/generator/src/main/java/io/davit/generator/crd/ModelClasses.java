@@ -36,23 +36,23 @@ final class ModelClasses {
 
     JSONSchemaProps schema(Class<?> type, SchemaPath schemaPath) {
         JSONSchemaProps schema = Schemas.object();
-        Map<String, JSONSchemaProps> known = read.get(type);
-        if (known == null) {
-            known = fields(type, schemaPath.inside(type));
-            read.put(type, known);
+        Map<String, JSONSchemaProps> cached = read.get(type);
+        if (cached == null) {
+            cached = fields(type, schemaPath.enter(type));
+            read.put(type, cached);
         }
-        schema.setProperties(known);
+        schema.setProperties(cached);
         return schema;
     }
 
     private Map<String, JSONSchemaProps> fields(Class<?> type, SchemaPath schemaPath) {
         Map<String, JSONSchemaProps> fields = new TreeMap<>();
         for (Field field : type.getDeclaredFields()) {
-            JsonProperty named = field.getAnnotation(JsonProperty.class);
-            if (named != null) {
+            JsonProperty annotation = field.getAnnotation(JsonProperty.class);
+            if (annotation != null) {
                 DeclaredType declaredType = new DeclaredType(
                         TypeFactory.defaultInstance().constructType(field.getGenericType()), field.getAnnotatedType());
-                fields.put(named.value(), schemas.read(declaredType, schemaPath.field(named.value())));
+                fields.put(annotation.value(), schemas.read(declaredType, schemaPath.field(annotation.value())));
             }
         }
         if (type == ObjectMeta.class) {

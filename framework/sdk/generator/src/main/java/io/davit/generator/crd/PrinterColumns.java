@@ -24,15 +24,15 @@ final class PrinterColumns {
     private PrinterColumns() {}
 
     static List<CustomResourceColumnDefinition> of(Class<?> kind, FieldIndex fieldIndex) {
-        Map<String, CustomResourceColumnDefinition> own = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Map<String, CustomResourceColumnDefinition> declared = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (AdditionalPrinterColumn column : kind.getAnnotationsByType(AdditionalPrinterColumn.class)) {
-            own.put(column.jsonPath(), additional(column));
+            declared.put(column.jsonPath(), additional(column));
         }
         fieldIndex
                 .all(PrinterColumn.class)
-                .forEach((path, column) -> own.put(path, column(path, column, fieldIndex.schema(path))));
+                .forEach((path, column) -> declared.put(path, column(path, column, fieldIndex.schema(path))));
 
-        List<CustomResourceColumnDefinition> all = new ArrayList<>(own.values());
+        List<CustomResourceColumnDefinition> all = new ArrayList<>(declared.values());
         if (all.stream().noneMatch(column -> column.getName().equalsIgnoreCase("Ready"))) {
             all.addFirst(column("Ready", ".status.conditions[?(@.type==\"Ready\")].status", "string"));
         }
@@ -48,7 +48,7 @@ final class PrinterColumns {
 
     private static CustomResourceColumnDefinition additional(AdditionalPrinterColumn column) {
         return new CustomResourceColumnDefinition(
-                given(column.getDescription()),
+                emptyToNull(column.getDescription()),
                 format(column.format()),
                 column.jsonPath(),
                 column.name().isEmpty() ? name(column.jsonPath()) : column.name(),
@@ -71,10 +71,10 @@ final class PrinterColumns {
     }
 
     private static @Nullable String format(PrinterColumnFormat format) {
-        return given(format.getValue());
+        return emptyToNull(format.getValue());
     }
 
-    private static @Nullable String given(@Nullable String text) {
+    private static @Nullable String emptyToNull(@Nullable String text) {
         return text == null || text.isEmpty() ? null : text;
     }
 }

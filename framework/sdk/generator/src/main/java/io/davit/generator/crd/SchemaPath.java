@@ -8,11 +8,11 @@ import java.util.List;
  *
  * @param kind the resource class
  * @param path such as {@code .spec.parts[*].name}; empty for the resource itself
- * @param around the enclosing classes
+ * @param enclosingTypes the enclosing classes
  * @param swaps the schema swaps in effect
  * @param marks collects the visited fields
  */
-record SchemaPath(Class<?> kind, String path, List<Class<?>> around, SchemaSwaps swaps, FieldIndex marks) {
+record SchemaPath(Class<?> kind, String path, List<Class<?>> enclosingTypes, SchemaSwaps swaps, FieldIndex marks) {
 
     static SchemaPath root(Class<?> kind, FieldIndex marks) {
         return new SchemaPath(kind, "", List.of(), SchemaSwaps.NONE, marks);
@@ -37,22 +37,22 @@ record SchemaPath(Class<?> kind, String path, List<Class<?>> around, SchemaSwaps
         return path.contains("[");
     }
 
-    SchemaPath inside(Class<?> type) {
-        List<Class<?>> all = new ArrayList<>(around);
+    SchemaPath enter(Class<?> type) {
+        List<Class<?>> all = new ArrayList<>(enclosingTypes);
         all.add(type);
-        return new SchemaPath(kind, path, List.copyOf(all), swaps.within(type), marks);
+        return new SchemaPath(kind, path, List.copyOf(all), swaps.withSwapsOf(type), marks);
     }
 
     SchemaPath field(String name) {
-        return new SchemaPath(kind, path + "." + name, around, swaps, marks);
+        return new SchemaPath(kind, path + "." + name, enclosingTypes, swaps, marks);
     }
 
     SchemaPath elements() {
-        return new SchemaPath(kind, path + "[*]", around, swaps, marks);
+        return new SchemaPath(kind, path + "[*]", enclosingTypes, swaps, marks);
     }
 
     /** Steps through a field that is swapped at a greater depth. Until that depth, its type may be recursive. */
-    SchemaPath past(Class<?> type, String name) {
+    SchemaPath skipSwap(Class<?> type, String name) {
         return new SchemaPath(kind, path, List.of(), swaps.after(type, name), marks);
     }
 

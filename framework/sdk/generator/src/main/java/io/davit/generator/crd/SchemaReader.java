@@ -50,9 +50,9 @@ final class SchemaReader {
     /** Returns the schema of a type, including the constraints on the elements of its lists and maps. */
     JSONSchemaProps read(DeclaredType declaredType, SchemaPath schemaPath) {
         JavaType type = declaredType.type();
-        Optional<JSONSchemaProps> known = KnownTypes.schema(declaredType.raw());
-        if (known.isPresent()) {
-            return known.get();
+        Optional<JSONSchemaProps> predefined = KnownTypes.schema(declaredType.raw());
+        if (predefined.isPresent()) {
+            return predefined.get();
         }
         if (declaredType.raw() == Optional.class || type.isReferenceType()) {
             return element(declaredType.content(), schemaPath);
@@ -101,7 +101,7 @@ final class SchemaReader {
                     .withMessage("keys must be integers of at most %d digits".formatted(digits))
                     .build()));
         } else {
-            diagnostics.mistake(
+            diagnostics.error(
                     "%s: the API server cannot check that keys are of type %s here; use String or an enum",
                     schemaPath, key.getRawClass().getSimpleName());
         }
@@ -115,13 +115,13 @@ final class SchemaReader {
     }
 
     JSONSchemaProps visit(JavaType type, SchemaPath schemaPath) {
-        if (schemaPath.around().contains(type.getRawClass())) {
-            diagnostics.mistake(
+        if (schemaPath.enclosingTypes().contains(type.getRawClass())) {
+            diagnostics.error(
                     "%s: a %s is recursive, which a CRD schema cannot express; limit it with "
                             + "@SchemaSwap(originalType = %s.class, fieldName = \"%s\", depth = 3) on %s",
                     schemaPath,
                     type.getRawClass().getSimpleName(),
-                    schemaPath.around().getLast().getSimpleName(),
+                    schemaPath.enclosingTypes().getLast().getSimpleName(),
                     schemaPath.name(),
                     schemaPath.kind().getSimpleName());
             return Schemas.any();
@@ -135,35 +135,35 @@ final class SchemaReader {
     /** Returns the schema of the class itself, ignoring its subtypes. */
     JSONSchemaProps bean(JavaType type, SchemaPath schemaPath) {
         deserialization.checkCreation(type, schemaPath);
-        Form form = new Form(schemaPath);
-        form.setProvider(serializers);
+        FormatVisitor visitor = new FormatVisitor(schemaPath);
+        visitor.setProvider(serializers);
         try {
-            serializers.findValueSerializer(type).acceptJsonFormatVisitor(form, type);
+            serializers.findValueSerializer(type).acceptJsonFormatVisitor(visitor, type);
         } catch (JsonMappingException e) {
-            diagnostics.mistake("%s: %s", schemaPath, e.getOriginalMessage());
+            diagnostics.error("%s: %s", schemaPath, e.getOriginalMessage());
         }
-        return form.schema();
+        return visitor.schema();
     }
 
     /** The visitor to which Jackson's serializers describe their output. */
-    private final class Form extends JsonFormatVisitorWrapper.Base {
+    private final class FormatVisitor extends JsonFormatVisitorWrapper.Base {
 
         private final SchemaPath schemaPath;
-        private JSONSchemaProps made = Schemas.any();
+        private JSONSchemaProps result = Schemas.any();
         private @Nullable JSONSchemaProps otherFields;
 
-        Form(SchemaPath schemaPath) {
+        FormatVisitor(SchemaPath schemaPath) {
             this.schemaPath = schemaPath;
         }
 
         @Override
         public JsonObjectFormatVisitor expectObjectFormat(JavaType type) {
-            made = Schemas.object();
-            SchemaPath inside = schemaPath.inside(type.getRawClass());
+            result = Schemas.object();
+            SchemaPath inside = schemaPath.enter(type.getRawClass());
             deserialization
                     .anySetter(type)
                     .ifPresent(values -> otherFields = read(new DeclaredType(values, null), inside.elements()));
-            JsonObjectFormatVisitor visitor = fields.into(made, type, inside);
+            JsonObjectFormatVisitor visitor = fields.visitorFor(result, type, inside);
             visitor.setProvider(getProvider());
             return visitor;
         }
@@ -171,45 +171,45 @@ final class SchemaReader {
         /** Returns the visited schema, including the fields that a {@code @JsonAnySetter} accepts. */
         JSONSchemaProps schema() {
             if (otherFields == null || schemaPath.isRoot()) {
-                return made;
+                return result;
             }
             if (otherFields.equals(Schemas.any())) {
-                made.setXKubernetesPreserveUnknownFields(true);
-            } else if (made.getProperties().isEmpty()) {
-                made.setAdditionalProperties(Schemas.map(otherFields).getAdditionalProperties());
+                result.setXKubernetesPreserveUnknownFields(true);
+            } else if (result.getProperties().isEmpty()) {
+                result.setAdditionalProperties(Schemas.map(otherFields).getAdditionalProperties());
             } else if (schemaPath.isInput()) {
-                diagnostics.mistake(
+                diagnostics.error(
                         "%s: a CRD cannot have both named fields and others of a given type; let @JsonAnySetter take Object, or use a Map field",
                         schemaPath);
             }
-            return made;
+            return result;
         }
 
         @Override
         public JsonStringFormatVisitor expectStringFormat(JavaType type) {
-            made = Schemas.string();
+            result = Schemas.string();
             return new JsonStringFormatVisitor.Base() {
                 @Override
                 public void enumTypes(Set<String> values) {
-                    made = Schemas.oneOf(EnumValues.shown(type, values));
+                    result = Schemas.oneOf(EnumValues.withoutIgnored(type, values));
                 }
             };
         }
 
         @Override
         public JsonIntegerFormatVisitor expectIntegerFormat(JavaType type) {
-            made = Schemas.typed("integer");
+            result = Schemas.ofType("integer");
             return new JsonIntegerFormatVisitor.Base() {
                 @Override
-                public void numberType(JsonParser.NumberType given) {
-                    made.setFormat(
-                            switch (given) {
+                public void numberType(JsonParser.NumberType numberType) {
+                    result.setFormat(
+                            switch (numberType) {
                                 case INT -> "int32";
                                 case LONG -> "int64";
                                 default -> null;
                             });
-                    if (given == JsonParser.NumberType.INT) {
-                        TypeLimits.withRangeOf(type.getRawClass(), TypeLimits.withRangeOf(int.class, made));
+                    if (numberType == JsonParser.NumberType.INT) {
+                        TypeLimits.withRangeOf(type.getRawClass(), TypeLimits.withRangeOf(int.class, result));
                     }
                 }
             };
@@ -217,37 +217,37 @@ final class SchemaReader {
 
         @Override
         public JsonNumberFormatVisitor expectNumberFormat(JavaType type) {
-            made = TypeLimits.withRangeOf(type.getRawClass(), Schemas.typed("number"));
+            result = TypeLimits.withRangeOf(type.getRawClass(), Schemas.ofType("number"));
             return new JsonNumberFormatVisitor.Base();
         }
 
         @Override
         public JsonBooleanFormatVisitor expectBooleanFormat(JavaType type) {
-            made = Schemas.typed("boolean");
+            result = Schemas.ofType("boolean");
             return new JsonBooleanFormatVisitor.Base();
         }
 
         @Override
         public JsonNullFormatVisitor expectNullFormat(JavaType type) {
-            made = Schemas.object();
+            result = Schemas.object();
             return new JsonNullFormatVisitor.Base();
         }
 
         @Override
         public JsonAnyFormatVisitor expectAnyFormat(JavaType type) {
-            made = Schemas.any();
+            result = Schemas.any();
             return new JsonAnyFormatVisitor.Base();
         }
 
         @Override
         public JsonArrayFormatVisitor expectArrayFormat(JavaType type) {
-            made = Schemas.array(Schemas.any());
+            result = Schemas.array(Schemas.any());
             return new JsonArrayFormatVisitor.Base(getProvider());
         }
 
         @Override
         public JsonMapFormatVisitor expectMapFormat(JavaType type) {
-            made = Schemas.map(Schemas.any());
+            result = Schemas.map(Schemas.any());
             return new JsonMapFormatVisitor.Base(getProvider());
         }
     }

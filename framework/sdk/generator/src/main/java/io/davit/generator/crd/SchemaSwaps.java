@@ -19,7 +19,7 @@ record SchemaSwaps(Map<Field, Swap> open) {
     static final SchemaSwaps NONE = new SchemaSwaps(Map.of());
 
     /** Returns these swaps plus those that a class declares for its content. */
-    SchemaSwaps within(Class<?> type) {
+    SchemaSwaps withSwapsOf(Class<?> type) {
         Map<Field, Swap> all = new HashMap<>(open);
         for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
             for (SchemaSwap each : at.getAnnotationsByType(SchemaSwap.class)) {

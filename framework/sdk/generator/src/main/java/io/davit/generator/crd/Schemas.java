@@ -13,14 +13,14 @@ final class Schemas {
 
     private Schemas() {}
 
-    static JSONSchemaProps typed(String type) {
+    static JSONSchemaProps ofType(String type) {
         JSONSchemaProps schema = new JSONSchemaProps();
         schema.setType(type);
         return schema;
     }
 
     /** Sets the description of a schema that has none. */
-    static JSONSchemaProps described(JSONSchemaProps schema, String description) {
+    static JSONSchemaProps describe(JSONSchemaProps schema, String description) {
         if (schema.getDescription() == null) {
             schema.setDescription(description);
         }
@@ -28,11 +28,11 @@ final class Schemas {
     }
 
     static JSONSchemaProps object() {
-        return typed("object");
+        return ofType("object");
     }
 
     static JSONSchemaProps string() {
-        return typed("string");
+        return ofType("string");
     }
 
     static JSONSchemaProps string(String format) {
@@ -42,7 +42,7 @@ final class Schemas {
     }
 
     static JSONSchemaProps integer(String format) {
-        JSONSchemaProps schema = typed("integer");
+        JSONSchemaProps schema = ofType("integer");
         schema.setFormat(format);
         return format.equals("int32") ? TypeLimits.withRangeOf(int.class, schema) : schema;
     }
@@ -56,7 +56,7 @@ final class Schemas {
     }
 
     static JSONSchemaProps array(JSONSchemaProps items) {
-        JSONSchemaProps schema = typed("array");
+        JSONSchemaProps schema = ofType("array");
         schema.setItems(new JSONSchemaPropsOrArray(null, items));
         return schema;
     }
@@ -86,7 +86,7 @@ final class Schemas {
     static JSONSchemaProps intOrString() {
         JSONSchemaProps schema = new JSONSchemaProps();
         schema.setXKubernetesIntOrString(true);
-        schema.setAnyOf(List.of(typed("integer"), typed("string")));
+        schema.setAnyOf(List.of(ofType("integer"), ofType("string")));
         return schema;
     }
 }

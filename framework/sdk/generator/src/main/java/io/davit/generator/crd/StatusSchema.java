@@ -24,11 +24,11 @@ final class StatusSchema {
         Map<String, JSONSchemaProps> fields = new TreeMap<>(status.getProperties());
         fields.put(
                 "observedGeneration",
-                Schemas.described(Schemas.integer("int64"), "The metadata.generation that this status reflects."));
+                Schemas.describe(Schemas.integer("int64"), "The metadata.generation that this status reflects."));
         fields.put("conditions", conditions(fields.get("conditions")));
         status.setProperties(fields);
         status.setType("object");
-        Schemas.described(status, "The observed state, written by the operator.");
+        Schemas.describe(status, "The observed state, written by the operator.");
     }
 
     /**
@@ -62,18 +62,20 @@ final class StatusSchema {
     }
 
     /** A custom condition type may have additional fields. */
-    private static JSONSchemaProps conditions(@org.jspecify.annotations.Nullable JSONSchemaProps own) {
+    private static JSONSchemaProps conditions(@org.jspecify.annotations.Nullable JSONSchemaProps declared) {
         JSONSchemaProps condition = condition();
-        if (own != null && own.getItems() != null && own.getItems().getSchema() != null) {
+        if (declared != null
+                && declared.getItems() != null
+                && declared.getItems().getSchema() != null) {
             Map<String, JSONSchemaProps> fields =
-                    new TreeMap<>(own.getItems().getSchema().getProperties());
+                    new TreeMap<>(declared.getItems().getSchema().getProperties());
             fields.putAll(condition.getProperties());
             condition.setProperties(fields);
         }
         JSONSchemaProps list = Schemas.array(condition);
         list.setXKubernetesListType("map");
         list.setXKubernetesListMapKeys(List.of("type"));
-        return Schemas.described(list, "The latest observations of the resource's state, one for each type.");
+        return Schemas.describe(list, "The latest observations of the resource's state, one for each type.");
     }
 
     private static JSONSchemaProps condition() {
@@ -82,7 +84,7 @@ final class StatusSchema {
                 .withRequired("lastTransitionTime", "message", "reason", "status", "type")
                 .addToProperties(
                         "lastTransitionTime",
-                        Schemas.described(
+                        Schemas.describe(
                                 Schemas.string("date-time"),
                                 "The time at which the status of the condition last changed."))
                 .addToProperties(

@@ -41,11 +41,11 @@ final class Subtypes {
     private JSONSchemaProps schema(JavaType type, AnnotatedClass base, JsonTypeInfo info, SchemaPath schemaPath) {
         String name = type.getRawClass().getSimpleName();
         boolean deduced = info.use() == JsonTypeInfo.Id.DEDUCTION;
-        boolean named = info.use() == JsonTypeInfo.Id.NAME || info.use() == JsonTypeInfo.Id.SIMPLE_NAME;
-        if (!(deduced || named)
+        boolean usesNames = info.use() == JsonTypeInfo.Id.NAME || info.use() == JsonTypeInfo.Id.SIMPLE_NAME;
+        if (!(deduced || usesNames)
                 || info.include() == JsonTypeInfo.As.WRAPPER_ARRAY
                 || info.include() == JsonTypeInfo.As.EXTERNAL_PROPERTY) {
-            diagnostics.mistake(
+            diagnostics.error(
                     "%s: a CRD cannot describe the @JsonTypeInfo of %s; use NAME with a property or a wrapper object, or DEDUCTION",
                     schemaPath, name);
             return Schemas.any();
@@ -58,10 +58,10 @@ final class Subtypes {
                         each.getKey() == info.defaultImpl()))
                 .toList();
         if (variants.isEmpty()) {
-            diagnostics.mistake("%s: %s names no subtypes; list them with @JsonSubTypes", schemaPath, name);
+            diagnostics.error("%s: %s names no subtypes; list them with @JsonSubTypes", schemaPath, name);
             return Schemas.any();
         }
-        if (named && info.include() == JsonTypeInfo.As.WRAPPER_OBJECT) {
+        if (usesNames && info.include() == JsonTypeInfo.As.WRAPPER_OBJECT) {
             return wrapper(variants);
         }
         String property = info.property().isEmpty() ? info.use().getDefaultPropertyName() : info.property();
@@ -71,7 +71,7 @@ final class Subtypes {
     private JSONSchemaProps variant(JavaType base, Class<?> subtype, SchemaPath schemaPath) {
         return subtype == base.getRawClass()
                 ? schemas.bean(base, schemaPath)
-                : schemas.bean(config.constructSpecializedType(base, subtype), schemaPath.inside(base.getRawClass()));
+                : schemas.bean(config.constructSpecializedType(base, subtype), schemaPath.enter(base.getRawClass()));
     }
 
     /** Returns the concrete subtypes, each with the names that select it. */
@@ -86,9 +86,9 @@ final class Subtypes {
         return names;
     }
 
-    private static String name(Class<?> subtype, @Nullable String given, JsonTypeInfo info) {
-        if (given != null) {
-            return given;
+    private static String name(Class<?> subtype, @Nullable String explicitName, JsonTypeInfo info) {
+        if (explicitName != null) {
+            return explicitName;
         }
         return info.use() == JsonTypeInfo.Id.SIMPLE_NAME
                 ? subtype.getSimpleName()

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param discriminator the field that names the subtype; null if the subtype is deduced from the fields that are present
  * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema">Structural schemas</a>
  */
-record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath place, Diagnostics complaints) {
+record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath schemaPath, Diagnostics errors) {
 
     /** @param isDefault whether it is chosen when the discriminator is absent */
     record Variant(Class<?> type, Set<String> names, JSONSchemaProps schema, boolean isDefault) {
@@ -40,7 +40,7 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
                     variants.stream().map(variant -> branch(variant, fields)).toList());
         } else {
             union.setAllOf(variants.stream()
-                    .flatMap(variant -> ifChosen(variant, discriminator, branch(variant, fields)))
+                    .flatMap(variant -> implication(variant, discriminator, branch(variant, fields)))
                     .toList());
             fields.put(
                     discriminator,
@@ -60,14 +60,14 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
         union.setProperties(fields);
         union.setXKubernetesValidations(variants.stream()
                 .flatMap(variant ->
-                        variant.schema().getXKubernetesValidations().stream().map(rule -> guarded(rule, variant)))
+                        variant.schema().getXKubernetesValidations().stream().map(rule -> guardRule(rule, variant)))
                 .distinct()
                 .toList());
         for (Variant variant : variants) {
             if (!"object".equals(variant.schema().getType()) || variant.schema().getAdditionalProperties() != null) {
-                complaints.mistake(
+                errors.error(
                         "%s: the subtype %s is not an object with fixed fields",
-                        place, variant.type().getSimpleName());
+                        schemaPath, variant.type().getSimpleName());
             }
             if (Boolean.TRUE.equals(variant.schema().getXKubernetesPreserveUnknownFields())) {
                 union.setXKubernetesPreserveUnknownFields(true);
@@ -97,9 +97,9 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
             return one;
         }
         if (!withoutLimits(one).equals(withoutLimits(described))) {
-            complaints.mistake(
+            errors.error(
                     "%s: the subtypes declare this field with different types, defaults or rules; give the fields different names",
-                    place.field(name));
+                    schemaPath.field(name));
         }
         return withoutLimits(one);
     }
@@ -109,19 +109,19 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
         Set<String> required = new TreeSet<>(variant.schema().getRequired());
         List<String> foreign = new ArrayList<>();
         fields.forEach((name, common) -> {
-            JSONSchemaProps own = variant.schema().getProperties().get(name);
-            if (own == null) {
+            JSONSchemaProps variantProperty = variant.schema().getProperties().get(name);
+            if (variantProperty == null) {
                 // The API server applies a default regardless of the subtype.
                 if (common.getDefault() == null) {
                     foreign.add(name);
                 }
-            } else if (!limits(own).equals(limits(common))) {
-                limits.put(name, limits(own));
+            } else if (!limits(variantProperty).equals(limits(common))) {
+                limits.put(name, limits(variantProperty));
             }
         });
         JSONSchemaProps branch = new JSONSchemaProps();
         if (discriminator == null) {
-            branch.setAnyOf(anyPresent(distinguishing(variant)));
+            branch.setAnyOf(anyPresent(distinguishingFields(variant)));
         }
         branch.setProperties(limits);
         branch.setRequired(List.copyOf(required));
@@ -136,53 +136,53 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
      * Builds an implication. With {@code oneOf}, the API server would report the errors of whichever subtype it found
      * closest.
      */
-    private static Stream<JSONSchemaProps> ifChosen(Variant variant, String property, JSONSchemaProps branch) {
+    private static Stream<JSONSchemaProps> implication(Variant variant, String property, JSONSchemaProps branch) {
         if (branch.getProperties().isEmpty() && branch.getRequired().isEmpty() && branch.getNot() == null) {
             return Stream.empty();
         }
-        JSONSchemaProps chosen = new JSONSchemaProps();
-        chosen.setRequired(List.of(property));
-        chosen.setProperties(Map.of(property, limits(Schemas.oneOf(variant.names()))));
+        JSONSchemaProps selected = new JSONSchemaProps();
+        selected.setRequired(List.of(property));
+        selected.setProperties(Map.of(property, limits(Schemas.oneOf(variant.names()))));
         JSONSchemaProps other = new JSONSchemaProps();
-        other.setNot(chosen);
-        JSONSchemaProps either = new JSONSchemaProps();
-        either.setAnyOf(List.of(branch, other));
-        return Stream.of(either);
+        other.setNot(selected);
+        JSONSchemaProps anyOf = new JSONSchemaProps();
+        anyOf.setAnyOf(List.of(branch, other));
+        return Stream.of(anyOf);
     }
 
     /** Returns the fields from which Jackson can deduce the subtype. */
-    private List<String> distinguishing(Variant variant) {
+    private List<String> distinguishingFields(Variant variant) {
         String subtype = variant.type().getSimpleName();
-        List<String> own = new ArrayList<>();
+        List<String> variantFields = new ArrayList<>();
         variant.schema().getProperties().forEach((name, schema) -> {
             long owners = variants.stream().filter(each -> each.has(name)).count();
             if (owners == 1) {
-                own.add(name);
+                variantFields.add(name);
             }
             if (owners < variants.size() && schema.getDefault() != null) {
-                complaints.mistake(
+                errors.error(
                         "%s: with its default every value would be deduced to be a %s; name the subtype in a property",
-                        place.field(name), subtype);
+                        schemaPath.field(name), subtype);
             }
         });
-        if (own.isEmpty()) {
-            complaints.mistake(
+        if (variantFields.isEmpty()) {
+            errors.error(
                     "%s: the subtype %s has no field of its own to be deduced from; name the subtype in a property",
-                    place, subtype);
+                    schemaPath, subtype);
         }
-        return own;
+        return variantFields;
     }
 
     /** CEL rules are not allowed within {@code allOf}, so a subtype's rule tests for the subtype itself. */
-    private ValidationRule guarded(ValidationRule rule, Variant variant) {
+    private ValidationRule guardRule(ValidationRule rule, Variant variant) {
         if (variants.stream()
                 .allMatch(each -> each.schema().getXKubernetesValidations().contains(rule))) {
             return rule;
         }
         if (discriminator == null || !discriminator.matches("[A-Za-z][A-Za-z0-9]*")) {
-            complaints.mistake(
+            errors.error(
                     "%s: a rule of the subtype %s needs a type property with a plain name, such as 'type'",
-                    place, variant.type().getSimpleName());
+                    schemaPath, variant.type().getSimpleName());
             return rule;
         }
         String isOther = variant.names().stream()

@@ -68,15 +68,15 @@ final class VersionReader {
     }
 
     private static CustomResourceSubresources subresources(FieldIndex fieldIndex) {
-        CustomResourceSubresourcesBuilder made =
+        CustomResourceSubresourcesBuilder created =
                 new CustomResourceSubresourcesBuilder().withNewStatus().endStatus();
         Optional<String> spec = fieldIndex.path(SpecReplicas.class);
         Optional<String> status = fieldIndex.path(StatusReplicas.class);
         if (spec.isPresent() || status.isPresent()) {
-            made.withNewScale(
+            created.withNewScale(
                     fieldIndex.path(LabelSelector.class).orElse(null), spec.orElse(null), status.orElse(null));
         }
-        return made.build();
+        return created.build();
     }
 
     private static void describe(Class<?> kind, JSONSchemaProps resource) {
@@ -86,7 +86,7 @@ final class VersionReader {
         }
         JSONSchemaProps spec = resource.getProperties().get("spec");
         if (spec != null) {
-            Schemas.described(spec, "The desired state.");
+            Schemas.describe(spec, "The desired state.");
         }
     }
 }

@@ -43,7 +43,7 @@ public final class Reconcilers {
 
     /** Returns the kind that a class reconciles, or empty if it is not a reconciler or is a generic one. */
     public static Optional<Class<?>> resourceOf(Class<?> type) {
-        return as(type, RECONCILER)
+        return findSupertype(type, RECONCILER)
                 .<Class<?>>map(reconciler -> argument(reconciler, 0))
                 .filter(kind -> !Modifier.isAbstract(type.getModifiers()) && !Modifier.isAbstract(kind.getModifiers()));
     }
@@ -51,7 +51,7 @@ public final class Reconcilers {
     /** Returns whether the reconciler's workflow activates a dependent resource only if its CRD exists. */
     public static boolean looksUpCrds(Class<?> reconciler) {
         return declarations(reconciler)
-                .anyMatch(dependent -> as((Class<?>) value(dependent, "activationCondition"), CRD_PRESENT)
+                .anyMatch(dependent -> findSupertype((Class<?>) value(dependent, "activationCondition"), CRD_PRESENT)
                         .isPresent());
     }
 
@@ -64,20 +64,20 @@ public final class Reconcilers {
     public static Stream<Dependent> dependentsOf(Class<?> reconciler) {
         return declarations(reconciler)
                 .map(dependent -> (Class<?>) value(dependent, "type"))
-                .flatMap(type -> as(type, DEPENDENT).stream().map(as -> dependent(type, argument(as, 0))));
+                .flatMap(type -> findSupertype(type, DEPENDENT).stream().map(as -> dependent(type, argument(as, 0))));
     }
 
     private static Dependent dependent(Class<?> type, Class<?> kind) {
         return new Dependent(
                 type.getSimpleName(),
                 kind,
-                as(type, CREATOR).isPresent(),
-                as(type, UPDATER).isPresent(),
-                as(type, DELETER).isPresent());
+                findSupertype(type, CREATOR).isPresent(),
+                findSupertype(type, UPDATER).isPresent(),
+                findSupertype(type, DELETER).isPresent());
     }
 
     /** Returns the named supertype of a class, with its type arguments resolved. */
-    private static Optional<JavaType> as(Class<?> type, String name) {
+    private static Optional<JavaType> findSupertype(Class<?> type, String name) {
         return supertypes(TypeFactory.defaultInstance().constructType(type))
                 .filter(each -> each.getRawClass().getName().equals(name))
                 .findFirst();

@@ -65,12 +65,12 @@ public final class OlmBundle {
      *
      * @param values a YAML document of chart values
      * @param webhooks the admission webhooks, each with its {@code path}, whether it {@code mutates}, and the {@code webhook} entry
-     * @param own the project's files: {@code clusterserviceversion.yaml} and {@code metadata/annotations.yaml} are JSON merge
+     * @param projectFiles the project's files: {@code clusterserviceversion.yaml} and {@code metadata/annotations.yaml} are JSON merge
      *     patches, {@code examples/} has example resources, and others are added
      * @throws IllegalArgumentException if OLM cannot install what the chart does
      */
     public static Map<String, String> of(
-            ChartRenderer chart, String values, List<?> webhooks, Map<String, String> own) {
+            ChartRenderer chart, String values, List<?> webhooks, Map<String, String> projectFiles) {
         String namespace = PlainManifests.defaultNamespace(chart);
         Map<String, List<ObjectNode>> templates =
                 chart.render(namespace, List.of(DEFAULTS, values, "watchNamespaces: [" + TARGET + "]"));
@@ -81,21 +81,21 @@ public final class OlmBundle {
         List<ObjectNode> objects = new ArrayList<>(RenderedObjects.of(templates.values()));
 
         ClusterServiceVersion version = new ClusterServiceVersion(chart, objects);
-        version.addExamples(own);
+        version.addExamples(projectFiles);
         if (servesWebhooks) {
             List<Object> converted = YamlDocuments.parse("converted.yaml", chart.file("files/webhooks/converted.yaml"));
             version.addWebhooks(
                     JSON.valueToTree(webhooks),
                     JSON.<JsonNode>valueToTree(converted).path(0));
         }
-        Map<String, String> files = new TreeMap<>(own);
+        Map<String, String> files = new TreeMap<>(projectFiles);
         files.remove(CSV);
         files.keySet().removeIf(BundleExamples::isExample);
-        files.put("manifests/" + chart.metadata("name") + "." + CSV, Yaml.of(patched(version.tree(), CSV, own)));
+        files.put("manifests/" + chart.metadata("name") + "." + CSV, Yaml.of(patch(version.tree(), CSV, projectFiles)));
         objects.stream()
                 .filter(object -> !version.contains(object))
                 .forEach(object -> files.put(path(object), Yaml.of(portable(object, namespace))));
-        JsonNode annotations = patched(annotations(chart), ANNOTATIONS, own);
+        JsonNode annotations = patch(annotations(chart), ANNOTATIONS, projectFiles);
         files.put(ANNOTATIONS, Yaml.of(annotations));
         files.put("bundle.Dockerfile", dockerfile(annotations));
         return files;
@@ -138,8 +138,8 @@ public final class OlmBundle {
         return text + "COPY manifests /manifests/\nCOPY metadata /metadata/\n";
     }
 
-    private static ObjectNode patched(ObjectNode generated, String file, Map<String, String> own) {
-        for (Object document : YamlDocuments.parse(file, own.getOrDefault(file, ""))) {
+    private static ObjectNode patch(ObjectNode generated, String file, Map<String, String> projectFiles) {
+        for (Object document : YamlDocuments.parse(file, projectFiles.getOrDefault(file, ""))) {
             if (!(JSON.valueToTree(document) instanceof ObjectNode patch)) {
                 throw new IllegalArgumentException(file + " must be a YAML mapping");
             }
@@ -152,8 +152,8 @@ public final class OlmBundle {
         patch.forEachEntry((name, value) -> {
             if (value.isNull()) {
                 target.remove(name);
-            } else if (value instanceof ObjectNode nested && target.get(name) instanceof ObjectNode present) {
-                merge(present, nested);
+            } else if (value instanceof ObjectNode nested && target.get(name) instanceof ObjectNode existing) {
+                merge(existing, nested);
             } else {
                 target.set(name, value);
             }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 final class DeclaredPermissions {
 
     /** The built-in cluster-scoped resources. */
-    private static final Set<String> OF_THE_CLUSTER = Set.of(
+    private static final Set<String> CLUSTER_SCOPED = Set.of(
             "apiservices",
             "certificatesigningrequests",
             "clusterrolebindings",
@@ -79,6 +79,6 @@ final class DeclaredPermissions {
 
     /** Returns whether a resource or subresource is built in and cluster-scoped. */
     static boolean isOfTheCluster(String resource) {
-        return OF_THE_CLUSTER.contains(resource.split("/", 2)[0]);
+        return CLUSTER_SCOPED.contains(resource.split("/", 2)[0]);
     }
 }

@@ -37,10 +37,10 @@ final class EscalationWarnings {
 
     private static void warn(OperatorPlan plan, Step step, String resource, Consumer<String> warnings) {
         String verb = VERBS.getOrDefault(resource, "bind");
-        boolean isSaid = Arrays.stream(plan.type().getAnnotationsByType(RbacRule.class))
+        boolean isDeclared = Arrays.stream(plan.type().getAnnotationsByType(RbacRule.class))
                 .flatMap(rule -> Arrays.stream(rule.verbs()))
                 .anyMatch(each -> each.equals(verb) || each.equals("*"));
-        if (!isSaid) {
+        if (!isDeclared) {
             warnings.accept("""
                     %s.%s grants permissions, which the API server denies unless the operator holds them; add \
                     @RbacRule(apiGroups = "%s", resources = "%s", resourceNames = …, verbs = "%s")""".formatted(

@@ -44,7 +44,7 @@ public record Permission(
     }
 
     /** Creates a rule for a kind, or for a subresource given with its leading slash. */
-    static Permission on(Class<?> kind, String subresource, String reason, String... verbs) {
+    static Permission forKind(Class<?> kind, String subresource, String reason, String... verbs) {
         return new Permission(
                 Namespaced.class.isAssignableFrom(kind) ? PermissionScope.WATCHED : PermissionScope.CLUSTER,
                 HasMetadata.getGroup(kind),
@@ -55,7 +55,7 @@ public record Permission(
     }
 
     /** Returns whether the rule is declared with {@code @RbacRule} rather than derived from a method. */
-    public boolean isWritten() {
+    public boolean isExplicit() {
         return reasons.stream().allMatch(DeclaredPermissions::isReason);
     }
 
@@ -65,7 +65,7 @@ public record Permission(
     }
 
     /** Returns whether the two rules can be merged. */
-    boolean isLike(Permission other) {
+    boolean isMergeableWith(Permission other) {
         return scope == other.scope
                 && group.equals(other.group)
                 && resource.equals(other.resource)
@@ -74,7 +74,7 @@ public record Permission(
 
     /** Returns whether both rules have the same resource and reason, regardless of their verbs. */
     public boolean isSameRule(Permission other) {
-        return isLike(other) && reasons.equals(other.reasons);
+        return isMergeableWith(other) && reasons.equals(other.reasons);
     }
 
     /** Returns a copy without the given verbs, which may leave none. */
@@ -83,15 +83,15 @@ public record Permission(
     }
 
     /** Returns a copy restricted to the given verbs. */
-    public Permission only(Collection<String> some) {
-        return withVerbs(verbs.stream().filter(some::contains).toList());
+    public Permission only(Collection<String> retained) {
+        return withVerbs(verbs.stream().filter(retained::contains).toList());
     }
 
-    private Permission withVerbs(List<String> some) {
-        return new Permission(scope, group, resource, names, some, reasons);
+    private Permission withVerbs(List<String> newVerbs) {
+        return new Permission(scope, group, resource, names, newVerbs, reasons);
     }
 
-    Permission because(Set<String> others) {
+    Permission withReasons(Set<String> others) {
         return new Permission(scope, group, resource, names, verbs, others);
     }
 

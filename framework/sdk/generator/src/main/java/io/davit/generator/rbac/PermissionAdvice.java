@@ -49,34 +49,34 @@ public final class PermissionAdvice {
      *
      * @param resource a resource or subresource, such as {@code pods/log}
      * @param name the object to which the permission should be restricted, or empty for all
-     * @param elsewhere whether the request was outside the watched namespaces
-     * @param by the application code that sent the request, or null if the framework sent it
+     * @param outsideWatchedNamespaces whether the request was outside the watched namespaces
+     * @param caller the application code that sent the request, or null if the framework sent it
      */
-    public record Refused(
+    public record DeniedRequest(
             List<String> verbs,
             String group,
             String resource,
             String name,
-            boolean elsewhere,
-            @Nullable Caller by) {}
+            boolean outsideWatchedNamespaces,
+            @Nullable Caller caller) {}
 
     /**
      * The application code that sent a request.
      *
-     * @param place the source location, such as {@code Logs.java:23}
+     * @param location the source location, such as {@code Logs.java:23}
      */
-    public record Caller(String type, String method, String place) {
+    public record Caller(String type, String method, String location) {
 
         /**
          * @param method the JVM method name, which is synthetic for lambdas
          */
-        public static Caller of(Class<?> type, String method, String place) {
-            Class<?> named = type;
-            while (named.getSimpleName().isEmpty() && named.getEnclosingClass() != null) {
-                named = named.getEnclosingClass();
+        public static Caller of(Class<?> type, String method, String location) {
+            Class<?> namedType = type;
+            while (namedType.getSimpleName().isEmpty() && namedType.getEnclosingClass() != null) {
+                namedType = namedType.getEnclosingClass();
             }
             String[] parts = method.split("\\$", 3);
-            return new Caller(named.getSimpleName(), parts.length == 3 ? parts[1] : method, place);
+            return new Caller(namedType.getSimpleName(), parts.length == 3 ? parts[1] : method, location);
         }
 
         /** Returns the class and method, such as {@code Logs.read}. */
@@ -86,7 +86,7 @@ public final class PermissionAdvice {
 
         @Override
         public String toString() {
-            return code() + " (" + place + ")";
+            return code() + " (" + location + ")";
         }
     }
 
@@ -94,17 +94,19 @@ public final class PermissionAdvice {
      * Returns a message such as {@code WebPages may not create ingresses: no method returns them; return them from a
      * @Desired method, or …}.
      */
-    public String of(Refused refused) {
-        Caller by = refused.by();
-        String rule = "add %s to %s".formatted(annotation(refused), by == null ? only() : by.type());
-        String because = because(refused);
+    public String of(DeniedRequest denied) {
+        Caller caller = denied.caller();
+        String rule = "add %s to %s".formatted(annotation(denied), caller == null ? only() : caller.type());
+        String reason = explain(denied);
         return "%s may not %s %s%s%s"
                 .formatted(
-                        by == null ? operators() : by.toString(),
-                        listed(refused.verbs()),
-                        refused.resource() + (refused.name().isEmpty() ? "" : " " + refused.name()),
-                        refused.elsewhere() && !isOfTheCluster(refused) ? " outside of the watched namespaces" : "",
-                        because.isEmpty() ? "; if that is intended, " + rule : ": " + because + ", or " + rule);
+                        caller == null ? operators() : caller.toString(),
+                        joinList(denied.verbs()),
+                        denied.resource() + (denied.name().isEmpty() ? "" : " " + denied.name()),
+                        denied.outsideWatchedNamespaces() && !isOfTheCluster(denied)
+                                ? " outside of the watched namespaces"
+                                : "",
+                        reason.isEmpty() ? "; if that is intended, " + rule : ": " + reason + ", or " + rule);
     }
 
     private String operators() {
@@ -115,62 +117,62 @@ public final class PermissionAdvice {
         return names.size() == 1 ? operators() : "the class that sends the request";
     }
 
-    private static boolean isOfTheCluster(Refused refused) {
-        return DeclaredPermissions.isOfTheCluster(refused.resource());
+    private static boolean isOfTheCluster(DeniedRequest denied) {
+        return DeclaredPermissions.isOfTheCluster(denied.resource());
     }
 
     /** Returns why the methods do not imply the permission and how they could, or an empty string if no method can. */
-    private String because(Refused refused) {
-        boolean writes = WRITES.containsAll(refused.verbs());
-        if (refused.resource().contains("/") || plans.isEmpty() || !(writes || READS.containsAll(refused.verbs()))) {
+    private String explain(DeniedRequest denied) {
+        boolean writes = WRITES.containsAll(denied.verbs());
+        if (denied.resource().contains("/") || plans.isEmpty() || !(writes || READS.containsAll(denied.verbs()))) {
             return "";
         }
-        List<String> all = methods(refused, step -> true);
+        List<String> all = methods(denied, step -> true);
         if (all.isEmpty()) {
             return writes
                     ? "no method returns them; return them from a @Desired method"
                     : "no method returns or references them; reference them in a @Related method";
         }
-        if (refused.elsewhere() && !isOfTheCluster(refused)) {
-            return listed(all) + " covers only the resource's namespace; set anyNamespace = true";
+        if (denied.outsideWatchedNamespaces() && !isOfTheCluster(denied)) {
+            return joinList(all) + " covers only the resource's namespace; set anyNamespace = true";
         }
-        if (writes && methods(refused, step -> step.role() == Role.DESIRED).isEmpty()) {
-            return listed(all) + " only references them; return them from a @Desired method";
+        if (writes && methods(denied, step -> step.role() == Role.DESIRED).isEmpty()) {
+            return joinList(all) + " only references them; return them from a @Desired method";
         }
         List<String> keeping = methods(
-                refused, step -> step.role() == Role.DESIRED && step.desired().keep());
-        return refused.verbs().contains("delete") && !keeping.isEmpty()
-                ? listed(keeping) + " keeps them; remove keep = true"
+                denied, step -> step.role() == Role.DESIRED && step.desired().keep());
+        return denied.verbs().contains("delete") && !keeping.isEmpty()
+                ? joinList(keeping) + " keeps them; remove keep = true"
                 : "";
     }
 
-    private List<String> methods(Refused refused, Predicate<Step> wanted) {
+    private List<String> methods(DeniedRequest denied, Predicate<Step> desired) {
         List<String> methods = new ArrayList<>();
         for (OperatorPlan plan : plans) {
             plan.steps().stream()
-                    .filter(step -> isAbout(step, refused) && wanted.test(step))
+                    .filter(step -> matches(step, denied) && desired.test(step))
                     .forEach(step -> methods.add(plan.type().getSimpleName() + "." + step.name()));
         }
         return methods;
     }
 
-    private static boolean isAbout(Step step, Refused refused) {
+    private static boolean matches(Step step, DeniedRequest denied) {
         return step.kinds().stream()
-                .anyMatch(kind -> HasMetadata.getGroup(kind).equals(refused.group())
-                        && HasMetadata.getPlural(kind).equals(refused.resource()));
+                .anyMatch(kind -> HasMetadata.getGroup(kind).equals(denied.group())
+                        && HasMetadata.getPlural(kind).equals(denied.resource()));
     }
 
-    private static String annotation(Refused refused) {
+    private static String annotation(DeniedRequest denied) {
         List<String> parts = new ArrayList<>();
-        if (!refused.group().isEmpty()) {
-            parts.add("apiGroups = \"" + refused.group() + "\"");
+        if (!denied.group().isEmpty()) {
+            parts.add("apiGroups = \"" + denied.group() + "\"");
         }
-        parts.add("resources = \"" + refused.resource() + "\"");
-        if (!refused.name().isEmpty()) {
-            parts.add("resourceNames = \"" + refused.name() + "\"");
+        parts.add("resources = \"" + denied.resource() + "\"");
+        if (!denied.name().isEmpty()) {
+            parts.add("resourceNames = \"" + denied.name() + "\"");
         }
-        parts.add("verbs = " + texts(refused.verbs()));
-        if (refused.elsewhere() && !isOfTheCluster(refused)) {
+        parts.add("verbs = " + texts(denied.verbs()));
+        if (denied.outsideWatchedNamespaces() && !isOfTheCluster(denied)) {
             parts.add("allNamespaces = true");
         }
         return "@RbacRule(" + String.join(", ", parts) + ")";
@@ -181,7 +183,7 @@ public final class PermissionAdvice {
         return texts.size() == 1 ? quoted : "{" + quoted + "}";
     }
 
-    private static String listed(List<String> texts) {
+    private static String joinList(List<String> texts) {
         return texts.size() < 2
                 ? String.join("", texts)
                 : String.join(", ", texts.subList(0, texts.size() - 1)) + " or " + texts.getLast();

@@ -28,16 +28,16 @@ public final class PermissionsFile {
     private static final String TITLE = """
             # RBAC permissions of this application's operators, as recorded by tests. Run the tests with -Ddavit.permissions=update to update this file.
             """;
-    private static final String NEEDED = """
+    private static final String NEEDED_HEADER = """
 
             # Used by requests, but not declared by any class. The chart grants them.
             """;
-    private static final String UNNEEDED = """
+    private static final String UNNEEDED_HEADER = """
 
             # Declared by classes, but not used by any test. The chart grants them unless you set "granted: false".
             """;
 
-    private static final String BETWEEN_REASONS = "; ";
+    private static final String REASON_SEPARATOR = "; ";
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -63,7 +63,7 @@ public final class PermissionsFile {
                     permission.names().isEmpty() ? null : permission.names(),
                     permission.verbs(),
                     permission.scope() == PermissionScope.CLUSTER ? true : null,
-                    String.join(BETWEEN_REASONS, permission.reasons()),
+                    String.join(REASON_SEPARATOR, permission.reasons()),
                     granted);
         }
 
@@ -87,7 +87,7 @@ public final class PermissionsFile {
         private Set<String> reasons(Path file) {
             return reason == null
                     ? Set.of(DIRECTORY + file.getFileName())
-                    : Set.copyOf(List.of(reason.split(BETWEEN_REASONS, -1)));
+                    : Set.copyOf(List.of(reason.split(REASON_SEPARATOR, -1)));
         }
     }
 
@@ -138,9 +138,9 @@ public final class PermissionsFile {
     }
 
     /** Writes the file, or deletes it if there are no entries. */
-    public static void write(Path file, RecordedPermissions found) {
+    public static void write(Path file, RecordedPermissions permissions) {
         try {
-            if (found.equals(RecordedPermissions.NONE)) {
+            if (permissions.equals(RecordedPermissions.NONE)) {
                 Files.deleteIfExists(file);
                 return;
             }
@@ -152,13 +152,14 @@ public final class PermissionsFile {
                     file,
                     TITLE
                             + section(
-                                    NEEDED,
+                                    NEEDED_HEADER,
                                     "needed",
-                                    found.needed().stream().map(permission -> Entry.of(permission, null)))
+                                    permissions.needed().stream().map(permission -> Entry.of(permission, null)))
                             + section(
-                                    UNNEEDED,
+                                    UNNEEDED_HEADER,
                                     "unneeded",
-                                    found.unneeded().stream().map(each -> Entry.of(each.right(), each.granted()))));
+                                    permissions.unneeded().stream()
+                                            .map(each -> Entry.of(each.permission(), each.granted()))));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }

@@ -30,7 +30,7 @@ public final class RbacGenerator {
      * @param warnings receives requests that will be denied despite these rules
      */
     public static List<Permission> of(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
-        return merged(each(classes, warnings));
+        return merge(each(classes, warnings));
     }
 
     /** Returns the rules unmerged, each with a single reason. */
@@ -42,10 +42,10 @@ public final class RbacGenerator {
     }
 
     /** Merges the rules into one per resource and scope, sorted. */
-    public static List<Permission> merged(Collection<Permission> rights) {
+    public static List<Permission> merge(Collection<Permission> permissions) {
         List<Permission> merged = new ArrayList<>();
-        rights.stream().sorted(ORDER).forEach(permission -> {
-            if (!merged.isEmpty() && merged.getLast().isLike(permission)) {
+        permissions.stream().sorted(ORDER).forEach(permission -> {
+            if (!merged.isEmpty() && merged.getLast().isMergeableWith(permission)) {
                 merged.add(merged.removeLast().with(permission));
             } else {
                 merged.add(permission);
@@ -55,13 +55,13 @@ public final class RbacGenerator {
     }
 
     private static Stream<Permission> of(Class<?> type, Consumer<String> warnings) {
-        Stream<Permission> told =
+        Stream<Permission> permissions =
                 Reconcilers.resourceOf(type).stream().flatMap(resource -> ReconcilerPermissions.of(type, resource));
         if (type.isAnnotationPresent(Operator.class)) {
             OperatorPlan plan = OperatorPlan.of(type);
             EscalationWarnings.warn(plan, warnings);
-            told = OperatorPermissions.of(plan);
+            permissions = OperatorPermissions.of(plan);
         }
-        return Stream.concat(told, DeclaredPermissions.of(type));
+        return Stream.concat(permissions, DeclaredPermissions.of(type));
     }
 }

@@ -20,20 +20,21 @@ final class ReconcilerPermissions {
     static Stream<Permission> of(Class<?> reconciler, Class<?> resource) {
         String name = reconciler.getSimpleName();
         Stream<Permission> status = CustomResource.class.isAssignableFrom(resource)
-                ? Stream.of(Permission.on(resource, "/status", name, "patch"))
+                ? Stream.of(Permission.forKind(resource, "/status", name, "patch"))
                 : Stream.empty();
         Stream<Permission> crds = Reconcilers.looksUpCrds(reconciler)
-                ? Stream.of(Permission.on(CustomResourceDefinition.class, "", name + ", activation condition", "get"))
+                ? Stream.of(
+                        Permission.forKind(CustomResourceDefinition.class, "", name + ", activation condition", "get"))
                 : Stream.empty();
         return Stream.of(
-                        Stream.of(Permission.on(resource, "", name, "get", "list", "watch", "patch")),
+                        Stream.of(Permission.forKind(resource, "", name, "get", "list", "watch", "patch")),
                         status,
                         crds,
                         // The runtime reports an unreadable resource in an Event.
-                        Stream.of(Permission.on(Event.class, "", name, "create", "patch")),
+                        Stream.of(Permission.forKind(Event.class, "", name, "create", "patch")),
                         Reconcilers.dependentsOf(reconciler)
                                 .filter(Dependent::isTyped)
-                                .map(dependent -> Permission.on(
+                                .map(dependent -> Permission.forKind(
                                         dependent.kind(), "", name + ", " + dependent.name(), verbs(dependent))))
                 .flatMap(each -> each);
     }

@@ -29,46 +29,46 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
      *
      * @param granted whether the chart still grants it
      */
-    public record Unneeded(Permission right, boolean granted) {}
+    public record Unneeded(Permission permission, boolean granted) {}
 
     /** Returns the permissions that the chart grants, given the declared ones. */
-    public List<Permission> applyTo(Collection<Permission> told) {
-        List<Permission> rights = new ArrayList<>();
-        for (Permission permission : told) {
+    public List<Permission> applyTo(Collection<Permission> declared) {
+        List<Permission> result = new ArrayList<>();
+        for (Permission permission : declared) {
             Permission rest = permission;
             for (Unneeded each : unneeded) {
-                if (!each.granted() && each.right().isSameRule(permission)) {
-                    rest = rest.without(each.right().verbs());
+                if (!each.granted() && each.permission().isSameRule(permission)) {
+                    rest = rest.without(each.permission().verbs());
                 }
             }
-            rights.add(rest);
+            result.add(rest);
         }
-        rights.addAll(needed);
-        rights.removeIf(permission -> permission.verbs().isEmpty());
-        return rights;
+        result.addAll(needed);
+        result.removeIf(permission -> permission.verbs().isEmpty());
+        return result;
     }
 
     /** Returns the permissions that classes declare but the chart omits. */
     public Stream<Permission> withheld() {
-        return unneeded.stream().filter(each -> !each.granted()).map(Unneeded::right);
+        return unneeded.stream().filter(each -> !each.granted()).map(Unneeded::permission);
     }
 
     /**
      * Returns these records updated with the results of a test run. Entries for classes that did not take part are
      * unchanged.
      *
-     * @param told all declared permissions of the classes that took part
+     * @param declared all declared permissions of the classes that took part
      * @param unused the {@code @RbacRule} permissions that no request used
-     * @param beyond the undeclared permissions that requests used
+     * @param undeclared the undeclared permissions that requests used
      */
-    public RecordedPermissions after(
-            Collection<Permission> told, Collection<Permission> unused, Collection<Permission> beyond) {
-        List<Permission> missing = Stream.concat(needed.stream(), beyond.stream())
-                .map(permission -> permission.without(granted(permission, told)))
+    public RecordedPermissions update(
+            Collection<Permission> declared, Collection<Permission> unused, Collection<Permission> undeclared) {
+        List<Permission> missing = Stream.concat(needed.stream(), undeclared.stream())
+                .map(permission -> permission.without(granted(permission, declared)))
                 .filter(permission -> !permission.verbs().isEmpty())
                 .toList();
         List<Unneeded> left = new ArrayList<>(unneeded);
-        left.removeIf(each -> told.stream().anyMatch(each.right()::isSameRule));
+        left.removeIf(each -> declared.stream().anyMatch(each.permission()::isSameRule));
         for (Permission permission : unused) {
             Set<String> withheld = Set.copyOf(withheld()
                     .filter(permission::isSameRule)
@@ -77,29 +77,29 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
             left.add(new Unneeded(permission.without(withheld), true));
             left.add(new Unneeded(permission.only(withheld), false));
         }
-        left.removeIf(each -> each.right().verbs().isEmpty());
-        return new RecordedPermissions(joined(missing), left);
+        left.removeIf(each -> each.permission().verbs().isEmpty());
+        return new RecordedPermissions(join(missing), left);
     }
 
-    private static List<String> granted(Permission wanted, Collection<Permission> told) {
-        return told.stream()
-                .filter(permission -> permission.group().equals(wanted.group())
-                        && permission.resource().equals(wanted.resource())
-                        && areGranted(wanted.names(), permission.names())
-                        && (permission.scope() == PermissionScope.CLUSTER || permission.scope() == wanted.scope()))
+    private static List<String> granted(Permission desired, Collection<Permission> declared) {
+        return declared.stream()
+                .filter(permission -> permission.group().equals(desired.group())
+                        && permission.resource().equals(desired.resource())
+                        && areGranted(desired.names(), permission.names())
+                        && (permission.scope() == PermissionScope.CLUSTER || permission.scope() == desired.scope()))
                 .flatMap(permission -> permission.verbs().stream())
                 .toList();
     }
 
     /** An empty list of names means all objects. */
-    private static boolean areGranted(List<String> wanted, List<String> names) {
-        return names.isEmpty() || (!wanted.isEmpty() && names.containsAll(wanted));
+    private static boolean areGranted(List<String> desired, List<String> names) {
+        return names.isEmpty() || (!desired.isEmpty() && names.containsAll(desired));
     }
 
-    private static List<Permission> joined(List<Permission> rights) {
+    private static List<Permission> join(List<Permission> result) {
         Map<Permission, Permission> joined = new LinkedHashMap<>();
-        rights.forEach(
-                permission -> joined.merge(permission.only(Set.of()).because(Set.of()), permission, Permission::with));
+        result.forEach(permission ->
+                joined.merge(permission.only(Set.of()).withReasons(Set.of()), permission, Permission::with));
         return List.copyOf(joined.values());
     }
 }

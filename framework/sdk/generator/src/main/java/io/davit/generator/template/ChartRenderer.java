@@ -111,12 +111,12 @@ public final class ChartRenderer {
 
     /** Rejects a misspelled value, as Helm does. */
     private static void checkNames(String prefix, Map<String, Object> values, Map<String, Object> schema) {
-        Map<String, Object> known = Arguments.map(schema.get("properties"));
+        Map<String, Object> properties = Arguments.map(schema.get("properties"));
         values.forEach((name, value) -> {
-            if (!known.containsKey(name) && Boolean.FALSE.equals(schema.get("additionalProperties"))) {
+            if (!properties.containsKey(name) && Boolean.FALSE.equals(schema.get("additionalProperties"))) {
                 throw new TemplateException("the chart has no value " + prefix + name);
             }
-            if (value instanceof Map && known.get(name) instanceof Map<?, ?> nested) {
+            if (value instanceof Map && properties.get(name) instanceof Map<?, ?> nested) {
                 checkNames(prefix + name + ".", Arguments.map(value), Arguments.map(nested));
             }
         });

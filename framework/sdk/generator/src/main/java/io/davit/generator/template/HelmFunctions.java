@@ -168,8 +168,8 @@ final class HelmFunctions {
     /** Merges nested maps, and replaces everything else. */
     static void merge(Map<String, Object> target, Map<String, Object> source) {
         source.forEach((key, value) -> {
-            if (value instanceof Map && target.get(key) instanceof Map<?, ?> present) {
-                merge(Arguments.map(present), Arguments.map(value));
+            if (value instanceof Map && target.get(key) instanceof Map<?, ?> existing) {
+                merge(Arguments.map(existing), Arguments.map(value));
             } else {
                 target.put(key, value);
             }

@@ -19,7 +19,7 @@ final class Syntax {
     record Action(Pipeline pipeline) implements Node {}
 
     /** @param keyword {@code if}, {@code with} or {@code range} */
-    record Block(String keyword, Pipeline pipeline, List<Node> body, List<Node> otherwise) implements Node {}
+    record Block(String keyword, Pipeline pipeline, List<Node> body, List<Node> fallback) implements Node {}
 
     sealed interface Term {}
 

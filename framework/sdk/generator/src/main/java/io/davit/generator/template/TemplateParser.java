@@ -28,18 +28,18 @@ final class TemplateParser {
             Pattern.compile("\\s*(\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*`|:=|[=|(,]|\\)[.\\w]*|-?[$.\\w]+)");
 
     private final String source;
-    private final Map<String, List<Node>> defined;
+    private final Map<String, List<Node>> definitions;
     private final Deque<String> tokens = new ArrayDeque<>();
     private int position;
 
-    private TemplateParser(String source, Map<String, List<Node>> defined) {
+    private TemplateParser(String source, Map<String, List<Node>> definitions) {
         this.source = source;
-        this.defined = defined;
+        this.definitions = definitions;
     }
 
-    /** @param defined receives the named templates */
-    static List<Node> parse(String source, Map<String, List<Node>> defined) {
-        TemplateParser parser = new TemplateParser(source, defined);
+    /** @param definitions receives the named templates */
+    static List<Node> parse(String source, Map<String, List<Node>> definitions) {
+        TemplateParser parser = new TemplateParser(source, definitions);
         List<Node> nodes = parser.nodes();
         if (!parser.tokens.isEmpty()) {
             throw parser.error("unexpected " + parser.tokens.getFirst());
@@ -93,7 +93,7 @@ final class TemplateParser {
         if (tokens.size() != 1 || !(term() instanceof Literal(String name))) {
             throw error("define needs a name");
         }
-        defined.put(name, nodes());
+        definitions.put(name, nodes());
         expect("end");
     }
 
@@ -101,15 +101,15 @@ final class TemplateParser {
         String keyword = tokens.removeFirst();
         Pipeline pipeline = action();
         List<Node> body = nodes();
-        List<Node> otherwise = List.of();
+        List<Node> fallback = List.of();
         if (accept("else")) {
             if (!tokens.isEmpty()) {
                 return new Block(keyword, pipeline, body, List.of(block()));
             }
-            otherwise = nodes();
+            fallback = nodes();
         }
         expect("end");
-        return new Block(keyword, pipeline, body, otherwise);
+        return new Block(keyword, pipeline, body, fallback);
     }
 
     private Pipeline action() {
@@ -148,7 +148,7 @@ final class TemplateParser {
     private Term term() {
         String token = tokens.removeFirst();
         return switch (token.charAt(0)) {
-            case '"' -> new Literal(unescaped(token.substring(1, token.length() - 1)));
+            case '"' -> new Literal(unescape(token.substring(1, token.length() - 1)));
             case '`' -> new Literal(token.substring(1, token.length() - 1));
             case '.' -> fields(new Variable("."), token);
             case '$' -> fields(new Variable(token.split("\\.", 2)[0]), token);
@@ -159,12 +159,12 @@ final class TemplateParser {
                 }
                 yield fields(inner, tokens.removeFirst());
             }
-            default -> word(token);
+            default -> parseWord(token);
         };
     }
 
-    private static String unescaped(String text) {
-        return ESCAPE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(character(found.group())));
+    private static String unescape(String text) {
+        return ESCAPE.matcher(text).replaceAll(match -> Matcher.quoteReplacement(character(match.group())));
     }
 
     /** Java's escape sequences are those of Go, except for the hexadecimal ones. */
@@ -174,7 +174,7 @@ final class TemplateParser {
                 : escape.translateEscapes();
     }
 
-    private static Term word(String token) {
+    private static Term parseWord(String token) {
         if (token.matches("-?(0|[1-9]\\d{0,17})")) {
             return new Literal(Long.parseLong(token));
         }

@@ -23,7 +23,7 @@ final class Templates {
 
     private static final int MAX_DEPTH = 100;
 
-    private final Map<String, List<Node>> named = new HashMap<>();
+    private final Map<String, List<Node>> byName = new HashMap<>();
     private int depth;
 
     /** The variables of a block. The cursor is the variable {@code .}. */
@@ -45,11 +45,11 @@ final class Templates {
     }
 
     void add(String name, String source) {
-        named.put(name, TemplateParser.parse(source, named));
+        byName.put(name, TemplateParser.parse(source, byName));
     }
 
     String render(String name, @Nullable Object data) {
-        List<Node> nodes = named.get(name);
+        List<Node> nodes = byName.get(name);
         if (nodes == null) {
             throw new TemplateException("no template is named " + name);
         }
@@ -90,7 +90,7 @@ final class Templates {
         Object value = value(pipeline, scope);
         assign(pipeline, value, scope);
         if (!Arguments.isTrue(value)) {
-            write(block.otherwise(), scope, out);
+            write(block.fallback(), scope, out);
         } else if (block.keyword().equals("range")) {
             entries(value).forEach((key, element) -> {
                 assign(pipeline, element, scope);
@@ -186,7 +186,7 @@ final class Templates {
         Arguments arguments = values(terms, scope);
         return switch (name) {
             case "include" -> render(arguments.text(0), terms.size() > 1 ? arguments.get(1) : null);
-            case "tpl" -> render(TemplateParser.parse(arguments.text(0), named), arguments.get(1));
+            case "tpl" -> render(TemplateParser.parse(arguments.text(0), byName), arguments.get(1));
             default -> HelmFunctions.call(name, arguments);
         };
     }

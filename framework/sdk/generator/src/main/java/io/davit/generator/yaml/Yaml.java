@@ -14,23 +14,23 @@ public final class Yaml {
     private static final Pattern PLAIN =
             Pattern.compile("[./]?[A-Za-z][-A-Za-z0-9_./]*( [A-Za-z0-9(][-A-Za-z0-9_./(),;]*)*");
     private static final Pattern PRINTED = Pattern.compile("[^\\p{C}\\u2028\\u2029]*");
-    private static final Set<String> TAKEN =
+    private static final Set<String> RESERVED_WORDS =
             Set.of("true", "false", "null", "yes", "no", "on", "off", "y", "n", ".inf", ".nan");
 
-    private final StringBuilder written = new StringBuilder();
+    private final StringBuilder output = new StringBuilder();
 
     private Yaml() {}
 
     /** Returns any Jackson-serializable value as a document that ends with a line feed. */
     public static String of(Object value) {
         Yaml yaml = new Yaml();
-        yaml.block(JSON.valueToTree(value), 0);
-        return yaml.written.toString();
+        yaml.writeBlock(JSON.valueToTree(value), 0);
+        return yaml.output.toString();
     }
 
     /** Returns a string as a YAML scalar, quoted if necessary. */
     public static String text(String value) {
-        if (PLAIN.matcher(value).matches() && !TAKEN.contains(value.toLowerCase(Locale.ROOT))) {
+        if (PLAIN.matcher(value).matches() && !RESERVED_WORDS.contains(value.toLowerCase(Locale.ROOT))) {
             return value;
         }
         return PRINTED.matcher(value).matches()
@@ -38,37 +38,37 @@ public final class Yaml {
                 : JSON.getNodeFactory().textNode(value).toString();
     }
 
-    private void block(JsonNode node, int indent) {
+    private void writeBlock(JsonNode node, int indent) {
         if (node.isObject()) {
             for (Map.Entry<String, JsonNode> field : node.properties()) {
-                written.append(" ".repeat(indent)).append(text(field.getKey())).append(':');
-                value(field.getValue(), field.getValue().isArray() ? indent : indent + 2);
+                output.append(" ".repeat(indent)).append(text(field.getKey())).append(':');
+                writeValue(field.getValue(), field.getValue().isArray() ? indent : indent + 2);
             }
         } else {
             for (JsonNode element : node) {
-                written.append(" ".repeat(indent)).append('-');
-                element(element, indent + 2);
+                output.append(" ".repeat(indent)).append('-');
+                writeElement(element, indent + 2);
             }
         }
     }
 
-    private void value(JsonNode value, int indent) {
+    private void writeValue(JsonNode value, int indent) {
         if (value.isContainerNode() && !value.isEmpty()) {
-            written.append('\n');
-            block(value, indent);
+            output.append('\n');
+            writeBlock(value, indent);
         } else {
-            written.append(' ').append(scalar(value)).append('\n');
+            output.append(' ').append(scalar(value)).append('\n');
         }
     }
 
     /** Writes a sequence element, starting on the line of its dash. */
-    private void element(JsonNode value, int indent) {
+    private void writeElement(JsonNode value, int indent) {
         if (value.isContainerNode() && !value.isEmpty()) {
-            int start = written.length();
-            block(value, indent);
-            written.replace(start, start + indent, " ");
+            int start = output.length();
+            writeBlock(value, indent);
+            output.replace(start, start + indent, " ");
         } else {
-            written.append(' ').append(scalar(value)).append('\n');
+            output.append(' ').append(scalar(value)).append('\n');
         }
     }
 
@@ -76,7 +76,7 @@ public final class Yaml {
         if (value.isTextual()) {
             return text(value.textValue());
         }
-        boolean whole = value.isFloatingPointNumber() && value.canConvertToExactIntegral();
-        return whole ? value.decimalValue().toBigInteger().toString() : value.toString();
+        boolean isIntegral = value.isFloatingPointNumber() && value.canConvertToExactIntegral();
+        return isIntegral ? value.decimalValue().toBigInteger().toString() : value.toString();
     }
 }

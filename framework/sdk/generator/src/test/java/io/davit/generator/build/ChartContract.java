@@ -30,8 +30,8 @@ public abstract class ChartContract {
     }
 
     @Test
-    void isMadeFromTheseClasses(@TempDir Path folder) throws IOException {
-        make(folder);
+    void chartMatchesTheGeneratedOne(@TempDir Path folder) throws IOException {
+        generate(folder);
         Map<String, String> generated = new TextFileDirectory(folder).read();
         // A copy, because Flux and Git for Windows drop symbolic links.
         assertContains(chart.resolveSibling("operators/charts/davit-" + chart.getFileName()), generated);
@@ -51,7 +51,7 @@ public abstract class ChartContract {
         assertThat(directory.read()).as("%s", path).isEqualTo(files);
     }
 
-    private void make(Path folder) {
+    private void generate(Path folder) {
         Map<String, String> settings = Map.of(
                 "classes",
                 "target/classes",

@@ -98,7 +98,7 @@ class GenerationTest {
     }
 
     @Test
-    void writesDefinitionsAndAChart() throws IOException {
+    void writesCrdsAndAChart() throws IOException {
         assertThat(generate()).isEmpty();
 
         assertThat(warnings).isEmpty();
@@ -109,7 +109,7 @@ class GenerationTest {
     }
 
     @Test
-    void touchesOnlyWhatChanged() throws IOException {
+    void rewritesOnlyChangedFiles() throws IOException {
         generate();
         var before = Files.getLastModifiedTime(project.resolve(WEB_PAGES));
         write("definitions/own.yml", "by hand");
@@ -133,7 +133,7 @@ class GenerationTest {
     }
 
     @Test
-    void writesNoChartOverOthersFiles() throws IOException {
+    void doesNotOverwriteForeignChartFiles() throws IOException {
         write("chart/Chart.yaml", "name: mine");
 
         assertThatThrownBy(this::generate)
@@ -290,7 +290,7 @@ class GenerationTest {
     }
 
     @Test
-    void refusesABaselineOfSomethingElse() throws IOException {
+    void rejectsAnUnrelatedBaseline() throws IOException {
         write("baseline/values.yaml", "a: b");
 
         assertThatThrownBy(this::generate)
@@ -307,7 +307,7 @@ class GenerationTest {
     }
 
     @Test
-    void tellsEachMistakeInALine() throws IOException {
+    void reportsEachErrorOnOneLine() throws IOException {
         add(Mistaken.class.getName());
 
         assertThatThrownBy(this::generate)
@@ -334,7 +334,7 @@ class GenerationTest {
     }
 
     @Test
-    void refusesChecksThatNobodyWouldAsk() throws IOException {
+    void rejectsChecksThatWouldNeverBeCalled() throws IOException {
         add(Colours.class.getName(), Owners.class.getName());
 
         assertThatThrownBy(this::generate)
@@ -360,7 +360,7 @@ class GenerationTest {
     }
 
     @Test
-    void leavesOthersKindsToThem() throws IOException {
+    void generatesNoCrdsForForeignKinds() throws IOException {
         add(Issuer.class.getName(), Issuers.class.getName());
 
         generate();
@@ -502,7 +502,7 @@ class GenerationTest {
     }
 
     @Test
-    void writesNoManifestsOverOthersFiles() throws IOException {
+    void doesNotOverwriteForeignManifests() throws IOException {
         write("manifests/kustomization.yaml", "mine");
 
         assertThatThrownBy(this::generate).hasMessageContaining("contains files that Davit did not generate");

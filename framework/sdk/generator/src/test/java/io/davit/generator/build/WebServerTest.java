@@ -19,10 +19,10 @@ class WebServerTest {
         Files.createFile(actuator.resolve("WebEndpointResponse.class"));
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {classes.toUri().toURL()}, null)) {
-            assertThat(WebServer.isIn(loader, List.of(classes))).isFalse();
+            assertThat(WebServer.isPresent(loader, List.of(classes))).isFalse();
 
             Files.writeString(classes.resolve("application.yaml"), "davit.managementServer.enabled: true");
-            assertThat(WebServer.isIn(loader, List.of(classes))).isTrue();
+            assertThat(WebServer.isPresent(loader, List.of(classes))).isTrue();
         }
     }
 }

@@ -50,11 +50,11 @@ class BreakingChangesTest {
             {type: object, additionalProperties: {type: string}} | {type: object, additionalProperties: {type: integer}} | [*] changes from string to integer
             {type: object, additionalProperties: {type: string}} | {type: object, properties: {a: {type: string}}} | no longer accepts arbitrary keys
             """)
-    void tellsWhatStoredValuesMeet(String before, String after, String problem) {
+    void reportsChangesThatInvalidateStoredValues(String before, String after, String problem) {
         List<BreakingChange> changes = BreakingChanges.between(List.of(field(before)), List.of(field(after)));
 
         assertThat(changes)
-                .map(change -> (change.place() + " " + change.problem())
+                .map(change -> (change.location() + " " + change.problem())
                         .replace("things.example.com v1 spec.field", "")
                         .strip())
                 .isEqualTo(problem == null ? List.of() : List.of(problem));
@@ -91,7 +91,7 @@ class BreakingChangesTest {
     }
 
     @Test
-    void tellsOfVersionsAndKindsThatGo() {
+    void reportsRemovedVersionsAndKinds() {
         List<CustomResourceDefinition> before = CrdGenerator.of(List.of(CronJob.class, CronJobV2.class, WebPage.class));
         List<CustomResourceDefinition> after = CrdGenerator.of(List.of(CronJob.class));
 
@@ -105,7 +105,7 @@ class BreakingChangesTest {
     }
 
     @Test
-    void findsNothingWhereNothingChanged() {
+    void reportsNothingForIdenticalCrds() {
         List<CustomResourceDefinition> same = CrdGenerator.of(List.of(CronJob.class, CronJobV2.class));
 
         assertThat(BreakingChanges.between(same, same)).isEmpty();

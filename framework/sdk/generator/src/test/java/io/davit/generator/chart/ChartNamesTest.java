@@ -28,7 +28,7 @@ class ChartNamesTest {
 
     @ParameterizedTest
     @CsvSource({"web-pages, web-pages", "My Web_Pages!, my-web-pages", "äöü, operator"})
-    void namesAreOfLettersDigitsAndDashes(String given, String name) {
+    void namesContainOnlyLettersDigitsAndDashes(String given, String name) {
         assertThat(ChartNames.name(given)).isEqualTo(name);
     }
 }

@@ -21,7 +21,7 @@ class ChartTest {
 
     @ParameterizedTest
     @EnumSource
-    void hasTheRightsOfEachSample(Samples sample) {
+    void hasThePermissionsOfEachSample(Samples sample) {
         SortedMap<String, String> files = chart(sample);
 
         Golden.assertMatches(

@@ -60,12 +60,12 @@ class HelmTest {
 
     @ParameterizedTest
     @EnumSource
-    void findsNothingToComplainAbout(Samples sample) throws Exception {
+    void passesHelmLint(Samples sample) throws Exception {
         assertThat(helm.run("lint", "--strict", chart(sample))).contains("0 chart(s) failed");
     }
 
     @Test
-    void anOperatorOfSomeNamespacesHasARoleInEach() throws Exception {
+    void createsARoleInEachWatchedNamespace() throws Exception {
         String chart = chart(Samples.SHAREDSECRET);
 
         assertThat(roles(chart, "replicas=1"))
@@ -102,7 +102,7 @@ class HelmTest {
     }
 
     @Test
-    void bringsAlertsAndDashboards() throws Exception {
+    void rendersAlertsAndDashboards() throws Exception {
         Path chart = Path.of(chart(Samples.WEBPAGE));
         Path alerts = Files.createDirectories(chart.resolve("files/alerts"));
         Files.writeString(alerts.resolve("web.yaml"), "- {name: web, rules: []}\n");
@@ -124,12 +124,12 @@ class HelmTest {
                 "rbac.create=false,serviceAccount.create=false,crds.install=false",
                 "podLabels.a=b,podAnnotations.a=b,nodeSelector.a=b,imagePullSecrets[0].name=a"
             })
-    void everyValueHasItsPlace(String value) throws Exception {
+    void rendersEveryValue(String value) throws Exception {
         assertThat(helm.run("template", chart(Samples.WEBPAGE), "--set", value)).contains("kind: Deployment");
     }
 
     @Test
-    void bringsWhatWebhooksNeed() throws Exception {
+    void rendersWebhookResources() throws Exception {
         String chart = chartWithWebhooks();
 
         assertThat(helm.run("lint", "--strict", chart)).contains("0 chart(s) failed");
@@ -163,7 +163,7 @@ class HelmTest {
 
     /** An operator that needs its own conversions to read its resources would otherwise never be ready to give them. */
     @Test
-    void whoeverConvertsIsReadyAsSoonAsItAnswers() throws Exception {
+    void aConversionWebhookIsReadyOnceItServes() throws Exception {
         assertThat(deployment(chart(Samples.WEBPAGE), "replicas=1")).contains("path: /actuator/health/readiness");
         String chart = chartWithWebhooks();
 
@@ -179,18 +179,18 @@ class HelmTest {
     }
 
     @Test
-    void theOperatorMayMakeADeletedSecretAnew() throws Exception {
+    void theOperatorCanRecreateADeletedSecret() throws Exception {
         String chart = chartWithWebhooks();
         try (TestServer server = TestServer.start()) {
             Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
             helm.run("install", "shop", chart);
 
-            assertThat(mayCreateSecrets(server.client(), "default")).isTrue();
-            assertThat(mayCreateSecrets(server.client(), "kube-system")).isFalse();
+            assertThat(canCreateSecrets(server.client(), "default")).isTrue();
+            assertThat(canCreateSecrets(server.client(), "kube-system")).isFalse();
         }
     }
 
-    private static boolean mayCreateSecrets(KubernetesClient client, String namespace) {
+    private static boolean canCreateSecrets(KubernetesClient client, String namespace) {
         String account = client.apps()
                 .deployments()
                 .list()
@@ -219,7 +219,7 @@ class HelmTest {
 
     /** What the operator fills is not emptied by the next release. */
     @Test
-    void upgradesKeepWhatTheOperatorHasRegistered() throws Exception {
+    void upgradesKeepWebhookRegistrations() throws Exception {
         String chart = chartWithWebhooks();
         try (TestServer server = TestServer.start()) {
             Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
@@ -248,7 +248,7 @@ class HelmTest {
     }
 
     @Test
-    void refusesValuesThatCannotWork() throws Exception {
+    void rejectsValuesThatCannotWork() throws Exception {
         String chart = chart(Samples.WEBPAGE);
 
         assertThat(helm.fail("template", chart, "--set", "leaderElection=false,replicas=2"))
@@ -257,7 +257,7 @@ class HelmTest {
     }
 
     @Test
-    void installsUpgradesAndLeavesDefinitions() throws Exception {
+    void installsUpgradesAndKeepsCrdsOnUninstall() throws Exception {
         String chart = chart(Samples.WEBPAGE);
         try (TestServer server = TestServer.start()) {
             Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());

@@ -22,7 +22,7 @@ class KubeVersionTest {
             schema: {openAPIV3Schema: {x-kubernetes-validations: [{rule: a, optionalOldSelf: true}]}} | 30
             selectableFields: [{jsonPath: .spec.a}] | 30
             """)
-    void followsTheFieldsOfACrd(String version, int minor) {
+    void derivesTheMinimumFromCrdFields(String version, int minor) {
         CustomResourceDefinition crd = new KubernetesSerialization()
                 .unmarshal("spec: {versions: [{" + version + "}]}", CustomResourceDefinition.class);
 

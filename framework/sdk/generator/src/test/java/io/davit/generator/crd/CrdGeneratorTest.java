@@ -38,7 +38,7 @@ class CrdGeneratorTest {
     }
 
     @Test
-    void makesOneDefinitionOfAllVersionsOfAKind() {
+    void generatesOneCrdForAllVersionsOfAKind() {
         CustomResourceDefinition definition =
                 CrdGenerator.of(List.of(CronJob.class, CronJobV2.class)).getFirst();
 
@@ -50,7 +50,7 @@ class CrdGeneratorTest {
     }
 
     @Test
-    void aKindWithoutNamespacesIsTheClusters() {
+    void aKindWithoutNamespacedIsClusterScoped() {
         assertThat(CrdGenerator.of(List.of(Tenant.class)).getFirst().getSpec().getScope())
                 .isEqualTo("Cluster");
         assertThat(CrdGenerator.of(List.of(WebPage.class)).getFirst().getSpec().getScope())
@@ -59,7 +59,7 @@ class CrdGeneratorTest {
 
     @ParameterizedTest
     @ValueSource(classes = {Silent.class, Free.class, Tenant.class})
-    void everyStatusHasWhatOperatorsWrite(Class<?> kind) {
+    void everyStatusHasTheStandardFields(Class<?> kind) {
         CustomResourceDefinitionVersion version = CrdGenerator.of(List.of(kind))
                 .getFirst()
                 .getSpec()
@@ -105,7 +105,7 @@ class CrdGeneratorTest {
 
     /** An API server refuses a default that breaks a rule. */
     @Test
-    void aSpecMayBeLeftOutWhereAnEmptyOneWillDo() {
+    void specIsOptionalIfAnEmptyOneIsValid() {
         assertThat(spec(Easy.class).getDefault()).isEmpty();
         assertThat(resource(Easy.class).getRequired()).isEmpty();
 
@@ -128,7 +128,7 @@ class CrdGeneratorTest {
     }
 
     @Test
-    void tellsHowVersionsContradictEachOther() {
+    void reportsConflictsBetweenVersions() {
         assertThatThrownBy(() -> CrdGenerator.of(List.of(WebPage.class, OtherPage.class)))
                 .isInstanceOf(CrdGenerationException.class)
                 .hasMessageContaining("webpages.example.com: its versions differ in their scope: Cluster (OtherPage), "
@@ -143,7 +143,7 @@ class CrdGeneratorTest {
     }
 
     @Test
-    void aKindHasAGroupAndAVersion() {
+    void requiresAGroupAndAVersion() {
         assertThatThrownBy(() -> CrdGenerator.of(List.of(Nameless.class)))
                 .isInstanceOf(CrdGenerationException.class)
                 .hasMessageStartingWith("Nameless has no group or version");

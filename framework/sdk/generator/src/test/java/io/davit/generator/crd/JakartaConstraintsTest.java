@@ -167,7 +167,7 @@ class JakartaConstraintsTest {
             parts     | [{}]            | spec.parts[0].name: Required value
             parts     | [{"name": "x", "weight": 4}] | spec.parts[0].weight
             """)
-    void theServerSaysWhatJakartaSays(String field, String value, String message) throws Exception {
+    void serverValidationAgreesWithJakartaValidation(String field, String value, String message) throws Exception {
         ObjectMapper mapper = new ObjectMapper();
         ObjectNode spec = (ObjectNode) mapper.readTree(VALID);
         if (value.equals("null")) {
@@ -176,19 +176,19 @@ class JakartaConstraintsTest {
             spec.set(field, mapper.readTree(value));
         }
 
-        assertThat(answer(spec)).contains(message == null ? "accepted" : message);
+        assertThat(responseTo(spec)).contains(message == null ? "accepted" : message);
         assertThat(validator.validate(mapper.treeToValue(spec, Spec.class)).isEmpty())
                 .isEqualTo(message == null);
     }
 
     @Test
-    void tellsWhatTheServerCannotCheck() {
+    void reportsConstraintsThatTheServerCannotEnforce() {
         assertThat(warnings)
                 .containsExactly("Thing.spec.ahead: the API server cannot enforce a constraint, "
                         + "because its regular expression engine (RE2) does not support (?=");
     }
 
-    private String answer(ObjectNode spec) {
+    private String responseTo(ObjectNode spec) {
         GenericKubernetesResource resource = new GenericKubernetesResource();
         resource.setApiVersion("test.example.com/v1");
         resource.setKind("Thing");

@@ -45,7 +45,7 @@ class ModelClassesTest {
     }
 
     @Test
-    void haveTheFieldsThatJacksonWrites() {
+    void schemasHaveTheFieldsThatJacksonWrites() {
         JsonNode ours = new ObjectMapper()
                 .valueToTree(CrdGenerator.of(List.of(All.class)).getFirst())
                 .at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");

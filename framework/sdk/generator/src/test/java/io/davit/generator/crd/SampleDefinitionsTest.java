@@ -28,13 +28,13 @@ class SampleDefinitionsTest {
             WebPage.class));
 
     @Test
-    void areAsExpected() {
+    void crdsMatchTheExpectedFiles() {
         DEFINITIONS.forEach(
                 each -> Golden.assertMatches("crd/" + each.getMetadata().getName() + ".yaml", Yaml.of(each)));
     }
 
     @Test
-    void areAcceptedByAnApiServer() {
+    void anApiServerAcceptsTheCrds() {
         try (TestServer server = TestServer.start()) {
             server.install(DEFINITIONS);
 

@@ -76,7 +76,7 @@ class TypesTest {
     }
 
     @Test
-    void haveTheFormInWhichTheyAreWritten() {
+    void schemasMatchTheSerializedForm() {
         Golden.assertMatches("types.yaml", Yaml.of(spec(Thing.class).get("properties")));
     }
 
@@ -89,7 +89,7 @@ class TypesTest {
     }
 
     @Test
-    void cannotContainThemselves() {
+    void rejectsRecursiveTypes() {
         assertThatThrownBy(() -> spec(Disk.class))
                 .isInstanceOf(CrdGenerationException.class)
                 .hasMessage(
@@ -105,7 +105,7 @@ class TypesTest {
     }
 
     @Test
-    void containThemselvesAsDeepAsTheAuthorSays() {
+    void unrollsRecursiveTypesToTheConfiguredDepth() {
         assertThat(Yaml.of(spec(CutDisk.class).get("properties"))).isEqualTo("""
                 folders:
                   items:
@@ -131,7 +131,7 @@ class TypesTest {
     }
 
     @Test
-    void haveDefaultsOfTheirOwnKind() {
+    void defaultsMustMatchTheFieldType() {
         assertThatThrownBy(() -> spec(Mistaken.class))
                 .isInstanceOf(CrdGenerationException.class)
                 .hasMessage("""
@@ -188,7 +188,7 @@ class TypesTest {
     }
 
     @Test
-    void failTheBuildIfAnAcceptedValueWouldNotBeRead() {
+    void failsIfAValidValueCannotBeDeserialized() {
         assertThatThrownBy(() -> spec(Unread.class))
                 .isInstanceOfSatisfying(
                         CrdGenerationException.class,
@@ -205,7 +205,7 @@ class TypesTest {
     }
 
     @Test
-    void areNamedInAWarningIfOnlyTheJvmCanValidateThem() {
+    void warnsIfOnlyTheJvmCanValidateAType() {
         List<String> warnings = new ArrayList<>();
 
         CrdGenerator.of(List.of(Thing.class), warnings::add);

@@ -3,7 +3,7 @@ package io.davit.generator.rbac;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.generator.rbac.PermissionAdvice.Caller;
-import io.davit.generator.rbac.PermissionAdvice.Refused;
+import io.davit.generator.rbac.PermissionAdvice.DeniedRequest;
 import io.davit.generator.samples.certificate.Certificate;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
@@ -29,39 +29,40 @@ class PermissionAdviceTest {
         }
     }
 
-    private static String remedy(Refused refused) {
-        return PermissionAdvice.in(List.of(Shops.class)).of(refused);
+    private static String remedy(DeniedRequest rejected) {
+        return PermissionAdvice.in(List.of(Shops.class)).of(rejected);
     }
 
     @Test
-    void aKindThatNoMethodReturns() {
-        assertThat(remedy(new Refused(List.of("create", "patch"), "networking.k8s.io", "ingresses", "", false, null)))
+    void advisesOnAKindThatNoMethodReturns() {
+        assertThat(remedy(new DeniedRequest(
+                        List.of("create", "patch"), "networking.k8s.io", "ingresses", "", false, null)))
                 .isEqualTo("Shops may not create or patch ingresses: no method returns them;"
                         + " return them from a @Desired method, or add @RbacRule(apiGroups = \"networking.k8s.io\","
                         + " resources = \"ingresses\", verbs = {\"create\", \"patch\"}) to Shops");
     }
 
     @Test
-    void aKindThatMethodsUseOtherwise() {
-        assertThat(remedy(new Refused(List.of("patch"), "", "secrets", "", false, null)))
+    void advisesOnAKindUsedWithOtherVerbs() {
+        assertThat(remedy(new DeniedRequest(List.of("patch"), "", "secrets", "", false, null)))
                 .startsWith("Shops may not patch secrets: Shops.issuer only references them;");
-        assertThat(remedy(new Refused(List.of("delete"), "", "configmaps", "", false, null)))
+        assertThat(remedy(new DeniedRequest(List.of("delete"), "", "configmaps", "", false, null)))
                 .startsWith("Shops may not delete configmaps: Shops.settings keeps them; remove keep = true");
-        assertThat(remedy(new Refused(List.of("list"), "", "secrets", "", true, null)))
+        assertThat(remedy(new DeniedRequest(List.of("list"), "", "secrets", "", true, null)))
                 .startsWith("Shops may not list secrets outside of the watched namespaces: Shops.issuer covers only")
                 .contains("set anyNamespace = true", "verbs = \"list\", allNamespaces = true)");
     }
 
     @Test
-    void whatNoMethodCanSay() {
+    void advisesOnPermissionsThatCannotBeInferred() {
         Caller logs = Caller.of(PermissionAdviceTest.class, "lambda$read$0", "PermissionAdviceTest.java:7");
 
-        assertThat(remedy(new Refused(List.of("get"), "", "pods/log", "", false, logs)))
+        assertThat(remedy(new DeniedRequest(List.of("get"), "", "pods/log", "", false, logs)))
                 .isEqualTo(
                         "PermissionAdviceTest.read (PermissionAdviceTest.java:7) may not get pods/log;"
                                 + " if that is intended, add @RbacRule(resources = \"pods/log\", verbs = \"get\") to PermissionAdviceTest");
-        assertThat(remedy(
-                        new Refused(List.of("bind"), "rbac.authorization.k8s.io", "clusterroles", "admin", true, null)))
+        assertThat(remedy(new DeniedRequest(
+                        List.of("bind"), "rbac.authorization.k8s.io", "clusterroles", "admin", true, null)))
                 .isEqualTo("Shops may not bind clusterroles admin; if that is intended,"
                         + " add @RbacRule(apiGroups = \"rbac.authorization.k8s.io\", resources = \"clusterroles\","
                         + " resourceNames = \"admin\", verbs = \"bind\") to Shops");

@@ -46,7 +46,7 @@ class RbacGeneratorTest {
     }
 
     @Test
-    void onlyWhatIsDeletedMayBeDeleted() {
+    void grantsDeleteOnlyWhereNeeded() {
         assertThat(verbs(Pages.class))
                 .contains(
                         "secrets [get, list, watch, create, patch]",
@@ -89,7 +89,7 @@ class RbacGeneratorTest {
     static class Logs {}
 
     @Test
-    void writtenRulesHoldWhereTheirResourcesAre() {
+    void explicitRulesFollowTheScopeOfTheirResources() {
         assertThat(RbacGenerator.of(List.of(Logs.class, String.class), warning -> {}))
                 .map(permission -> permission.scope() + " " + permission.resource() + " " + permission.names() + " "
                         + permission.verbs())
@@ -113,7 +113,7 @@ class RbacGeneratorTest {
     }
 
     @Test
-    void reconcilersTellOfTheirDependents() {
+    void infersPermissionsFromReconcilerDependents() {
         assertThat(verbs(Plain.class))
                 .containsExactly(
                         "configmaps [get, list, watch, create, update, patch, delete]",
@@ -152,13 +152,13 @@ class RbacGeneratorTest {
     static class Pods extends Any<Pod> {}
 
     @Test
-    void reconcilersOfAnyKindNeedNothingBeforeTheyHaveOne() {
+    void genericReconcilersImplyNoPermissions() {
         assertThat(verbs(Any.class)).isEmpty();
         assertThat(verbs(Pods.class)).containsExactly("events [create, patch]", "pods [get, list, watch, patch]");
     }
 
     @Test
-    void warnsOfRightsThatAreHandedOut() {
+    void warnsOfPrivilegeEscalation() {
         List<String> warnings = new ArrayList<>();
 
         RbacGenerator.of(Samples.TENANT.classes(), warnings::add);

@@ -22,49 +22,50 @@ class RecordedPermissionsTest {
     }
 
     @Test
-    void silenceTakesNothingAway() {
-        RecordedPermissions found =
-                RecordedPermissions.NONE.after(List.of(SECRETS), List.of(SECRETS.only(Set.of("list"))), List.of(LOG));
+    void unusedPermissionsStayGranted() {
+        RecordedPermissions permissions =
+                RecordedPermissions.NONE.update(List.of(SECRETS), List.of(SECRETS.only(Set.of("list"))), List.of(LOG));
 
-        assertThat(found.unneeded()).containsExactly(new Unneeded(SECRETS.only(Set.of("list")), true));
-        assertThat(found.applyTo(List.of(SECRETS))).containsExactly(SECRETS, LOG);
+        assertThat(permissions.unneeded()).containsExactly(new Unneeded(SECRETS.only(Set.of("list")), true));
+        assertThat(permissions.applyTo(List.of(SECRETS))).containsExactly(SECRETS, LOG);
     }
 
     @Test
-    void peopleTakeRightsAwayUntilATestNeedsThem() {
+    void revokedPermissionsAreRestoredWhenATestNeedsThem() {
         RecordedPermissions decided =
                 new RecordedPermissions(List.of(), List.of(new Unneeded(SECRETS.only(Set.of("list")), false)));
         assertThat(decided.applyTo(List.of(SECRETS))).containsExactly(SECRETS.only(Set.of("get")));
 
-        assertThat(decided.after(List.of(SECRETS), List.of(SECRETS), List.of()).unneeded())
+        assertThat(decided.update(List.of(SECRETS), List.of(SECRETS), List.of()).unneeded())
                 .containsExactly(
                         new Unneeded(SECRETS.only(Set.of("get")), true),
                         new Unneeded(SECRETS.only(Set.of("list")), false));
-        assertThat(decided.after(List.of(SECRETS), List.of(), List.of())).isEqualTo(RecordedPermissions.NONE);
+        assertThat(decided.update(List.of(SECRETS), List.of(), List.of())).isEqualTo(RecordedPermissions.NONE);
     }
 
     @Test
-    void whatDidNotTakePartStays() {
+    void keepsEntriesOfUntestedOperators() {
         RecordedPermissions before = new RecordedPermissions(List.of(LOG), List.of(new Unneeded(SECRETS, false)));
 
-        assertThat(before.after(List.of(), List.of(), List.of())).isEqualTo(before);
+        assertThat(before.update(List.of(), List.of(), List.of())).isEqualTo(before);
     }
 
     @Test
-    void classesMayCatchUp() {
+    void dropsEntriesThatClassesNowDeclare() {
         RecordedPermissions before = new RecordedPermissions(List.of(LOG), List.of());
 
-        assertThat(before.after(List.of(right("pods/log", "Logs, @RbacRule", "get")), List.of(), List.of()))
+        assertThat(before.update(List.of(right("pods/log", "Logs, @RbacRule", "get")), List.of(), List.of()))
                 .isEqualTo(RecordedPermissions.NONE);
     }
 
     @Test
-    void classesMayNameMoreObjects() {
+    void acceptsDeclaredRulesWithMoreResourceNames() {
         RecordedPermissions before = new RecordedPermissions(List.of(binding("view")), List.of());
 
-        assertThat(before.after(List.of(binding("edit", "view")), List.of(), List.of()))
+        assertThat(before.update(List.of(binding("edit", "view")), List.of(), List.of()))
                 .isEqualTo(RecordedPermissions.NONE);
-        assertThat(before.after(List.of(binding("edit")), List.of(), List.of())).isEqualTo(before);
+        assertThat(before.update(List.of(binding("edit")), List.of(), List.of()))
+                .isEqualTo(before);
     }
 
     private static Permission binding(String... roles) {
@@ -78,15 +79,15 @@ class RecordedPermissionsTest {
     }
 
     @Test
-    void isAFileForPeople(@TempDir Path folder) throws IOException {
+    void writesAHumanReadableFile(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("src/main/permissions.yaml");
         Permission everywhere = new Permission(
                 PermissionScope.CLUSTER, "apps", "deployments", List.of("web"), List.of("get"), Set.of("Web.of"));
-        RecordedPermissions found =
+        RecordedPermissions permissions =
                 new RecordedPermissions(List.of(LOG, everywhere), List.of(new Unneeded(SECRETS, false)));
 
-        PermissionsFile.write(file, found);
-        assertThat(PermissionsFile.read(file)).isEqualTo(found);
+        PermissionsFile.write(file, permissions);
+        assertThat(PermissionsFile.read(file)).isEqualTo(permissions);
         assertThat(Files.readString(file)).contains("""
                 # Used by requests, but not declared by any class. The chart grants them.
                 needed:
@@ -105,20 +106,20 @@ class RecordedPermissionsTest {
     }
 
     @Test
-    void staysAsItIsWhenTheSameTestsRunAgain(@TempDir Path folder) throws IOException {
+    void isStableAcrossIdenticalRuns(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("permissions.yaml");
         List<Permission> requests = List.of(LOG, right("pods/log", "Audit.read", "get"));
 
-        PermissionsFile.write(file, RecordedPermissions.NONE.after(List.of(), List.of(), requests));
+        PermissionsFile.write(file, RecordedPermissions.NONE.update(List.of(), List.of(), requests));
         String first = Files.readString(file);
-        PermissionsFile.write(file, PermissionsFile.read(file).after(List.of(), List.of(), requests));
+        PermissionsFile.write(file, PermissionsFile.read(file).update(List.of(), List.of(), requests));
 
         assertThat(first).contains("reason: 'Audit.read; Logs.read'");
         assertThat(file).hasContent(first);
     }
 
     @Test
-    void tellsWhatIsWrongWithTheFile(@TempDir Path folder) throws IOException {
+    void reportsAMalformedFile(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("permissions.yaml");
 
         Files.writeString(file, "needed:\n- resources: [pods]\n  verb: [get]\n");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class YamlTest {
 
     @Test
-    void isBrief() {
+    void writesCompactYaml() {
         Map<String, Object> value = new LinkedHashMap<>();
         value.put("name", "web page");
         value.put("on", true);
@@ -32,7 +32,7 @@ class YamlTest {
     }
 
     @Test
-    void readersGetWhatWasWritten() {
+    void outputRoundTrips() {
         List<String> texts = Arrays.asList(
                 "",
                 " ",

@@ -14,11 +14,11 @@ public record ObjectChange<T extends HasMetadata>(
 
     /** The object, in its last known state. */
     public T object() {
-        T present = after != null ? after : before;
-        if (present == null) {
+        T existing = after != null ? after : before;
+        if (existing == null) {
             throw new IllegalStateException("a change must have an old or a new object");
         }
-        return present;
+        return existing;
     }
 
     /** Describes the change for a message, such as {@code was deleted}. */

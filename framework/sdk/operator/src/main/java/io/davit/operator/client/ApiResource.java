@@ -46,25 +46,25 @@ public record ApiResource(
 
     /** Returns the group and version, such as {@code apps/v1}. */
     public String apiVersion() {
-        return served().apiVersion();
+        return toServerResource().apiVersion();
     }
 
     /** Returns the path of the collection in a namespace, or in all namespaces if it is null. */
     public String path(@Nullable String namespace) {
-        return served().path(namespace);
+        return toServerResource().path(namespace);
     }
 
     /** Returns the path of one object, with its name escaped. */
     public String path(@Nullable String namespace, String name) {
-        return served().path(namespace, name);
+        return toServerResource().path(namespace, name);
     }
 
     /** Returns whether the resource supports all of these verbs. This says nothing about permissions. */
-    public boolean supports(String... wanted) {
-        return served().can(wanted);
+    public boolean supports(String... desired) {
+        return toServerResource().can(desired);
     }
 
-    private ServerResource served() {
+    private ServerResource toServerResource() {
         return new ServerResource(group, version, plural, kind, namespaced, verbs);
     }
 }

@@ -24,10 +24,10 @@ public final class LabelSelectors {
         if (selector == null) {
             return false;
         }
-        Map<String, String> present = Objects.requireNonNullElse(labels, Map.of());
-        Map<String, String> wanted = Objects.requireNonNullElse(selector.getMatchLabels(), Map.of());
-        return present.entrySet().containsAll(wanted.entrySet())
-                && selector.getMatchExpressions().stream().allMatch(each -> matches(each, present));
+        Map<String, String> existing = Objects.requireNonNullElse(labels, Map.of());
+        Map<String, String> desired = Objects.requireNonNullElse(selector.getMatchLabels(), Map.of());
+        return existing.entrySet().containsAll(desired.entrySet())
+                && selector.getMatchExpressions().stream().allMatch(each -> matches(each, existing));
     }
 
     private static boolean matches(LabelSelectorRequirement requirement, Map<String, String> labels) {

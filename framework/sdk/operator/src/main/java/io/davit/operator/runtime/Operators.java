@@ -26,8 +26,8 @@ import org.springframework.context.SmartLifecycle;
 public final class Operators implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(Operators.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
     private final Map<String, Supplier<OperatorCluster>> clusters;
     private final OperatorClock clock;
@@ -93,8 +93,8 @@ public final class Operators implements SmartLifecycle {
      * Returns whether the operators are idle: no work is running, queued or due, and the watches have reported all of
      * their own writes.
      */
-    public boolean isQuiet() {
-        return isStarted() && clusters().stream().allMatch(OperatorCluster::isQuiet);
+    public boolean isIdle() {
+        return isStarted() && clusters().stream().allMatch(OperatorCluster::isIdle);
     }
 
     /** Advances the operators' clock, for tests. Work that becomes due runs immediately. */
@@ -118,18 +118,18 @@ public final class Operators implements SmartLifecycle {
     }
 
     private void connect(String name, Supplier<OperatorCluster> connect) {
-        Duration pause = FIRST_PAUSE;
+        Duration delay = INITIAL_BACKOFF;
         while (active) {
             OperatorCluster cluster = null;
             try {
                 cluster = connect.get();
                 cluster.start();
-                if (keep(name, cluster)) {
-                    stay();
+                if (register(name, cluster)) {
+                    awaitShutdown();
                     return;
                 }
             } catch (RuntimeException | LinkageError e) {
-                Causes.outOfMemory(e).ifPresent(Causes::report);
+                Causes.findOutOfMemoryError(e).ifPresent(Causes::report);
                 String message = Causes.describe(e);
                 if (active && !message.equals(problems.put(name, message))) {
                     LOG.warn("Operators are waiting{}: {}", clusters.size() > 1 ? " for cluster " + name : "", message);
@@ -140,16 +140,16 @@ public final class Operators implements SmartLifecycle {
                 cluster.close();
             }
             try {
-                Thread.sleep(pause);
+                Thread.sleep(delay);
             } catch (InterruptedException e) {
                 return;
             }
-            pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
+            delay = delay.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? delay.multipliedBy(2) : MAX_BACKOFF;
         }
     }
 
     /** Blocks until shutdown, because without a web server no other thread keeps the JVM alive. */
-    private static void stay() {
+    private static void awaitShutdown() {
         try {
             new CountDownLatch(1).await();
         } catch (InterruptedException e) {
@@ -157,7 +157,7 @@ public final class Operators implements SmartLifecycle {
         }
     }
 
-    private boolean keep(String name, OperatorCluster cluster) {
+    private boolean register(String name, OperatorCluster cluster) {
         synchronized (running) {
             if (!active) {
                 return false;

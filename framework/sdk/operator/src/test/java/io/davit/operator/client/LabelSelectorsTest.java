@@ -27,7 +27,7 @@ class LabelSelectorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"=web", "app in", "a b", "app=(web)", "app=web,", "app=a/b", "size>1"})
-    void refusesWhatIsNoSelector(String text) {
+    void rejectsAnInvalidSelector(String text) {
         assertThatThrownBy(() -> LabelSelectors.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -190,7 +190,7 @@ class ControllerTest {
     }
 
     @Test
-    void followsReferencedAndOwnedObjects() {
+    void watchesReferencedAndOwnedObjects() {
         items.apply("copier", "copy", "source");
         applySecret("source", "AAAA");
         server.await(ConfigMap.class, "copy", it -> it.getData().equals(Map.of("value", "AAAA", "kind", "Item")));
@@ -199,7 +199,7 @@ class ControllerTest {
         ConfigMap copy =
                 server.await(ConfigMap.class, "copy", it -> it.getData().containsValue("BBBB"));
 
-        TestServer.await("quiet", application.getBean(Operators.class)::isQuiet);
+        TestServer.await("quiet", application.getBean(Operators.class)::isIdle);
         server.client().resource(copy).delete();
         server.await(
                 ConfigMap.class,

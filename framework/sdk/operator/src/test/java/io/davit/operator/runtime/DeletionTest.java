@@ -192,12 +192,12 @@ class DeletionTest {
                 item.getMetadata().getUid());
     }
 
-    private static void awaitQuiet() throws InterruptedException {
-        TestServer.await("quiet", application.getBean(Operators.class)::isQuiet);
+    private static void awaitIdle() throws InterruptedException {
+        TestServer.await("quiet", application.getBean(Operators.class)::isIdle);
     }
 
     @Test
-    void leavesAnObjectToTheResourceThatHadItsNameFirst() {
+    void theFirstOwnerKeepsAContestedObject() {
         items.reconcile("logins", "shop", "x");
         Secret first = items.get(Secret.class, "shop-replica-admin");
 
@@ -288,14 +288,14 @@ class DeletionTest {
         TestServer.await(
                 "the resource's objects are deleted",
                 () -> items.find(Secret.class, "current").isEmpty());
-        awaitQuiet();
+        awaitIdle();
 
         assertThat(items.find(ConfigMap.class, "unrecorded")).isPresent();
         assertThat(items.find(ConfigMap.class, "recorded")).isPresent();
     }
 
     @Test
-    void recordsKeepOnObjectsOfEarlierReleases() {
+    void marksKeptObjectsOfEarlierReleases() {
         applyAs(
                 "keeper",
                 secret(Items.meta("unmarked-data")
@@ -311,12 +311,12 @@ class DeletionTest {
         for (String name : List.of("unmarked", "owning")) {
             items.reconcile("keeper", name, "x");
 
-            Secret kept = server.await(
+            Secret retained = server.await(
                     Secret.class,
                     name + "-data",
                     it -> it.getMetadata().getAnnotations().containsKey("keeper/keep"));
-            assertThat(kept.getMetadata().getOwnerReferences()).isEmpty();
-            assertThat(Resources.text(kept, "password")).isEqualTo("old");
+            assertThat(retained.getMetadata().getOwnerReferences()).isEmpty();
+            assertThat(Resources.text(retained, "password")).isEqualTo("old");
         }
     }
 
@@ -335,7 +335,7 @@ class DeletionTest {
     }
 
     @Test
-    void deletesWhatAVanishedResourceLeftOnlyIfItWasItsOwn() throws Exception {
+    void deletesOnlyTheOwnLeftoversOfADeletedResource() throws Exception {
         Function<String, ConfigMap> leftBy = resource -> new ConfigMapBuilder()
                 .withMetadata(Items.meta(resource.replace('/', '-'))
                         .addToLabels("keeper/part", "far")
@@ -349,7 +349,7 @@ class DeletionTest {
         TestServer.await(
                 "the leftover is deleted",
                 () -> items.find(ConfigMap.class, "default-vanished").isEmpty());
-        awaitQuiet();
+        awaitIdle();
 
         assertThat(items.find(ConfigMap.class, "unwatched-item")).isPresent();
         assertThat(items.find(ConfigMap.class, "default-restored-later")).isPresent();
@@ -395,7 +395,7 @@ class DeletionTest {
     }
 
     @Test
-    void actsAfterARestartAsItDoesWithoutOne() {
+    void behavesTheSameAfterARestart() {
         items.reconcile("sealed", "vault", "anna");
         items.reconcile("outside", "link", "db.example.com");
         Secret before = items.get(Secret.class, "vault");

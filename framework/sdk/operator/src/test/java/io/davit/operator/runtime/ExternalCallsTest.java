@@ -62,11 +62,11 @@ class ExternalCallsTest {
 
     @Operator(name = "sizes", selector = "for=sizes")
     static class Sizes {
-        private volatile String wanted = "small";
+        private volatile String desired = "small";
 
         @External(keep = true, every = "1m")
         Size size(Item item) {
-            return new Size(wanted);
+            return new Size(desired);
         }
 
         @External(keep = true, every = "9d")
@@ -136,7 +136,7 @@ class ExternalCallsTest {
     void deleteItems() {
         server.client().resources(Item.class).delete();
         TestServer.await("the interrupts", () -> !PERMITS.hasQueuedThreads());
-        TestServer.await("quiet", operators()::isQuiet);
+        TestServer.await("quiet", operators()::isIdle);
     }
 
     @AfterAll
@@ -163,14 +163,14 @@ class ExternalCallsTest {
     @Test
     void comparesArgumentsByContentAndCallsAgainAfterARevert() {
         Item item = items.reconcile("sizes", "sizes", "1");
-        application.getBean(Sizes.class).wanted = "huge";
+        application.getBean(Sizes.class).desired = "huge";
         advance(Duration.ofMinutes(1));
         items.await(item, "Failed");
-        application.getBean(Sizes.class).wanted = "small";
+        application.getBean(Sizes.class).desired = "small";
         advance(Duration.ofMinutes(1));
         items.await(item, "Reconciled");
         advance(Duration.ofMinutes(1));
-        TestServer.await("quiet", operators()::isQuiet);
+        TestServer.await("quiet", operators()::isIdle);
 
         assertThat(CALLS)
                 .filteredOn(call -> call.startsWith("resize"))
@@ -199,7 +199,7 @@ class ExternalCallsTest {
 
         advance(Duration.ofMinutes(10));
         assertThat(items.await(item, "Timeout")).isEqualTo("topic: the call did not finish within 600 seconds");
-        TestServer.await("the interrupt", operators()::isQuiet);
+        TestServer.await("the interrupt", operators()::isIdle);
         RESPONSE.countDown();
         advance(Duration.ofMinutes(5));
         items.await(item, "Reconciled");
@@ -223,7 +223,7 @@ class ExternalCallsTest {
         TestServer.await("the call", PERMITS::hasQueuedThreads);
         items.reconcile("hanging", "next-in-the-queue", "1");
         PERMITS.release();
-        TestServer.await("quiet", operators()::isQuiet);
+        TestServer.await("quiet", operators()::isIdle);
         assertThat(items.get(Item.class, "slow").getMetadata().getResourceVersion())
                 .isEqualTo(version);
     }

@@ -327,7 +327,7 @@ class ExternalWorkTest {
     }
 
     @Test
-    void cleansUpOnlyWhatWasBegun() {
+    void cleansUpOnlyStartedCalls() {
         FAULTS.add("half down");
         Item half = items.apply("databases", "half", "shop");
         Item none = items.apply("topics", "none", "missing");
@@ -393,7 +393,7 @@ class ExternalWorkTest {
         Item stray = items.reconcile("successor", "stray", "1");
         whileStopped(() -> items.apply("nobody", "stray", "1"));
         server.await(Item.class, "stray", it -> it.getFinalizers().isEmpty());
-        TestServer.await("quiet", application.getBean(Operators.class)::isQuiet);
+        TestServer.await("quiet", application.getBean(Operators.class)::isIdle);
 
         assertThat(callsOf(stray)).containsExactly("drop");
         assertThat(callsOf(item)).isEmpty();

@@ -408,7 +408,7 @@ class FailuresTest {
     }
 
     @Test
-    void fitsDefaultNamesToTheirKinds() {
+    void defaultNamesAreValidForTheirKinds() {
         String name = "shop." + "a".repeat(70);
         Item item = items.reconcile("workloads", name, "memory");
 
@@ -430,7 +430,7 @@ class FailuresTest {
         server.client().resource(set).create();
         // One that the watch reports later shows that the operator has seen the first.
         items.reconcile("workloads", "later", "memory");
-        TestServer.await("quiet", application.getBean(Operators.class)::isQuiet);
+        TestServer.await("quiet", application.getBean(Operators.class)::isIdle);
 
         items.reconcile("workloads", name, "memory");
 

@@ -170,7 +170,7 @@ class ForbiddenNamespaceTest {
             Operators operators = application.getBean(Operators.class);
             Set<Key> seen = application.getBean(Collector.class).seen;
             Item own = items.reconcile("notes", "own", "1");
-            TestServer.await("quiet", () -> !seen.isEmpty() && operators.isQuiet());
+            TestServer.await("quiet", () -> !seen.isEmpty() && operators.isIdle());
 
             assertThat(seen).containsExactly(Key.of(own));
             assertThat(otherNote()).isEmpty();

@@ -240,7 +240,7 @@ class LifecycleTest {
     }
 
     @Test
-    void cleansUpBeforeADeletedResourceGoes() throws Exception {
+    void runsCleanupBeforeRemovingTheFinalizer() throws Exception {
         apply(tool("saw", "sharp", "a"));
         Tool ready = server.await(Tool.class, "saw", each -> reason(each).equals("True Reconciled"));
         assertThat(ready.getStatus()).isEqualTo(new Tool.Status("shelf saw"));
@@ -267,10 +267,10 @@ class LifecycleTest {
     }
 
     @Test
-    void tellsHowFarWorkInTheBackgroundIs() {
+    void reportsBackgroundProgress() {
         voyage("crete");
         server.await(Voyage.class, "crete", each -> new Voyage.Status(7, false).equals(each.getStatus()));
-        assertThat(application.getBean(Operators.class).isQuiet()).isFalse();
+        assertThat(application.getBean(Operators.class).isIdle()).isFalse();
 
         harbour("crete").add("storm");
         harbour("crete").add("land"); // after the next try
@@ -283,7 +283,7 @@ class LifecycleTest {
     }
 
     @Test
-    void isReadyWhileEndlessWorkGoesOn() {
+    void isReadyWhileALongRunningCallContinues() {
         Lookout lookout = new Lookout();
         lookout.getMetadata().setName("rhodes");
         lookout.getMetadata().setNamespace("default");
@@ -304,7 +304,7 @@ class LifecycleTest {
     }
 
     @Test
-    void endsWorkInTheBackgroundWithItsResource() throws Exception {
+    void cancelsBackgroundWorkOnDeletion() throws Exception {
         Voyage malta = voyage("malta");
         server.await(Voyage.class, "malta", each -> each.getStatus() != null);
 
@@ -314,7 +314,7 @@ class LifecycleTest {
     }
 
     @Test
-    void aResourceThatIsMadeAnewHasItsOwnWork() throws Exception {
+    void aRecreatedResourceGetsNewBackgroundWork() throws Exception {
         Voyage first = voyage("delos");
         TestServer.await("the first ship sails", () -> HARBOURS.containsKey("delos"));
 
@@ -327,7 +327,7 @@ class LifecycleTest {
     }
 
     @Test
-    void writesNoStatusForAResourceThatIsGone() {
+    void writesNoStatusForADeletedResource() {
         ApiClient api = new ApiClient(server.client(), new KubernetesJson(), Duration.ofSeconds(30));
         StatusWriter<Tool> writer = new StatusWriter<>(api, Kind.of(Tool.class), "test");
         Tool gone = tool("gone", "lost", "b");
@@ -336,7 +336,7 @@ class LifecycleTest {
     }
 
     @Test
-    void leavesAResourceThatNoLongerMatchesItsSelector() throws Exception {
+    void releasesAResourceThatNoLongerMatchesTheSelector() throws Exception {
         apply(tool("file", "rough", "a"));
         server.await(Tool.class, "file", each -> reason(each).equals("True Reconciled"));
 
@@ -357,7 +357,7 @@ class LifecycleTest {
     }
 
     @Test
-    void restoresAFieldThatSomebodyElseChanged() {
+    void revertsDriftInAManagedField() {
         apply(tool("awl", "pointed", "a"));
         server.await(
                 ConfigMap.class, "awl", map -> "pointed".equals(map.getData().get("text")));
@@ -369,7 +369,7 @@ class LifecycleTest {
     }
 
     @Test
-    void keepsAnObjectWhoseLabelsSomebodyRemoved() {
+    void keepsAnObjectWhoseLabelsWereRemoved() {
         apply(tool("clamp", "tight", "a"));
         ConfigMap note = server.await(ConfigMap.class, "clamp", any -> true);
 
@@ -384,7 +384,7 @@ class LifecycleTest {
     }
 
     @Test
-    void stopsAFightAndNamesWhoTakesPartInIt() throws Exception {
+    void stopsAWriteConflictLoopAndNamesTheManagers() throws Exception {
         apply(tool("axe", "heavy", "a"));
         server.await(ConfigMap.class, "axe", any -> true);
 
@@ -396,7 +396,7 @@ class LifecycleTest {
     }
 
     @Test
-    void neverOverwritesWhatSomebodyElseMade() {
+    void neverOverwritesAForeignObject() {
         server.client()
                 .resource(new ConfigMapBuilder()
                         .withNewMetadata()
@@ -428,7 +428,7 @@ class LifecycleTest {
     }
 
     @Test
-    void anEventTellsWhatNoStatusCan() throws Exception {
+    void recordsAnEventWhenStatusIsUnavailable() throws Exception {
         server.client()
                 .resource(new ConfigMapBuilder()
                         .withNewMetadata()
@@ -461,7 +461,7 @@ class LifecycleTest {
     }
 
     @Test
-    void aFailureOutsideIsToldAndTriedAgain() {
+    void reportsAndRetriesAnExternalFailure() {
         apply(tool("vice", "refused", "a"));
         Tool failing = server.await(Tool.class, "vice", each -> reason(each).equals("False Failed"));
         assertThat(((ObservedMeta) failing.getMetadata())
@@ -476,14 +476,14 @@ class LifecycleTest {
     }
 
     @Test
-    void wakesAMethodWhenWhatItMadeIsToBeRenewed() throws Exception {
+    void requeuesWhenRenewalIsDue() throws Exception {
         Badge badge = new Badge();
         badge.getMetadata().setName("badge");
         badge.getMetadata().setNamespace("default");
         server.client().resource(badge).create();
         ConfigMap first = server.await(ConfigMap.class, "badge", any -> true);
         Operators operators = application.getBean(Operators.class);
-        TestServer.await("quiet", operators::isQuiet);
+        TestServer.await("quiet", operators::isIdle);
 
         operators.advance(HOUR);
 

@@ -123,7 +123,7 @@ class MessagesTest {
         server.close();
     }
 
-    static Stream<Arguments> mistakes() {
+    static Stream<Arguments> errors() {
         return Stream.of(
                 Arguments.of(new WebPage(), "hello", "WebPages.door returned null; return an Optional"),
                 Arguments.of(
@@ -141,8 +141,9 @@ class MessagesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("mistakes")
-    void nameTheRemedy(CustomResource<?, ?> resource, String name, String message) throws InterruptedException {
+    @MethodSource("errors")
+    void errorsIncludeTheRemedy(CustomResource<?, ?> resource, String name, String message)
+            throws InterruptedException {
         resource.getMetadata().setNamespace("a");
         resource.getMetadata().setName(name);
         server.client().resource(resource).serverSideApply();

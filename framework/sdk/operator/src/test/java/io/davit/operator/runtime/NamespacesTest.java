@@ -94,7 +94,7 @@ class NamespacesTest {
     }
 
     @Test
-    void seesWhatItMadeAndNamedElsewhere() throws Exception {
+    void watchesDependentsAndReferencesInOtherNamespaces() throws Exception {
         apply("default", "kube-public", "kube-node-lease");
         apply("kube-system", "kube-system");
         write("Ahoy");
@@ -105,7 +105,7 @@ class NamespacesTest {
 
         apply("default", "kube-public");
         TestServer.await("one copy is gone", () -> copyIn("kube-node-lease").isEmpty());
-        TestServer.await("quiet", application.getBean(Operators.class)::isQuiet);
+        TestServer.await("quiet", application.getBean(Operators.class)::isIdle);
         assertThat(copyIn("kube-system")).isEmpty();
     }
 }

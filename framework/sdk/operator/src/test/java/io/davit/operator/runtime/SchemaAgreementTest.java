@@ -311,9 +311,9 @@ class SchemaAgreementTest {
                     .as("the other fields stay absent")
                     .allMatch(each -> each.getKey().equals(field)
                             || each.getValue().isEmpty() && each.getValue().isArray());
-            assertThat(meaning(field, read.path(field)))
+            assertThat(normalize(field, read.path(field)))
                     .as("%s: %s with seed %d", field, stored.at("/spec/" + field), SEED)
-                    .isEqualTo(meaning(field, stored.at("/spec/" + field)));
+                    .isEqualTo(normalize(field, stored.at("/spec/" + field)));
         }
         assertThat(accepted).as("accepted values of " + field).isPositive();
     }
@@ -381,7 +381,7 @@ class SchemaAgreementTest {
         return MAPPER.readValue(stored.toString(), Sample.class).getSpec();
     }
 
-    private static Object meaning(String field, JsonNode value) {
+    private static Object normalize(String field, JsonNode value) {
         if (field.equals("set")) {
             return Set.copyOf(value.valueStream().toList());
         }

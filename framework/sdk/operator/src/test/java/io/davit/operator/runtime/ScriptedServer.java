@@ -57,7 +57,7 @@ public final class ScriptedServer implements AutoCloseable {
                         .setKeyValue(Buffer.buffer(credential.keyPem())));
         server = vertx.createHttpServer(options)
                 .connectionHandler(connections::add)
-                .requestHandler(this::answer)
+                .requestHandler(this::respond)
                 .listen(0, "127.0.0.1")
                 .toCompletionStage()
                 .toCompletableFuture()
@@ -76,7 +76,7 @@ public final class ScriptedServer implements AutoCloseable {
         return connections.size();
     }
 
-    private void answer(HttpServerRequest request) {
+    private void respond(HttpServerRequest request) {
         requests.add(System.nanoTime());
         String delay = retryAfter.poll();
         if (delay != null) {
@@ -106,7 +106,7 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     /** An event of an object, for all watches. */
-    public void tell(String type, String name, int revision) {
+    public void sendEvent(String type, String name, int revision) {
         write("{\"type\": \"%s\", \"object\": %s}\n".formatted(type, object(name, revision)));
     }
 
@@ -132,7 +132,7 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     /** Does nothing at all for this time: it neither reads nor writes. */
-    public void standStill(long millis) {
+    public void freeze(long millis) {
         vertx.runOnContext(any -> {
             try {
                 Thread.sleep(millis);

@@ -61,7 +61,7 @@ class ShardedOperatorTest {
         TestServer.await(
                 count + " shards",
                 () -> cluster(replica).sharding().orElseThrow().shards().openCount() == count
-                        && cluster(replica).isQuiet());
+                        && cluster(replica).isIdle());
     }
 
     private static List<Integer> cached(ConfigurableApplicationContext replica) {

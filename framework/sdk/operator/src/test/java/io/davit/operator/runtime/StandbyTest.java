@@ -50,13 +50,13 @@ class StandbyTest {
 
     @Operator(name = "dimmers")
     static class Dimmers {
-        final CountDownLatch begun = new CountDownLatch(1);
+        final CountDownLatch started = new CountDownLatch(1);
         final CountDownLatch interrupted = new CountDownLatch(1);
         final AtomicBoolean continued = new AtomicBoolean();
 
         @External(keep = true)
         void dim(Lamp lamp) {
-            begun.countDown();
+            started.countDown();
             try {
                 new CountDownLatch(1).await();
             } catch (InterruptedException e) {
@@ -101,12 +101,12 @@ class StandbyTest {
         server.close();
     }
 
-    private void apply(String name, String colour, String on) {
+    private void apply(String name, String color, String on) {
         Lamp lamp = new Lamp();
         lamp.getMetadata().setName(name);
         lamp.getMetadata().setNamespace("default");
         lamp.getMetadata().setLabels(Map.of("on", on));
-        lamp.setSpec(new Lamp.Spec(colour));
+        lamp.setSpec(new Lamp.Spec(color));
         server.client().resource(lamp).serverSideApply();
     }
 
@@ -128,7 +128,7 @@ class StandbyTest {
     private List<String> reconcileAll() {
         try (ConfigurableApplicationContext application =
                 server.run(List.of(RecordedLamps.class), "davit.operator.max-concurrent-reconciles=1")) {
-            TestServer.await("all are reconciled", application.getBean(Operators.class)::isQuiet);
+            TestServer.await("all are reconciled", application.getBean(Operators.class)::isIdle);
             return application.getBean(RecordedLamps.class).reconciled.stream()
                     .distinct()
                     .toList();
@@ -159,7 +159,7 @@ class StandbyTest {
         try (ConfigurableApplicationContext application = server.run(List.of(Dimmers.class), ELECTION)) {
             Dimmers dimmers = application.getBean(Dimmers.class);
             apply("white", "white", "yes");
-            assertThat(dimmers.begun.await(30, TimeUnit.SECONDS)).isTrue();
+            assertThat(dimmers.started.await(30, TimeUnit.SECONDS)).isTrue();
 
             server.client()
                     .leases()
@@ -179,11 +179,11 @@ class StandbyTest {
     }
 
     @Test
-    void looksAfterResourcesThatLeftWhileNoOperatorRan() throws Exception {
+    void finalizesResourcesThatLeftWhileTheOperatorWasDown() throws Exception {
         try (ConfigurableApplicationContext first = server.run(List.of(Lamps.class))) {
             apply("blue", "blue", "yes");
             server.await(ConfigMap.class, "blue", any -> true);
-            TestServer.await("quiet", first.getBean(Operators.class)::isQuiet);
+            TestServer.await("quiet", first.getBean(Operators.class)::isIdle);
         }
 
         apply("blue", "blue", "no");

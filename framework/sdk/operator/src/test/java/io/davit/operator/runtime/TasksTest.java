@@ -28,7 +28,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 class TasksTest {
     private static final List<String> CALLS = new CopyOnWriteArrayList<>();
-    private static final Semaphore TURN = new Semaphore(0);
+    private static final Semaphore PERMITS = new Semaphore(0);
 
     /** The value selects the behavior. */
     @Operator(name = "exports", selector = "for=exports")
@@ -44,7 +44,7 @@ class TasksTest {
                 }
                 case "stalls" -> throw new Stalled("NoSuchTable", "orders");
                 case "waits" -> throw new Waiting("Busy", "locked");
-                case "queues" -> task.queued(() -> TURN.tryAcquire(1, TimeUnit.MINUTES));
+                case "queues" -> task.queued(() -> PERMITS.tryAcquire(1, TimeUnit.MINUTES));
                 case "blocks", "hurries" -> {
                     if (item.value().equals("hurries")) {
                         task.deadline(task.startTime().plusSeconds(300));
@@ -163,7 +163,7 @@ class TasksTest {
                         .filter(each -> each.getReason().equals("Pending"))
                         .isPresent());
         crash(item);
-        TURN.release();
+        PERMITS.release();
 
         items.await(item, "Reconciled");
         assertThat(calls("queued")).containsExactly("attempt 1 from null", "attempt 1 from null");
@@ -207,7 +207,7 @@ class TasksTest {
         items.await(item, "Cancelled");
         server.client().resource(startBlocked("deleted", "blocks")).delete();
 
-        TestServer.await("both threads to stop", operators()::isQuiet);
+        TestServer.await("both threads to stop", operators()::isIdle);
         assertThat(items.reconcile("exports", "deleted", "1").getStatus().note())
                 .isEqualTo("done");
     }

@@ -101,8 +101,8 @@ public final class TestServer implements AutoCloseable {
                 .run();
     }
 
-    public static void await(String what, BooleanSupplier condition) {
-        Await.atMost(LONG).alias(what).until(condition::getAsBoolean);
+    public static void await(String description, BooleanSupplier condition) {
+        Await.atMost(LONG).alias(description).until(condition::getAsBoolean);
     }
 
     <T extends HasMetadata> T await(Class<T> kind, String name, Predicate<T> condition) {

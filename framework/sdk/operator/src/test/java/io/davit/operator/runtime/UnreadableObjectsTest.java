@@ -165,7 +165,7 @@ class UnreadableObjectsTest {
     }
 
     @Test
-    void oneThatExistsAtStartUpStallsOnlyItself() throws Exception {
+    void anUnreadableResourceAtStartupStallsOnlyItself() throws Exception {
         apply(Note.class, "neighbor", GOOD);
 
         awaitCondition("neighbor", "Ready", "");
@@ -234,7 +234,7 @@ class UnreadableObjectsTest {
     }
 
     @Test
-    void aRelatedObjectIsNotTakenForAbsent() throws Exception {
+    void anUnreadableRelatedObjectIsNotTreatedAsAbsent() throws Exception {
         apply(Source.class, "odd", BAD);
         apply(Note.class, "reader", "{\"source\": \"odd\"}");
 
@@ -247,7 +247,7 @@ class UnreadableObjectsTest {
     }
 
     @Test
-    void aDependentIsRepairedIfTheFieldIsTheOperatorsAndElseReported() throws Exception {
+    void repairsManagedFieldsOfADependentAndReportsOthers() throws Exception {
         apply(Note.class, "owner", GOOD);
         awaitCondition("owner", "Ready", "");
         String uid = read(Copy.class, "owner").at("/metadata/uid").asText();
@@ -263,7 +263,7 @@ class UnreadableObjectsTest {
     }
 
     @Test
-    void aControllerGoesOnAndSeesTheDeletion() throws Exception {
+    void aControllerContinuesAndSeesTheDeletion() throws Exception {
         apply(Source.class, "late", GOOD);
         TestServer.await("both", () -> SEEN.containsKey("early") && SEEN.containsKey("late"));
         assertThat(SEEN).containsEntry("early", "Unreadable").containsEntry("late", "present");

@@ -120,7 +120,7 @@ class WebPagesTest {
     }
 
     @Test
-    void makesTheObjectsOfAResourceAndFollowsItsChanges() throws Exception {
+    void createsAndUpdatesDependents() throws Exception {
         server.client().resource(page("hello", "Ahoy", "a.example.com")).serverSideApply();
 
         assertThat(server.await(ConfigMap.class, "hello", any -> true).getData())
@@ -141,20 +141,20 @@ class WebPagesTest {
                 "the service is gone", () -> server.client().resource(service).get() == null);
 
         Operators operators = application.getBean(Operators.class);
-        TestServer.await("quiet", operators::isQuiet);
+        TestServer.await("quiet", operators::isIdle);
         assertThat(operators.explain("default", "webpages.example.com", "default/hello"))
-                .hasValueSatisfying(why -> {
-                    assertThat(why.trigger()).isEqualTo("WebPage changed");
-                    assertThat(why.actions())
+                .hasValueSatisfying(reason -> {
+                    assertThat(reason.trigger()).isEqualTo("WebPage changed");
+                    assertThat(reason.actions())
                             .extracting(action -> action.verb() + " " + action.object())
                             .containsExactly("changed ConfigMap default/hello", "deleted Service default/hello");
-                    assertThat(why.observed()).containsKey("html");
-                    assertThat(why.waitingFor()).singleElement().asString().contains("Deployment default/hello");
+                    assertThat(reason.observed()).containsKey("html");
+                    assertThat(reason.waitingFor()).singleElement().asString().contains("Deployment default/hello");
                 });
     }
 
     @Test
-    void recordsReconcilesAsEventsWhereAnAnnotationAsksForIt() throws Exception {
+    void recordsReconcileEventsWhenAnnotated() throws Exception {
         WebPage page = page("told", "Ahoy", null);
         page.getMetadata().setAnnotations(Map.of("davit.io/explain", "true"));
         server.client().resource(page).serverSideApply();

@@ -16,7 +16,7 @@ record DefaultWebhookStatus(
 
     @Override
     public boolean isAvailable() {
-        return webhooks.get().areAsked();
+        return webhooks.get().hasConfirmedRegistration();
     }
 
     @Override

@@ -80,7 +80,7 @@ public final class WebhookAutoConfiguration {
                         client::getObject,
                         application,
                         environment.getProperty("HOSTNAME", application))
-                .make(
+                .create(
                         admission(beans, environment),
                         List.copyOf(beans.getBeansOfType(ReviewEndpoint.class).values()),
                         conversions,
@@ -97,39 +97,38 @@ public final class WebhookAutoConfiguration {
     @Bean
     MeterBinder davitWebhookRegistrationGauge(ObjectProvider<Webhooks> webhooks) {
         return meters -> Gauge.builder(
-                        "davit.webhook.registered", () -> webhooks.getObject().areAsked() ? 1 : 0)
+                        "davit.webhook.registered", () -> webhooks.getObject().hasConfirmedRegistration() ? 1 : 0)
                 .description("Whether the webhooks are registered with the API server")
                 .register(meters);
     }
 
     private static List<AdmissionWebhook> admission(ListableBeanFactory beans, Environment environment) {
-        List<String> mistakes = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         Map<OperatorPlan, Object> operators = read(
                 beans.getBeansWithAnnotation(Operator.class),
                 type -> OperatorPlan.of(type, environment::resolveRequiredPlaceholders),
-                mistakes);
-        Map<WebhookPlan, Object> webhooks =
-                read(beans.getBeansWithAnnotation(Webhook.class), WebhookPlan::of, mistakes);
-        if (mistakes.isEmpty()) {
+                errors);
+        Map<WebhookPlan, Object> webhooks = read(beans.getBeansWithAnnotation(Webhook.class), WebhookPlan::of, errors);
+        if (errors.isEmpty()) {
             try {
                 return AdmissionWebhook.of(operators, webhooks);
             } catch (IllegalArgumentException e) {
-                mistakes.add(String.valueOf(e.getMessage()));
+                errors.add(String.valueOf(e.getMessage()));
             }
         }
         throw new StartFailure(
-                "Some webhook classes are invalid:\n\n    " + String.join("\n    ", mistakes),
+                "Some webhook classes are invalid:\n\n    " + String.join("\n    ", errors),
                 "Correct the methods as described in each line.");
     }
 
     private static <P> Map<P, Object> read(
-            Map<String, Object> beans, Function<Class<?>, P> reader, List<String> mistakes) {
+            Map<String, Object> beans, Function<Class<?>, P> reader, List<String> errors) {
         Map<P, Object> plans = new LinkedHashMap<>();
         beans.values().forEach(bean -> {
             try {
                 plans.put(reader.apply(ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean))), bean);
             } catch (InvalidOperatorException e) {
-                mistakes.addAll(e.mistakes());
+                errors.addAll(e.errors());
             }
         });
         return plans;

@@ -46,16 +46,16 @@ record WebhookFactory(
         String pod) {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookFactory.class);
-    private static final String ANYWHERE = "0.0.0.0";
-    private static final Set<String> HERE = Set.of("127.0.0.1", "::1", "localhost");
+    private static final String WILDCARD_ADDRESS = "0.0.0.0";
+    private static final Set<String> LOOPBACK_HOSTS = Set.of("127.0.0.1", "::1", "localhost");
 
     /** Longer than a change takes to reach every replica and API server, allowing for a temporary partition. */
-    private static final Duration OVERLAP = Duration.ofMinutes(10);
+    private static final Duration ROTATION_OVERLAP = Duration.ofMinutes(10);
 
     /** The time that API servers and nodes need to learn that a pod is terminating. */
-    private static final Duration SILENCE = Duration.ofSeconds(5);
+    private static final Duration DRAIN_PERIOD = Duration.ofSeconds(5);
 
-    Webhooks make(
+    Webhooks create(
             List<AdmissionWebhook> webhooks,
             List<ReviewEndpoint> endpoints,
             ConversionReviews conversions,
@@ -70,16 +70,16 @@ record WebhookFactory(
         AdmissionReviews reviews = properties.register()
                 ? new AdmissionReviews(mapper, constraints)
                 : new AdmissionReviews(mapper, constraints, DeclaredWebhooks.exempt(properties.excludedNamespaces()));
-        Webhooks made = new Webhooks(
+        Webhooks created = new Webhooks(
                 new Webhooks.Settings(
                         isNeeded(!webhooks.isEmpty()
                                 || !endpoints.isEmpty()
                                 || !conversions.definitions().isEmpty()),
-                        !inCluster && HERE.contains(properties.host()) ? properties.host() : ANYWHERE,
+                        !inCluster && LOOPBACK_HOSTS.contains(properties.host()) ? properties.host() : WILDCARD_ADDRESS,
                         properties.port(),
                         properties.startTimeout(),
                         properties.interval(),
-                        inCluster ? SILENCE : Duration.ZERO,
+                        inCluster ? DRAIN_PERIOD : Duration.ZERO,
                         properties.unregisterOnShutdown()),
                 this::certificates,
                 new WebhookDispatcher(webhooks, endpoints, reviews, conversions, meters),
@@ -93,8 +93,8 @@ record WebhookFactory(
                                 address(port),
                                 () -> entries(webhooks, endpoints),
                                 properties.conversions() ? conversions.definitions() : Set.of()));
-        endpoints.forEach(endpoint -> endpoint.onEntriesChanged(made::refresh));
-        return made;
+        endpoints.forEach(endpoint -> endpoint.onEntriesChanged(created::refresh));
+        return created;
     }
 
     private List<WebhookEntry> entries(List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {
@@ -135,16 +135,19 @@ record WebhookFactory(
     private Certificates certificates() {
         if (properties.certificates() != null) {
             return properties.register()
-                    ? new MountedCertificates(properties.certificates(), OVERLAP, Clock.systemUTC())
-                    : MountedCertificates.withoutAuthorities(properties.certificates(), Clock.systemUTC());
+                    ? new MountedCertificates(properties.certificates(), ROTATION_OVERLAP, Clock.systemUTC())
+                    : MountedCertificates.withoutCaBundle(properties.certificates(), Clock.systemUTC());
         }
         HostNames hosts = HostNames.of(address(0).hosts());
         if (properties.service() == null) {
             return new InMemoryCertificates(
-                    ServerIdentity.create(name(), hosts, Clock.systemUTC()), hosts, OVERLAP, Clock.systemUTC());
+                    ServerIdentity.create(name(), hosts, Clock.systemUTC()),
+                    hosts,
+                    ROTATION_OVERLAP,
+                    Clock.systemUTC());
         }
         Certificates shared = new SharedCertificates(
-                client.get(), namespace(), name() + "-webhook", hosts, OVERLAP, Clock.systemUTC());
+                client.get(), namespace(), name() + "-webhook", hosts, ROTATION_OVERLAP, Clock.systemUTC());
         shared.refresh();
         return shared;
     }

@@ -56,13 +56,13 @@ public record WebhookProperties(
     /**
      * Returns all namespaces that are exempt from the webhooks.
      *
-     * @param own the application's namespace
+     * @param ownNamespace the application's namespace
      */
-    Set<String> uncheckedNamespaces(String own) {
+    Set<String> uncheckedNamespaces(String ownNamespace) {
         Set<String> excluded = new HashSet<>(excludedNamespaces);
         if (service != null) {
-            excluded.add(own);
+            excluded.add(ownNamespace);
         }
-        return NamespaceScope.of(Set.of(), excluded).never();
+        return NamespaceScope.of(Set.of(), excluded).excluded();
     }
 }

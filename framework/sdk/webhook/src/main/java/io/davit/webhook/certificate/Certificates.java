@@ -8,14 +8,14 @@ import java.util.List;
 public interface Certificates {
 
     /** Returns the current serving certificate. */
-    Credential serving();
+    Credential servingCertificate();
 
     /** Returns the current CA bundle, which also covers other replicas' certificates and the next one. */
-    List<X509Certificate> authorities();
+    List<X509Certificate> caBundle();
 
     /**
      * Loads certificates that others have renewed, and renews those that are due. Called periodically, always after the
-     * current {@link #authorities} have been published.
+     * current {@link #caBundle} have been published.
      *
      * @throws RuntimeException if the refresh fails, in which case nothing has changed
      */

@@ -27,12 +27,12 @@ public final class InMemoryCertificates implements Certificates {
     }
 
     @Override
-    public Credential serving() {
+    public Credential servingCertificate() {
         return identity.serving();
     }
 
     @Override
-    public List<X509Certificate> authorities() {
+    public List<X509Certificate> caBundle() {
         return identity.authorities();
     }
 

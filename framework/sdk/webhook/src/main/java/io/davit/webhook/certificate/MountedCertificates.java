@@ -44,7 +44,7 @@ public final class MountedCertificates implements Certificates {
     }
 
     /** Reads only the serving certificate, for when someone else publishes the CA bundle. */
-    public static MountedCertificates withoutAuthorities(Path directory, Clock clock) {
+    public static MountedCertificates withoutCaBundle(Path directory, Clock clock) {
         return new MountedCertificates(directory, Duration.ZERO, clock, false);
     }
 
@@ -57,12 +57,12 @@ public final class MountedCertificates implements Certificates {
     }
 
     @Override
-    public Credential serving() {
+    public Credential servingCertificate() {
         return held.serving();
     }
 
     @Override
-    public List<X509Certificate> authorities() {
+    public List<X509Certificate> caBundle() {
         return held.authorities();
     }
 
@@ -78,9 +78,9 @@ public final class MountedCertificates implements Certificates {
                     .toList();
             return new Held(now.serving(), both, read.since());
         }
-        boolean isKnown = now.authorities().equals(read.authorities())
+        boolean isPublished = now.authorities().equals(read.authorities())
                 || !now.since().plus(overlap).isAfter(read.since());
-        if (!isKnown) {
+        if (!isPublished) {
             return now;
         }
         if (!now.serving().equals(read.serving())) {

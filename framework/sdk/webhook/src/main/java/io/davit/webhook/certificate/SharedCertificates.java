@@ -56,16 +56,16 @@ public final class SharedCertificates implements Certificates {
     }
 
     @Override
-    public Credential serving() {
-        return known().serving();
+    public Credential servingCertificate() {
+        return currentIdentity().serving();
     }
 
     @Override
-    public List<X509Certificate> authorities() {
-        return known().authorities();
+    public List<X509Certificate> caBundle() {
+        return currentIdentity().authorities();
     }
 
-    private ServerIdentity known() {
+    private ServerIdentity currentIdentity() {
         return Objects.requireNonNull(identity, "refresh() must be called first");
     }
 
@@ -85,8 +85,8 @@ public final class SharedCertificates implements Certificates {
 
     /** An emptied or deleted Secret is restored with the certificates that the API server already trusts. */
     private ServerIdentity next(@Nullable ServerIdentity stored) {
-        ServerIdentity present = stored == null ? identity : stored;
-        return present == null ? ServerIdentity.create(name, hosts, clock) : present.renewed(hosts, overlap, clock);
+        ServerIdentity existing = stored == null ? identity : stored;
+        return existing == null ? ServerIdentity.create(name, hosts, clock) : existing.renewed(hosts, overlap, clock);
     }
 
     private @Nullable ServerIdentity read(@Nullable Secret secret) {
@@ -114,13 +114,13 @@ public final class SharedCertificates implements Certificates {
                         .withName(name)
                         .endMetadata()
                 : new SecretBuilder(before);
-        Secret wanted = secret.withData(null).withStringData(next.toPem()).build();
+        Secret desired = secret.withData(null).withStringData(next.toPem()).build();
         try {
             if (before == null) {
-                InstallationRole.adopt(client, name, wanted);
-                client.resource(wanted).create();
+                InstallationRole.adopt(client, name, desired);
+                client.resource(desired).create();
             } else {
-                client.resource(wanted).update();
+                client.resource(desired).update();
             }
             LOG.info("Updated the webhook certificates in Secret {}/{}: {}", namespace, name, next);
             return true;

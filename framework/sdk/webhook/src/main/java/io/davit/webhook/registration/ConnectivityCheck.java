@@ -12,21 +12,21 @@ import java.util.List;
 record ConnectivityCheck(
         KubernetesClient client, WebhookConfigurations configurations, Probe probe, WebhookLocation address) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /**
      * @throws ConnectivityCheckException with the API server's error if it cannot reach the webhooks
      */
     void run(String bundle) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         try {
-            while (!isAnswered(bundle)) {
+            while (!isReachable(bundle)) {
                 // The API server has not loaded the webhook yet.
                 if (System.nanoTime() > end) {
                     throw new ConnectivityCheckException("the API server did not call the webhooks");
                 }
-                Thread.sleep(PAUSE);
+                Thread.sleep(POLL_INTERVAL);
             }
         } finally {
             configurations.writeTrial(List.of());
@@ -49,13 +49,13 @@ record ConnectivityCheck(
         }
     }
 
-    private boolean isAnswered(String bundle) {
+    private boolean isReachable(String bundle) {
         configurations.writeTrial(List.of(probe.entry().at(address, bundle)));
         return switch (probe.send(client)) {
-            case Probe.Answered ignored -> true;
-            case Probe.NotAsked ignored -> false;
-            case Probe.Unanswered(String why) ->
-                throw new ConnectivityCheckException("the connectivity check failed: " + why);
+            case Probe.Reached ignored -> true;
+            case Probe.NotCalled ignored -> false;
+            case Probe.Unanswered(String reason) ->
+                throw new ConnectivityCheckException("the connectivity check failed: " + reason);
         };
     }
 }

@@ -58,7 +58,7 @@ public final class DeclaredWebhooks {
      * neither, so the server has to admit these requests itself.
      */
     public static Predicate<JsonNode> exempt(Set<String> excludedNamespaces) {
-        Set<String> namespaces = NamespaceScope.of(Set.of(), excludedNamespaces).never();
+        Set<String> namespaces = NamespaceScope.of(Set.of(), excludedNamespaces).excluded();
         return request -> namespaces.contains(request.path("namespace").asText())
                 || request.at("/object/metadata").hasNonNull("deletionTimestamp");
     }

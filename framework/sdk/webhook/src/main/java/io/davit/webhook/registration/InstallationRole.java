@@ -36,8 +36,9 @@ public final class InstallationRole {
 
     /** Copies only the ownership keys. One that contains a version would conflict in Helm's next upgrade. */
     private static Map<String, String> ownership(Map<String, String> marks) {
-        Map<String, String> kept = new TreeMap<>(marks);
-        kept.keySet().removeIf(key -> !key.equals("app.kubernetes.io/managed-by") && !key.startsWith("meta.helm.sh/"));
-        return kept;
+        Map<String, String> retained = new TreeMap<>(marks);
+        retained.keySet()
+                .removeIf(key -> !key.equals("app.kubernetes.io/managed-by") && !key.startsWith("meta.helm.sh/"));
+        return retained;
     }
 }

@@ -10,44 +10,44 @@ import java.util.TreeSet;
 /**
  * The namespaces to which the webhooks apply.
  *
- * @param only empty for all
- * @param never the namespaces that the cluster and the webhooks need in order to start
+ * @param included empty for all
+ * @param excluded the namespaces that the cluster and the webhooks need in order to start
  */
-public record NamespaceScope(Set<String> only, Set<String> never) {
+public record NamespaceScope(Set<String> included, Set<String> excluded) {
 
     private static final String NAME = "kubernetes.io/metadata.name";
     private static final List<String> SYSTEM = List.of("kube-system", "kube-node-lease");
 
     public NamespaceScope {
-        only = Set.copyOf(only);
-        never = Set.copyOf(never);
+        included = Set.copyOf(included);
+        excluded = Set.copyOf(excluded);
     }
 
     /**
      * Creates a scope that excludes the system namespaces and the webhooks' own.
      *
-     * @param only the namespaces to include; empty for all that are not excluded
-     * @param own the namespaces in which the webhooks or their dependencies run
+     * @param included the namespaces to include; empty for all that are not excluded
+     * @param ownNamespaces the namespaces in which the webhooks or their dependencies run
      */
-    public static NamespaceScope of(Collection<String> only, Collection<String> own) {
-        Set<String> never = new TreeSet<>(SYSTEM);
-        never.addAll(own);
-        return new NamespaceScope(Set.copyOf(only), never);
+    public static NamespaceScope of(Collection<String> included, Collection<String> ownNamespaces) {
+        Set<String> excluded = new TreeSet<>(SYSTEM);
+        excluded.addAll(ownNamespaces);
+        return new NamespaceScope(Set.copyOf(included), excluded);
     }
 
     LabelSelector selector() {
         LabelSelectorBuilder selector = new LabelSelectorBuilder();
-        if (!only.isEmpty()) {
+        if (!included.isEmpty()) {
             selector.addNewMatchExpression()
                     .withKey(NAME)
                     .withOperator("In")
-                    .withValues(only.stream().sorted().toList())
+                    .withValues(included.stream().sorted().toList())
                     .endMatchExpression();
         }
         return selector.addNewMatchExpression()
                 .withKey(NAME)
                 .withOperator("NotIn")
-                .withValues(never.stream().sorted().toList())
+                .withValues(excluded.stream().sorted().toList())
                 .endMatchExpression()
                 .build();
     }

@@ -21,22 +21,22 @@ import java.util.UUID;
 record Probe(String webhook, String namespace, String label) {
 
     /** The denial message that identifies this webhook. Replicas of different releases must agree on it. */
-    static final String ANSWER = "the webhooks answer";
+    static final String DENIAL_MESSAGE = "the webhooks answer";
 
     private static final String LABEL = "webhook.davit.io/trial";
 
     /** The outcome of a probe. */
     sealed interface Result {}
 
-    record Answered() implements Result {}
+    record Reached() implements Result {}
 
     /** The API server has not loaded the entry. */
-    record NotAsked() implements Result {}
+    record NotCalled() implements Result {}
 
     /**
-     * @param why the API server's error message
+     * @param reason the API server's error message
      */
-    record Unanswered(String why) implements Result {}
+    record Unanswered(String reason) implements Result {}
 
     /** @param name of the configuration */
     static Probe ofTrial(String name, String namespace) {
@@ -64,8 +64,8 @@ record Probe(String webhook, String namespace, String label) {
     WebhookEntry entry() {
         return new WebhookEntry(
                 false,
-                WebhookPaths.TRIAL,
-                WebhookEntries.usual(new ValidatingWebhookBuilder())
+                WebhookPaths.PROBE,
+                WebhookEntries.withDefaults(new ValidatingWebhookBuilder())
                         .withName(webhook)
                         .addNewRule()
                         .withApiGroups("coordination.k8s.io")
@@ -94,14 +94,14 @@ record Probe(String webhook, String namespace, String label) {
                 .build();
         try {
             client.resource(lease).dryRun().create();
-            return new NotAsked();
+            return new NotCalled();
         } catch (KubernetesClientException e) {
             String message =
                     e.getStatus() == null ? "" : String.valueOf(e.getStatus().getMessage());
             if (!message.contains('"' + webhook + '"')) {
                 throw e;
             }
-            return message.contains(ANSWER) ? new Answered() : new Unanswered(message);
+            return message.contains(DENIAL_MESSAGE) ? new Reached() : new Unanswered(message);
         }
     }
 }

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 public final class Registration {
 
     /** The message with which the webhook denies a {@link Probe}'s Lease. */
-    public static final String TRIAL_ANSWER = Probe.ANSWER;
+    public static final String TRIAL_RESPONSE = Probe.DENIAL_MESSAGE;
 
     private final KubernetesClient client;
     private final WebhookLocation webhookLocation;
@@ -62,7 +62,7 @@ public final class Registration {
             WebhookLocation webhookLocation,
             Supplier<List<WebhookEntry>> entries,
             Set<String> definitions) {
-        this.client = once(client);
+        this.client = withoutRetries(client);
         this.webhookLocation = webhookLocation;
         this.wanted = entries;
         this.probe = Probe.ofWatchdog(name, namespace);
@@ -76,7 +76,7 @@ public final class Registration {
      * Disables client retries. Callers decide whether to retry, and shutdown stays fast when the cluster is
      * unreachable.
      */
-    static KubernetesClient once(KubernetesClient client) {
+    static KubernetesClient withoutRetries(KubernetesClient client) {
         RequestConfig config =
                 new RequestConfigBuilder().withRequestRetryBackoffLimit(0).build();
         return client.adapt(NamespacedKubernetesClient.class)
@@ -90,16 +90,16 @@ public final class Registration {
      *
      * @throws RuntimeException if the registration fails or the API server cannot reach the webhooks
      */
-    public void keep(List<X509Certificate> authorities) throws InterruptedException {
-        String bundle =
-                Base64.getEncoder().encodeToString(Pem.certificates(authorities).getBytes(StandardCharsets.US_ASCII));
+    public void ensureRegistered(List<X509Certificate> caCertificates) throws InterruptedException {
+        String bundle = Base64.getEncoder()
+                .encodeToString(Pem.certificates(caCertificates).getBytes(StandardCharsets.US_ASCII));
         List<WebhookEntry> entries = wanted.get();
-        WebhookConfigurations.Present present = configurations.read();
-        lastUnregistered = present.unregistered();
-        if (!present.complete()) {
+        WebhookConfigurations.LiveState existing = configurations.read();
+        lastUnregistered = existing.unregisteredAt();
+        if (!existing.complete()) {
             configurations.createMissing(webhookLocation);
         }
-        if (!tried || (present.isWithdrawn() && !entries.isEmpty())) {
+        if (!tried || (existing.isWithdrawn() && !entries.isEmpty())) {
             check.run(bundle);
             configurations.write(entries, webhookLocation, bundle);
             converted.write(bundle);
@@ -112,16 +112,16 @@ public final class Registration {
             return;
         }
         // A replica that agreed with the writer need not wait for it when the entries change.
-        if (!present.trusts(bundle)
-                || (!present.has(entries) && (present.has(previous) || !isAnotherReplica(present.writer())))) {
+        if (!existing.trusts(bundle)
+                || (!existing.has(entries) && (existing.has(previous) || !isAnotherReplica(existing.writer())))) {
             configurations.write(entries, webhookLocation, bundle);
         }
         previous = entries;
         if (!converted.trust(bundle)) {
             converted.write(bundle);
         }
-        if (entries.contains(probe.entry()) && probe.send(client) instanceof Probe.Unanswered(String why)) {
-            throw new ConnectivityCheckException("the connectivity check failed: " + why);
+        if (entries.contains(probe.entry()) && probe.send(client) instanceof Probe.Unanswered(String reason)) {
+            throw new ConnectivityCheckException("the connectivity check failed: " + reason);
         }
     }
 
@@ -133,7 +133,7 @@ public final class Registration {
     /** During an upgrade the newest replica has written the entries, and an older one must not revert them. */
     private boolean isAnotherReplica(String pod) {
         return webhookLocation instanceof WebhookLocation.InCluster at
-                && Replicas.others(at, client).contains(pod);
+                && Replicas.otherReadyPods(at, client).contains(pod);
     }
 
     /**
@@ -148,7 +148,7 @@ public final class Registration {
                 yield true;
             }
             case WebhookLocation.InCluster at -> {
-                if (!Replicas.others(at, client).isEmpty()) {
+                if (!Replicas.otherReadyPods(at, client).isEmpty()) {
                     yield false;
                 }
                 configurations.empty();

@@ -15,7 +15,7 @@ final class Replicas {
      * Returns the names of the other pods that are ready and not terminating. An endpoint that is not a pod has the
      * empty name.
      */
-    static Set<String> others(WebhookLocation.InCluster at, KubernetesClient client) {
+    static Set<String> otherReadyPods(WebhookLocation.InCluster at, KubernetesClient client) {
         return client
                 .discovery()
                 .v1()
@@ -26,7 +26,7 @@ final class Replicas {
                 .getItems()
                 .stream()
                 .flatMap(slice -> slice.getEndpoints().stream())
-                .filter(endpoint -> stays(endpoint.getConditions()))
+                .filter(endpoint -> isReadyAndNotTerminating(endpoint.getConditions()))
                 .map(endpoint -> endpoint.getTargetRef() == null
                         ? ""
                         : endpoint.getTargetRef().getName())
@@ -35,7 +35,7 @@ final class Replicas {
     }
 
     /** With {@code publishNotReadyAddresses}, terminating pods are still reported as ready. */
-    private static boolean stays(@Nullable EndpointConditions conditions) {
+    private static boolean isReadyAndNotTerminating(@Nullable EndpointConditions conditions) {
         return conditions == null
                 || (!Boolean.FALSE.equals(conditions.getReady()) && !Boolean.TRUE.equals(conditions.getTerminating()));
     }

@@ -26,21 +26,21 @@ public final class Watchdog {
     private final KubernetesClient client;
     private final WebhookConfigurations configurations;
     private final Probe probe;
-    private final Duration patience;
+    private final Duration timeout;
     private final Clock clock;
     private Consumer<String> listener = message -> {};
-    private @Nullable Instant unansweredSince;
+    private @Nullable Instant unreachableSince;
 
     /**
      * @param name the name of the webhook configurations
      * @param namespace the application's namespace
-     * @param patience how long the webhooks may be unreachable
+     * @param timeout how long the webhooks may be unreachable
      */
-    public Watchdog(KubernetesClient client, String name, String namespace, Duration patience, Clock clock) {
-        this.client = Registration.once(client);
+    public Watchdog(KubernetesClient client, String name, String namespace, Duration timeout, Clock clock) {
+        this.client = Registration.withoutRetries(client);
         this.configurations = new WebhookConfigurations(this.client, name);
         this.probe = Probe.ofWatchdog(name, namespace);
-        this.patience = patience;
+        this.timeout = timeout;
         this.clock = clock;
     }
 
@@ -56,9 +56,9 @@ public final class Watchdog {
      */
     public Optional<String> problem() {
         return switch (probe.send(client)) {
-            case Probe.Answered ignored -> Optional.empty();
-            case Probe.NotAsked ignored -> Optional.of("the webhooks are not registered");
-            case Probe.Unanswered(String why) -> Optional.of(why);
+            case Probe.Reached ignored -> Optional.empty();
+            case Probe.NotCalled ignored -> Optional.of("the webhooks are not registered");
+            case Probe.Unanswered(String reason) -> Optional.of(reason);
         };
     }
 
@@ -68,24 +68,24 @@ public final class Watchdog {
      */
     public void look() {
         try {
-            if (probe.send(client) instanceof Probe.Unanswered(String why)) {
-                unanswered(why);
+            if (probe.send(client) instanceof Probe.Unanswered(String reason)) {
+                onUnreachable(reason);
             } else {
-                unansweredSince = null;
+                unreachableSince = null;
             }
         } catch (KubernetesClientException e) {
             LOG.warn("Failed to probe the webhooks: {}", e.getMessage());
         }
     }
 
-    private void unanswered(String why) {
-        Instant since = Objects.requireNonNullElseGet(unansweredSince, clock::instant);
-        unansweredSince = since;
-        if (!clock.instant().isBefore(since.plus(patience))) {
+    private void onUnreachable(String reason) {
+        Instant since = Objects.requireNonNullElseGet(unreachableSince, clock::instant);
+        unreachableSince = since;
+        if (!clock.instant().isBefore(since.plus(timeout))) {
             configurations.empty(clock.instant());
-            unansweredSince = null;
+            unreachableSince = null;
             String message = "Unregistered the webhooks of %s, which have not responded since %s: %s"
-                    .formatted(configurations.name(), since, why);
+                    .formatted(configurations.name(), since, reason);
             LOG.warn("{}", message);
             listener.accept(message);
         }

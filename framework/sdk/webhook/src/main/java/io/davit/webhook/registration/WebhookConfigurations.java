@@ -40,10 +40,10 @@ record WebhookConfigurations(KubernetesClient client, String name) {
      * @param writer the pod that wrote the entries, or empty if it was not a pod
      * @param validating the validating entries, excluding that of a connectivity check
      */
-    record Present(
+    record LiveState(
             boolean complete,
             String writer,
-            Optional<Instant> unregistered,
+            Optional<Instant> unregisteredAt,
             List<ValidatingWebhook> mutating,
             List<ValidatingWebhook> validating) {
 
@@ -63,14 +63,14 @@ record WebhookConfigurations(KubernetesClient client, String name) {
         }
 
         /** An API server older than 1.28 drops all match conditions. */
-        private boolean hasConditions(WebhookEntry wanted) {
-            Set<MatchCondition> conditions = Set.copyOf(wanted.webhook().getMatchConditions());
-            return (wanted.mutates() ? mutating : validating)
+        private boolean hasConditions(WebhookEntry desired) {
+            Set<MatchCondition> conditions = Set.copyOf(desired.webhook().getMatchConditions());
+            return (desired.mutates() ? mutating : validating)
                     .stream()
                             .filter(entry ->
-                                    entry.getName().equals(wanted.webhook().getName()))
+                                    entry.getName().equals(desired.webhook().getName()))
                             .map(entry -> Set.copyOf(entry.getMatchConditions()))
-                            .allMatch(present -> present.isEmpty() || present.equals(conditions));
+                            .allMatch(existing -> existing.isEmpty() || existing.equals(conditions));
         }
 
         private static Stream<ValidatingWebhook> webhooks(List<WebhookEntry> entries, boolean mutates) {
@@ -84,21 +84,21 @@ record WebhookConfigurations(KubernetesClient client, String name) {
         }
     }
 
-    Present read() {
+    LiveState read() {
         MutatingWebhookConfiguration mutating =
                 client.resource(mutating(List.of())).get();
         ValidatingWebhookConfiguration validating =
                 client.resource(validating(List.of())).get();
-        return new Present(
+        return new LiveState(
                 mutating != null && validating != null,
                 validating == null
                         ? ""
                         : validating.getMetadata().getAnnotations().getOrDefault(WRITER, ""),
-                Optional.ofNullable(validating).flatMap(WebhookConfigurations::unregistered),
+                Optional.ofNullable(validating).flatMap(WebhookConfigurations::unregisteredAt),
                 mutating == null
                         ? List.of()
                         : mutating.getWebhooks().stream()
-                                .map(entry -> converted(entry, ValidatingWebhook.class))
+                                .map(entry -> convert(entry, ValidatingWebhook.class))
                                 .toList(),
                 validating == null
                         ? List.of()
@@ -107,7 +107,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                                 .toList());
     }
 
-    private static Optional<Instant> unregistered(HasMetadata configuration) {
+    private static Optional<Instant> unregisteredAt(HasMetadata configuration) {
         try {
             return Optional.ofNullable(
                             configuration.getMetadata().getAnnotations().get(UNREGISTERED))
@@ -135,7 +135,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
     }
 
     private MutatingWebhook mutating(WebhookEntry entry, WebhookLocation webhookLocation, String bundle) {
-        MutatingWebhook webhook = converted(entry.at(webhookLocation, bundle), MutatingWebhook.class);
+        MutatingWebhook webhook = convert(entry.at(webhookLocation, bundle), MutatingWebhook.class);
         webhook.setReinvocationPolicy(entry.reinvoked() ? "IfNeeded" : "Never");
         return webhook;
     }
@@ -188,15 +188,15 @@ record WebhookConfigurations(KubernetesClient client, String name) {
 
     /** Applies a configuration. Its UID prevents recreating an object that was deleted in the meantime. */
     private <T extends HasMetadata> void apply(T configuration, String manager) {
-        T present = client.resource(configuration).get();
-        if (present == null) {
+        T existing = client.resource(configuration).get();
+        if (existing == null) {
             throw new IllegalStateException(configuration.getKind() + " " + name + " was deleted");
         }
-        configuration.getMetadata().setUid(present.getMetadata().getUid());
+        configuration.getMetadata().setUid(existing.getMetadata().getUid());
         client.resource(configuration).fieldManager(manager).forceConflicts().serverSideApply();
     }
 
-    private <T> T converted(Object entry, Class<T> type) {
+    private <T> T convert(Object entry, Class<T> type) {
         return client.getKubernetesSerialization().convertValue(entry, type);
     }
 

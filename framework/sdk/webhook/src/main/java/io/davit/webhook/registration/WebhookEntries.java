@@ -14,13 +14,13 @@ import java.util.Objects;
 public final class WebhookEntries {
 
     /** The webhook timeout. While the webhook is down, every write is delayed by this much. */
-    private static final int SECONDS = 3;
+    private static final int TIMEOUT_SECONDS = 3;
 
     /**
      * Skips objects that are being deleted, so that their finalizers can be removed even if they are invalid or the
      * webhook is down.
      */
-    private static final String STAYS =
+    private static final String NOT_BEING_DELETED =
             "object == null || !has(object.metadata) || !has(object.metadata.deletionTimestamp)";
 
     /**
@@ -38,7 +38,7 @@ public final class WebhookEntries {
 
     /** Returns the entries for {@code @Check} and {@code @Defaults} methods. */
     public static List<WebhookEntry> of(AdmissionWebhook webhook, NamespaceScope scope) {
-        ValidatingWebhook entry = scoped(described(webhook), scope, STAYS);
+        ValidatingWebhook entry = withScope(describe(webhook), scope, NOT_BEING_DELETED);
         WebhookEntry check = new WebhookEntry(false, WebhookPaths.CHECK + webhook.name(), entry);
         return webhook.defaults().isEmpty()
                 ? List.of(check)
@@ -50,12 +50,12 @@ public final class WebhookEntries {
                 .map(entry -> new WebhookEntry(
                         endpoint.mutates(),
                         WebhookPaths.of(endpoint),
-                        scoped(new ValidatingWebhookBuilder(entry), scope, IS_NOT_FINALIZED),
+                        withScope(new ValidatingWebhookBuilder(entry), scope, IS_NOT_FINALIZED),
                         endpoint.isReinvoked()))
                 .toList();
     }
 
-    private static ValidatingWebhookBuilder described(AdmissionWebhook webhook) {
+    private static ValidatingWebhookBuilder describe(AdmissionWebhook webhook) {
         String apiVersion = webhook.kind().apiVersion();
         int slash = apiVersion.indexOf('/');
         return new ValidatingWebhookBuilder()
@@ -73,12 +73,13 @@ public final class WebhookEntries {
                         webhook.selector().isEmpty() ? new LabelSelector() : LabelSelectors.parse(webhook.selector()));
     }
 
-    private static ValidatingWebhook scoped(ValidatingWebhookBuilder entry, NamespaceScope scope, String notDeleted) {
+    private static ValidatingWebhook withScope(
+            ValidatingWebhookBuilder entry, NamespaceScope scope, String notDeleted) {
         LabelSelector namespaces = new LabelSelectorBuilder(
                         Objects.requireNonNullElseGet(entry.buildNamespaceSelector(), LabelSelector::new))
                 .addAllToMatchExpressions(scope.selector().getMatchExpressions())
                 .build();
-        return usual(entry)
+        return withDefaults(entry)
                 .withNamespaceSelector(namespaces)
                 .addNewMatchCondition()
                 .withName("is-not-deleted")
@@ -92,9 +93,9 @@ public final class WebhookEntries {
         return Probe.ofWatchdog(name, namespace).entry();
     }
 
-    static ValidatingWebhookBuilder usual(ValidatingWebhookBuilder entry) {
+    static ValidatingWebhookBuilder withDefaults(ValidatingWebhookBuilder entry) {
         return entry.withSideEffects(Objects.requireNonNullElse(entry.getSideEffects(), "None"))
-                .withTimeoutSeconds(SECONDS)
+                .withTimeoutSeconds(TIMEOUT_SECONDS)
                 .withAdmissionReviewVersions("v1");
     }
 }

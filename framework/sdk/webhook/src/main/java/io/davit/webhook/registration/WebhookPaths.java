@@ -8,7 +8,7 @@ public final class WebhookPaths {
     public static final String DEFAULTS = "/defaults/";
     public static final String CHECK = "/check/";
     public static final String CONVERT = "/convert";
-    public static final String TRIAL = "/trial";
+    public static final String PROBE = "/trial";
 
     private WebhookPaths() {}
 

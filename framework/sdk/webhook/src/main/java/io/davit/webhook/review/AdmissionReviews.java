@@ -66,14 +66,14 @@ public final class AdmissionReviews {
     public Answer defaults(AdmissionWebhook webhook, byte[] body) throws Exception {
         ObjectNode request = request(body);
         if (exempt.test(request)) {
-            return answer(request, response(true));
+            return respond(request, response(true));
         }
         HasMetadata object;
         try {
             object = read(webhook, request.path("object"));
         } catch (Unreadable e) {
             // The validating webhook reports the error.
-            return answer(request, response(true));
+            return respond(request, response(true));
         }
         JsonNode before = mapper.valueToTree(object);
         ObjectNode response = response(true);
@@ -84,11 +84,11 @@ public final class AdmissionReviews {
                 response.put("patchType", "JSONPatch").put("patch", mapper.writeValueAsBytes(patch));
             }
         } catch (Stalled e) {
-            return answer(request, refusal(request, List.of(String.valueOf(e.getMessage()))));
+            return respond(request, rejection(request, List.of(String.valueOf(e.getMessage()))));
         } catch (Waiting e) {
             response.putArray("warnings").add(String.valueOf(e.getMessage()));
         }
-        return answer(request, response);
+        return respond(request, response);
     }
 
     /**
@@ -100,7 +100,7 @@ public final class AdmissionReviews {
     public Answer check(AdmissionWebhook webhook, byte[] body) throws Exception {
         ObjectNode request = request(body);
         if (exempt.test(request)) {
-            return answer(request, response(true));
+            return respond(request, response(true));
         }
         HasMetadata object;
         HasMetadata old;
@@ -108,7 +108,7 @@ public final class AdmissionReviews {
             object = read(webhook, request.path("object"));
             old = request.path("oldObject").isObject() ? readOld(webhook, request.path("oldObject")) : null;
         } catch (Unreadable e) {
-            return answer(request, refusal(request, List.of(String.valueOf(e.getMessage()))));
+            return respond(request, rejection(request, List.of(String.valueOf(e.getMessage()))));
         }
         Admission<HasMetadata> admission = new Admission<>(
                 old,
@@ -118,7 +118,7 @@ public final class AdmissionReviews {
         if (problems.isEmpty()) {
             problems.addAll(problems(webhook, object, admission));
         }
-        ObjectNode response = problems.isEmpty() ? response(true) : refusal(request, problems);
+        ObjectNode response = problems.isEmpty() ? response(true) : rejection(request, problems);
         if (!admission.warnings().isEmpty()) {
             ArrayNode warnings = response.putArray("warnings");
             admission.warnings().forEach(warnings::add);
@@ -127,7 +127,7 @@ public final class AdmissionReviews {
             ObjectNode notes = response.putObject("auditAnnotations");
             admission.auditAnnotations().forEach(notes::put);
         }
-        return answer(request, response);
+        return respond(request, response);
     }
 
     /**
@@ -135,9 +135,9 @@ public final class AdmissionReviews {
      *
      * @throws MalformedReviewException if the body is not a valid review
      */
-    public Answer refuse(byte[] body, String message) {
+    public Answer reject(byte[] body, String message) {
         ObjectNode request = request(body);
-        return answer(request, refusal(request, List.of(message)));
+        return respond(request, rejection(request, List.of(message)));
     }
 
     private static List<String> problems(AdmissionWebhook webhook, HasMetadata object, Admission<HasMetadata> admission)
@@ -217,7 +217,7 @@ public final class AdmissionReviews {
     }
 
     /** Builds a denial in the format of a schema validation error, so that clients display both alike. */
-    private ObjectNode refusal(ObjectNode request, List<String> problems) {
+    private ObjectNode rejection(ObjectNode request, List<String> problems) {
         ObjectNode response = response(false);
         ObjectNode status = response.putObject("status")
                 .put("code", INVALID)
@@ -239,8 +239,9 @@ public final class AdmissionReviews {
         return response;
     }
 
-    private Answer answer(ObjectNode request, ObjectNode response) {
+    private Answer respond(ObjectNode request, ObjectNode response) {
         return new Answer(
-                response.path("allowed").asBoolean(), ReviewEnvelope.answer(VERSION, KIND, request, response, mapper));
+                response.path("allowed").asBoolean(),
+                ReviewEnvelope.serializeResponse(VERSION, KIND, request, response, mapper));
     }
 }

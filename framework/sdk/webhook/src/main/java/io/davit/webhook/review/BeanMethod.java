@@ -17,6 +17,8 @@ record BeanMethod(MethodInvoker methods, Step step) {
     /** Returns the object with defaults applied. */
     HasMetadata complete(HasMetadata object) throws Exception {
         Object returned = methods.call(step, new Object[] {object});
-        return returned instanceof HasMetadata whole ? whole : Specs.with(object, returned, methods.describe(step));
+        return returned instanceof HasMetadata resource
+                ? resource
+                : Specs.with(object, returned, methods.describe(step));
     }
 }

@@ -29,7 +29,7 @@ public final class ConversionReviews {
     private static final String KIND = "ConversionReview";
 
     /** The status fields that the operator runtime writes, whether or not the class declares them. */
-    private static final List<String> KEPT = List.of("conditions", "observedGeneration");
+    private static final List<String> PRESERVED_STATUS_FIELDS = List.of("conditions", "observedGeneration");
 
     private final ObjectMapper mapper;
     private final Map<String, Version> versions = new HashMap<>();
@@ -71,44 +71,44 @@ public final class ConversionReviews {
     /**
      * @throws MalformedReviewException if the body is not a valid review
      */
-    public byte[] answer(byte[] body) {
+    public byte[] handle(byte[] body) {
         ObjectNode request = ReviewEnvelope.request(body, VERSION, KIND, mapper);
-        String wanted = request.path("desiredAPIVersion").asText();
+        String desired = request.path("desiredAPIVersion").asText();
         ObjectNode response = mapper.createObjectNode();
         ArrayNode converted = response.putArray("convertedObjects");
         ObjectNode result = response.putObject("result").put("status", "Success");
         for (JsonNode object : request.path("objects")) {
             try {
-                converted.add(convert((ObjectNode) object, wanted));
+                converted.add(convert((ObjectNode) object, desired));
             } catch (Exception e) {
                 response.remove("convertedObjects");
                 result.put("status", "Failure").put("message", describe(object) + ": " + reason(e));
                 break;
             }
         }
-        return ReviewEnvelope.answer(VERSION, KIND, request, response, mapper);
+        return ReviewEnvelope.serializeResponse(VERSION, KIND, request, response, mapper);
     }
 
     /** Converts an object to another version of its kind. */
-    public ObjectNode convert(ObjectNode object, String wanted) throws JsonProcessingException {
-        String present = object.path("apiVersion").asText();
-        if (present.equals(wanted)) {
+    public ObjectNode convert(ObjectNode object, String desired) throws JsonProcessingException {
+        String existing = object.path("apiVersion").asText();
+        if (existing.equals(desired)) {
             return object;
         }
         String kind = object.path("kind").asText();
-        Version from = versions.get(key(present, kind));
-        Version to = versions.get(key(wanted, kind));
-        if ((from == null ? present : from.stored()).equals(to == null ? wanted : to.stored())) {
+        Version from = versions.get(key(existing, kind));
+        Version to = versions.get(key(desired, kind));
+        if ((from == null ? existing : from.stored()).equals(to == null ? desired : to.stored())) {
             ObjectNode stored = from == null ? object : convert(object, from.toStored());
             return to == null ? stored : convert(stored, to.fromStored());
         }
         throw new MalformedReviewException(
-                "no Conversion bean converts %s from %s to %s".formatted(kind, present, wanted));
+                "no Conversion bean converts %s from %s to %s".formatted(kind, existing, desired));
     }
 
     private ObjectNode convert(ObjectNode object, Step step) throws JsonProcessingException {
-        CustomResource<?, ?> made = step.conversion().apply(mapper.treeToValue(object, step.from()));
-        ObjectNode written = mapper.valueToTree(made);
+        CustomResource<?, ?> created = step.conversion().apply(mapper.treeToValue(object, step.from()));
+        ObjectNode written = mapper.valueToTree(created);
         ObjectNode converted = mapper.createObjectNode();
         converted.put("apiVersion", step.apiVersion());
         converted.set("kind", object.get("kind"));
@@ -124,13 +124,13 @@ public final class ConversionReviews {
      * Returns the original metadata plus the labels and annotations that the conversion added, which may hold data that
      * the target version cannot represent.
      */
-    private static JsonNode metadata(JsonNode before, JsonNode made) {
-        if (!(before instanceof ObjectNode known)) {
+    private static JsonNode metadata(JsonNode before, JsonNode created) {
+        if (!(before instanceof ObjectNode existing)) {
             return before;
         }
-        ObjectNode metadata = known.deepCopy();
+        ObjectNode metadata = existing.deepCopy();
         for (String field : List.of("labels", "annotations")) {
-            if (made.path(field) instanceof ObjectNode added && !added.isEmpty()) {
+            if (created.path(field) instanceof ObjectNode added && !added.isEmpty()) {
                 metadata.withObjectProperty(field).setAll(added);
             }
         }
@@ -138,12 +138,12 @@ public final class ConversionReviews {
     }
 
     private static void keepStatus(@Nullable JsonNode before, ObjectNode converted) {
-        if (!(before instanceof ObjectNode known)) {
+        if (!(before instanceof ObjectNode existing)) {
             return;
         }
-        for (String field : KEPT) {
-            if (known.has(field) && !converted.path("status").has(field)) {
-                converted.withObjectProperty("status").set(field, known.get(field));
+        for (String field : PRESERVED_STATUS_FIELDS) {
+            if (existing.has(field) && !converted.path("status").has(field)) {
+                converted.withObjectProperty("status").set(field, existing.get(field));
             }
         }
     }

@@ -57,18 +57,18 @@ final class FieldPatch {
         after.fieldNames().forEachRemaining(names::add);
         for (String name : names) {
             String field = path + "/" + name.replace("~", "~0").replace("/", "~1");
-            JsonNode present = object.get(name);
-            JsonNode wanted = after.get(name);
-            if (wanted == null) {
-                if (present != null) {
+            JsonNode existing = object.get(name);
+            JsonNode desired = after.get(name);
+            if (desired == null) {
+                if (existing != null) {
                     add("remove", field, null);
                 }
-            } else if (present == null) {
-                if (!wanted.equals(before.get(name))) {
-                    add("add", field, wanted);
+            } else if (existing == null) {
+                if (!desired.equals(before.get(name))) {
+                    add("add", field, desired);
                 }
             } else {
-                change(field, present, before.get(name), wanted);
+                change(field, existing, before.get(name), desired);
             }
         }
     }

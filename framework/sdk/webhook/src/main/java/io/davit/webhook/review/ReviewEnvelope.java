@@ -41,7 +41,8 @@ final class ReviewEnvelope {
     }
 
     /** Serializes the response to a request. */
-    static byte[] answer(String apiVersion, String kind, ObjectNode request, ObjectNode response, ObjectMapper mapper) {
+    static byte[] serializeResponse(
+            String apiVersion, String kind, ObjectNode request, ObjectNode response, ObjectMapper mapper) {
         ObjectNode review =
                 mapper.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);
         response.set("uid", request.get("uid"));

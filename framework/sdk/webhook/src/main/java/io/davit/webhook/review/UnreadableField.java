@@ -12,7 +12,7 @@ final class UnreadableField {
     /** Returns a message such as {@code spec.every: Text '5x' cannot be parsed to a Duration}. */
     static String describe(JsonProcessingException problem) {
         Throwable cause = problem.getCause() == null ? problem : problem.getCause();
-        String why = cause instanceof JsonProcessingException json
+        String reason = cause instanceof JsonProcessingException json
                 ? json.getOriginalMessage()
                 : String.valueOf(cause.getMessage());
         String path = problem instanceof JsonMappingException mapping
@@ -21,7 +21,7 @@ final class UnreadableField {
                                 step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
                         .collect(Collectors.joining())
                 : "";
-        String line = why.lines().findFirst().orElse("cannot be read");
+        String line = reason.lines().findFirst().orElse("cannot be read");
         return path.isEmpty() ? line : path.substring(path.startsWith(".") ? 1 : 0) + ": " + line;
     }
 }

@@ -7,30 +7,30 @@ final class InFlightBytes {
 
     private final AtomicLong free;
 
-    InFlightBytes(long most) {
-        this.free = new AtomicLong(most);
+    InFlightBytes(long max) {
+        this.free = new AtomicLong(max);
     }
 
     /** One request's reservation, closed when its body is no longer needed. */
     final class Share implements AutoCloseable {
 
-        private final AtomicLong taken = new AtomicLong();
+        private final AtomicLong used = new AtomicLong();
 
         /**
          * @return false if the limit would be exceeded
          */
-        boolean take(int bytes) {
+        boolean tryAcquire(int bytes) {
             if (free.addAndGet(-bytes) < 0) {
                 free.addAndGet(bytes);
                 return false;
             }
-            taken.addAndGet(bytes);
+            used.addAndGet(bytes);
             return true;
         }
 
         @Override
         public void close() {
-            free.addAndGet(taken.getAndSet(0));
+            free.addAndGet(used.getAndSet(0));
         }
     }
 }

@@ -15,42 +15,42 @@ public record ReviewLimits(int bodyBytes, long openBytes, Duration time) {
      * Request bodies may use one eighth of the heap. Parsed and with its response, a request needs several times its
      * size.
      */
-    private static final int SHARE = 8;
+    private static final int HEAP_DIVISOR = 8;
 
     /**
      * The default limits. An AdmissionReview has at most two objects of 3 MiB each, but a ConversionReview for a list
      * page is larger.
      */
-    public static final ReviewLimits USUAL =
-            new ReviewLimits(64 << 20, Runtime.getRuntime().maxMemory() / SHARE, Duration.ofSeconds(10));
+    public static final ReviewLimits DEFAULT =
+            new ReviewLimits(64 << 20, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, Duration.ofSeconds(10));
 
     /**
      * The share of the timeout reserved for the response, which must arrive before the API server gives up or the cause
      * is lost.
      */
-    private static final int MARGIN = 10;
+    private static final int MARGIN_DIVISOR = 10;
 
-    private static final long LEAST = 100;
+    private static final long MIN_MILLIS = 100;
 
     public ReviewLimits {
         bodyBytes = (int) Math.min(bodyBytes, openBytes);
     }
 
     /**
-     * @param asked the request's {@code timeout} parameter, such as {@code 3s}; ignored if it is empty or malformed
+     * @param requested the request's {@code timeout} parameter, such as {@code 3s}; ignored if it is empty or malformed
      */
-    Duration deadline(String asked) {
-        Duration whole = time;
-        if (asked.endsWith("s") && asked.length() < 8) {
+    Duration deadline(String requested) {
+        Duration total = time;
+        if (requested.endsWith("s") && requested.length() < 8) {
             try {
-                whole = Duration.ofMillis(
-                        Math.round(Double.parseDouble(asked.substring(0, asked.length() - 1)) * 1000));
+                total = Duration.ofMillis(
+                        Math.round(Double.parseDouble(requested.substring(0, requested.length() - 1)) * 1000));
             } catch (NumberFormatException other) {
                 // A malformed timeout falls back to the default.
             }
         }
-        return whole.minus(whole.dividedBy(MARGIN)).compareTo(Duration.ofMillis(LEAST)) > 0
-                ? whole.minus(whole.dividedBy(MARGIN))
-                : Duration.ofMillis(LEAST);
+        return total.minus(total.dividedBy(MARGIN_DIVISOR)).compareTo(Duration.ofMillis(MIN_MILLIS)) > 0
+                ? total.minus(total.dividedBy(MARGIN_DIVISOR))
+                : Duration.ofMillis(MIN_MILLIS);
     }
 }

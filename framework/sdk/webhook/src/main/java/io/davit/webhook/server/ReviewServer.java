@@ -31,26 +31,26 @@ public final class ReviewServer implements AutoCloseable {
     private static final int EVENT_LOOPS = 2;
     private static final int IDLE_SECONDS = 300;
     private static final int NOT_ALLOWED = 405;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final Duration LOOK = Duration.ofMillis(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final Vertx vertx;
     private final HttpServer server;
     private final ReviewLimits limits;
-    private final Function<WebhookRequest, WebhookResponse> answers;
+    private final Function<WebhookRequest, WebhookResponse> handler;
     private final InFlightBytes inFlightBytes;
     private final AtomicInteger open = new AtomicInteger();
-    private volatile boolean leaving;
-    private volatile long askedAt = System.nanoTime();
+    private volatile boolean draining;
+    private volatile long lastRequestTime = System.nanoTime();
 
     private ReviewServer(
             String host,
             int port,
             X509ExtendedKeyManager keys,
             ReviewLimits limits,
-            Function<WebhookRequest, WebhookResponse> answers) {
+            Function<WebhookRequest, WebhookResponse> handler) {
         this.limits = limits;
-        this.answers = answers;
+        this.handler = handler;
         this.inFlightBytes = new InFlightBytes(limits.openBytes());
         this.vertx = Vertx.vertx(new VertxOptions()
                 .setEventLoopPoolSize(EVENT_LOOPS)
@@ -74,7 +74,7 @@ public final class ReviewServer implements AutoCloseable {
      * @param host the address to listen on
      * @param port 0 for any free port
      * @param keys supplies the serving certificate for each handshake
-     * @param answers the handler; it runs in its own thread, may block, is interrupted on timeout, and must not throw
+     * @param handler the handler; it runs in its own thread, may block, is interrupted on timeout, and must not throw
      * @throws IllegalStateException if the port cannot be bound
      */
     public static ReviewServer start(
@@ -82,8 +82,8 @@ public final class ReviewServer implements AutoCloseable {
             int port,
             X509ExtendedKeyManager keys,
             ReviewLimits limits,
-            Function<WebhookRequest, WebhookResponse> answers) {
-        ReviewServer started = new ReviewServer(host, port, keys, limits, answers);
+            Function<WebhookRequest, WebhookResponse> handler) {
+        ReviewServer started = new ReviewServer(host, port, keys, limits, handler);
         try {
             started.server.listen().toCompletionStage().toCompletableFuture().join();
         } catch (CompletionException e) {
@@ -104,42 +104,43 @@ public final class ReviewServer implements AutoCloseable {
             send(request.response(), WebhookResponse.text(NOT_ALLOWED, "webhooks accept only POST requests"));
             return;
         }
-        if (leaving) {
+        if (draining) {
             // The API server keeps using an open connection even after the Service's endpoints change.
             request.response().putHeader("Connection", "close");
         }
         Buffer body = Buffer.buffer();
         InFlightBytes.Share share = inFlightBytes.new Share();
-        request.exceptionHandler(gone -> share.close());
+        request.exceptionHandler(error -> share.close());
         request.handler(part -> {
             if (body.length() + part.length() > limits.bodyBytes()) {
-                refuse(
+                reject(
                         request,
                         share,
                         WebhookResponse.text(
                                 WebhookResponse.TOO_LARGE,
                                 "the request body exceeds %d bytes".formatted(limits.bodyBytes())));
-            } else if (share.take(part.length())) {
+            } else if (share.tryAcquire(part.length())) {
                 body.appendBuffer(part);
             } else {
                 request.response().putHeader("Retry-After", "1");
-                refuse(
+                reject(
                         request,
                         share,
                         WebhookResponse.text(
-                                WebhookResponse.BUSY, "in-flight requests exceed the memory limit; retry later"));
+                                WebhookResponse.SERVICE_UNAVAILABLE,
+                                "in-flight requests exceed the memory limit; retry later"));
             }
         });
         request.endHandler(end -> {
             if (!request.response().ended()) {
                 request.exceptionHandler(null);
-                answer(request, new WebhookRequest(request.path(), body.getBytes()), share);
+                respond(request, new WebhookRequest(request.path(), body.getBytes()), share);
             }
         });
     }
 
     /** Rejects the request without reading the rest of its body. */
-    private static void refuse(HttpServerRequest request, InFlightBytes.Share share, WebhookResponse webhookResponse) {
+    private static void reject(HttpServerRequest request, InFlightBytes.Share share, WebhookResponse webhookResponse) {
         request.handler(null);
         share.close();
         HttpServerResponse response = request.response();
@@ -149,15 +150,15 @@ public final class ReviewServer implements AutoCloseable {
         }
     }
 
-    private void answer(HttpServerRequest request, WebhookRequest webhookRequest, InFlightBytes.Share share) {
+    private void respond(HttpServerRequest request, WebhookRequest webhookRequest, InFlightBytes.Share share) {
         Duration time = limits.deadline(Objects.requireNonNullElse(request.getParam("timeout"), ""));
         HttpServerResponse response = request.response();
         AtomicReference<@Nullable Thread> at = new AtomicReference<>();
-        AtomicBoolean answered = new AtomicBoolean();
+        AtomicBoolean responded = new AtomicBoolean();
         open.incrementAndGet();
-        askedAt = System.nanoTime();
+        lastRequestTime = System.nanoTime();
         long timer = vertx.setTimer(time.toMillis(), late -> {
-            if (answered.compareAndSet(false, true)) {
+            if (responded.compareAndSet(false, true)) {
                 Thread working = at.get();
                 if (working != null) {
                     working.interrupt();
@@ -174,9 +175,9 @@ public final class ReviewServer implements AutoCloseable {
             try {
                 WebhookResponse webhookResponse;
                 try (share) {
-                    webhookResponse = answered.get() ? null : answers.apply(webhookRequest);
+                    webhookResponse = responded.get() ? null : handler.apply(webhookRequest);
                 }
-                if (webhookResponse != null && answered.compareAndSet(false, true)) {
+                if (webhookResponse != null && responded.compareAndSet(false, true)) {
                     vertx.cancelTimer(timer);
                     send(response, webhookResponse);
                 }
@@ -197,7 +198,7 @@ public final class ReviewServer implements AutoCloseable {
     /** Completes in-flight requests, then closes all connections. */
     @Override
     public void close() {
-        awaitSilence(Duration.ZERO);
+        drain(Duration.ZERO);
         server.close().toCompletionStage().toCompletableFuture().join();
         vertx.close();
     }
@@ -206,16 +207,16 @@ public final class ReviewServer implements AutoCloseable {
      * Drains the server: keeps serving until requests stop, or for a few seconds longer than that should take. Each
      * response now closes its connection.
      *
-     * @param silence how long the server must be idle, because API servers learn of endpoint changes with a delay
+     * @param idleTimeout how long the server must be idle, because API servers learn of endpoint changes with a delay
      */
-    public void awaitSilence(Duration silence) {
-        leaving = true;
-        long began = System.nanoTime();
-        long end = began + PATIENCE.plus(silence).toNanos();
+    public void drain(Duration idleTimeout) {
+        draining = true;
+        long startTime = System.nanoTime();
+        long end = startTime + TIMEOUT.plus(idleTimeout).toNanos();
         try {
-            while ((open.get() > 0 || System.nanoTime() - Math.max(began, askedAt) < silence.toNanos())
+            while ((open.get() > 0 || System.nanoTime() - Math.max(startTime, lastRequestTime) < idleTimeout.toNanos())
                     && System.nanoTime() < end) {
-                Thread.sleep(LOOK);
+                Thread.sleep(POLL_INTERVAL);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

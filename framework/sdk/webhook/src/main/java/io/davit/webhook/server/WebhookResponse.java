@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 public record WebhookResponse(int status, String type, byte[] body) {
 
     static final int TOO_LARGE = 413;
-    static final int BUSY = 503;
+    static final int SERVICE_UNAVAILABLE = 503;
     static final int TIMEOUT = 504;
 
     private static final int OK = 200;

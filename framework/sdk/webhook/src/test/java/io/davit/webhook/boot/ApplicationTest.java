@@ -74,7 +74,7 @@ class ApplicationTest {
     }
 
     @Test
-    void checksCompletesAndConverts() {
+    void validatesDefaultsAndConverts() {
         KubernetesClient client = server.client();
         try (ConfigurableApplicationContext application = run(Boats.class, BoatVersions.class)) {
             client.resource(boat("ada", 9)).create();
@@ -149,7 +149,7 @@ class ApplicationTest {
     }
 
     @Test
-    void refusesToAskAboutLogins() {
+    void rejectsWebhooksForAuthenticationReviews() {
         assertThatThrownBy(() -> run(Logins.class).close())
                 .hasRootCauseInstanceOf(io.davit.operator.runtime.boot.StartFailure.class)
                 .rootCause()

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 class WebhookPropertiesTest {
 
     @Test
-    void fitAnAuthorsMachine() {
+    void defaultsSuitLocalDevelopment() {
         assertThat(new Binder(new MapConfigurationPropertySource(Map.of()))
                         .bindOrCreate("davit.webhook", WebhookProperties.class))
                 .isEqualTo(new WebhookProperties(

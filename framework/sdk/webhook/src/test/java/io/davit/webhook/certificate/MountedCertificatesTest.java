@@ -62,7 +62,7 @@ class MountedCertificatesTest {
     }
 
     @Test
-    void isTrustedFirstAndShownLater() throws IOException {
+    void publishesANewCaBeforeServingItsCertificate() throws IOException {
         X509Certificate old = first.authorities().getFirst();
         X509Certificate next = second.authorities().getFirst();
         MountedCertificates certificates = new MountedCertificates(directory, OVERLAP, clock);
@@ -70,32 +70,32 @@ class MountedCertificatesTest {
 
         certificates.refresh();
         certificates.refresh();
-        assertThat(certificates.authorities()).containsExactly(next, old);
-        assertThat(certificates.serving()).isEqualTo(first.serving());
+        assertThat(certificates.caBundle()).containsExactly(next, old);
+        assertThat(certificates.servingCertificate()).isEqualTo(first.serving());
 
         now = now.plus(OVERLAP);
         certificates.refresh();
         certificates.refresh();
-        assertThat(certificates.serving()).isEqualTo(second.serving());
-        assertThat(certificates.authorities()).containsExactly(next, old);
+        assertThat(certificates.servingCertificate()).isEqualTo(second.serving());
+        assertThat(certificates.caBundle()).containsExactly(next, old);
 
         now = now.plus(OVERLAP);
         certificates.refresh();
-        assertThat(certificates.authorities()).containsExactly(next);
+        assertThat(certificates.caBundle()).containsExactly(next);
     }
 
     @Test
-    void showsAnotherCertificateOfTheSameAuthorityAtOnce() throws IOException {
+    void servesANewCertificateOfTheSameCaImmediately() throws IOException {
         MountedCertificates certificates = new MountedCertificates(directory, OVERLAP, clock);
         now = now.plus(Duration.ofDays(306));
         ServerIdentity renewed = first.renewed(HostNames.of(List.of("pages.web.svc")), OVERLAP, clock);
         mount(renewed);
         certificates.refresh();
-        assertThat(certificates.serving()).isEqualTo(renewed.serving());
+        assertThat(certificates.servingCertificate()).isEqualTo(renewed.serving());
     }
 
     @Test
-    void saysWhichFileIsMissing() throws IOException {
+    void reportsWhichFileIsMissing() throws IOException {
         Files.delete(directory.resolve("ca.crt"));
         assertThatThrownBy(() -> new MountedCertificates(directory, OVERLAP, clock))
                 .hasMessageContaining("ca.crt");

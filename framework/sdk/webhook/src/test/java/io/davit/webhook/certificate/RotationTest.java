@@ -41,17 +41,17 @@ class RotationTest {
     private static final HostNames HOSTS = HostNames.of(List.of("127.0.0.1"));
     private static final Duration OVERLAP = Duration.ofSeconds(2);
     private static final int SENDERS = 10;
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration INTERVAL = Duration.ofMillis(20);
     private static final int REVIEWS_PER_CONNECTION = 25;
 
-    private final Certificates certificates = ending();
-    private volatile List<X509Certificate> known = certificates.authorities();
+    private final Certificates certificates = expiringCertificates();
+    private volatile List<X509Certificate> trusted = certificates.caBundle();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger answered = new AtomicInteger();
-    private volatile boolean over;
+    private final AtomicInteger responseCount = new AtomicInteger();
+    private volatile boolean finished;
 
     /** Both were made years ago: the authority has less than two years left, the certificate less than two months. */
-    private static Certificates ending() {
+    private static Certificates expiringCertificates() {
         Instant now = Instant.now();
         ServerIdentity old = ServerIdentity.create("webhooks", HOSTS, at(now.minus(Duration.ofDays(3000))))
                 .renewed(HOSTS, OVERLAP, at(now.minus(Duration.ofDays(310))));
@@ -63,50 +63,49 @@ class RotationTest {
     }
 
     @Test
-    void failsNoReview() throws InterruptedException {
+    void rotationFailsNoReview() throws InterruptedException {
         Set<X509Certificate> shown = new HashSet<>();
         try (ReviewServer server = ReviewServer.start(
                         "127.0.0.1",
                         0,
-                        new ServingKeyManager(() -> certificates.serving()),
-                        ReviewLimits.USUAL,
+                        new ServingKeyManager(() -> certificates.servingCertificate()),
+                        ReviewLimits.DEFAULT,
                         webhookRequest -> WebhookResponse.text(200, "yes"));
                 ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
             URI url = URI.create("https://127.0.0.1:" + server.port() + "/check");
             for (int i = 0; i < SENDERS; i++) {
                 senders.submit(() -> send(url));
             }
-            List<X509Certificate> first = certificates.authorities();
-            while (certificates.authorities().size() > 1
-                    || certificates.authorities().equals(first)) {
-                shown.add(certificates.serving().certificate());
+            List<X509Certificate> first = certificates.caBundle();
+            while (certificates.caBundle().size() > 1 || certificates.caBundle().equals(first)) {
+                shown.add(certificates.servingCertificate().certificate());
                 // As the webhooks do: the API server hears of the authorities first, and a little late.
                 TimeUnit.MILLISECONDS.sleep(100);
-                known = certificates.authorities();
+                trusted = certificates.caBundle();
                 certificates.refresh();
             }
-            over = true;
+            finished = true;
         }
         assertThat(failures).isEmpty();
         assertThat(shown).hasSize(2);
-        assertThat(answered).hasPositiveValue();
+        assertThat(responseCount).hasPositiveValue();
     }
 
     private void send(URI url) {
         HttpRequest review =
                 HttpRequest.newBuilder(url).POST(BodyPublishers.ofString("{}")).build();
-        while (!over) {
+        while (!finished) {
             try (HttpClient client = HttpClient.newBuilder()
-                    .sslContext(ClientTls.trusting(known, null))
+                    .sslContext(ClientTls.trusting(trusted, null))
                     .version(HttpClient.Version.HTTP_1_1)
                     .build()) {
-                for (int i = 0; i < REVIEWS_PER_CONNECTION && !over; i++) {
+                for (int i = 0; i < REVIEWS_PER_CONNECTION && !finished; i++) {
                     if (client.send(review, BodyHandlers.ofString()).statusCode() == 200) {
-                        answered.incrementAndGet();
+                        responseCount.incrementAndGet();
                     } else {
                         failures.add("another status");
                     }
-                    Thread.sleep(PAUSE);
+                    Thread.sleep(INTERVAL);
                 }
             } catch (IOException e) {
                 failures.add(e.toString());

@@ -53,7 +53,7 @@ class SharedCertificatesTest {
     }
 
     @Test
-    void replicasThatStartAtOnceShowTheSame() {
+    void concurrentReplicasServeTheSameCertificate() {
         List<SharedCertificates> replicas =
                 Stream.generate(SharedCertificatesTest::replica).limit(5).toList();
         CompletableFuture.allOf(replicas.stream()
@@ -61,14 +61,14 @@ class SharedCertificatesTest {
                         .toArray(CompletableFuture[]::new))
                 .join();
         assertThat(replicas)
-                .extracting(SharedCertificates::serving)
-                .containsOnly(replicas.getFirst().serving());
+                .extracting(SharedCertificates::servingCertificate)
+                .containsOnly(replicas.getFirst().servingCertificate());
         assertThat(secret.get().getData()).containsOnlyKeys("ca.crt", "ca.key", "tls.crt", "tls.key");
     }
 
     /** A chart makes the Secret, so that the rights can be for it alone. */
     @Test
-    void fillsASecretThatAnInstallationHasMade() {
+    void populatesAPrecreatedSecret() {
         server.client()
                 .resource(new SecretBuilder()
                         .withNewMetadata()
@@ -84,20 +84,20 @@ class SharedCertificatesTest {
     }
 
     @Test
-    void givesBackWhatSomebodyHasDeleted() {
+    void restoresADeletedSecret() {
         SharedCertificates replica = replica();
         replica.refresh();
-        var shown = replica.serving();
+        var credential = replica.servingCertificate();
         secret.delete();
         replica.refresh();
-        assertThat(replica.serving()).isSameAs(shown);
+        assertThat(replica.servingCertificate()).isSameAs(credential);
         SharedCertificates other = replica();
         other.refresh();
-        assertThat(other.serving()).isEqualTo(shown);
+        assertThat(other.servingCertificate()).isEqualTo(credential);
     }
 
     @Test
-    void replacesWhatNobodyCanRead() {
+    void replacesAnUnreadableSecret() {
         server.client()
                 .resource(new SecretBuilder()
                         .withNewMetadata()
@@ -109,6 +109,6 @@ class SharedCertificatesTest {
                 .create();
         SharedCertificates replica = replica();
         replica.refresh();
-        assertThat(replica.authorities()).hasSize(1);
+        assertThat(replica.caBundle()).hasSize(1);
     }
 }

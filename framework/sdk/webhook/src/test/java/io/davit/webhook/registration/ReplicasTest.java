@@ -95,14 +95,14 @@ class ReplicasTest {
     }
 
     @Test
-    void leaveItToAnotherThatStays() {
+    void keepsTheRegistrationWhileAnotherReplicaRuns() {
         both(new EndpointConditionsBuilder().withReady(true).build());
         assertThat(registration.withdraw()).isFalse();
         assertThat(registered()).isEqualTo(1);
     }
 
     @Test
-    void leaveNothingWhenBothStop() {
+    void unregistersWhenBothReplicasStop() {
         both(new EndpointConditionsBuilder()
                 .withReady(false)
                 .withTerminating(true)
@@ -112,7 +112,7 @@ class ReplicasTest {
     }
 
     @Test
-    void leaveNothingWhereTheServiceKeepsThoseThatStop() {
+    void unregistersWhenTheServicePublishesTerminatingPods() {
         both(new EndpointConditionsBuilder()
                 .withReady(true)
                 .withTerminating(true)

@@ -34,7 +34,7 @@ class AdmissionReviewsTest {
     }
 
     @Test
-    void refusesWithEverythingThatIsWrong() throws Exception {
+    void deniesWithAllViolations() throws Exception {
         JsonNode response = check("joe", "{\"spec\":{\"name\":\"Eve\"}}", "{\"name\":\"Ada\",\"length\":101}");
         assertThat(response.path("uid").asText()).isEqualTo("1");
         assertThat(response.path("allowed").asBoolean()).isFalse();
@@ -47,15 +47,15 @@ class AdmissionReviewsTest {
 
     /** Clients show the message of a refusal without details, and of one with details the causes. */
     @Test
-    void namesNoFieldsWhereThereAreNone() throws Exception {
-        byte[] refusal =
-                reviews.refuse(review("joe", "null", "{}"), "not today").body();
-        assertThat(mapper.readTree(refusal).path("response").path("status"))
+    void omitsFieldsFromObjectLevelViolations() throws Exception {
+        byte[] rejection =
+                reviews.reject(review("joe", "null", "{}"), "not today").body();
+        assertThat(mapper.readTree(rejection).path("response").path("status"))
                 .hasToString("{\"code\":422,\"reason\":\"Invalid\",\"message\":\"not today\"}");
     }
 
     @Test
-    void tellsWhoAsksAndPassesOnWhatIsSaid() throws Exception {
+    void passesTheUserInAndWarningsOut() throws Exception {
         JsonNode response = check("jane", "null", "{\"name\":\"Ada\"}");
         assertThat(response.path("allowed").asBoolean()).isTrue();
         assertThat(response.path("warnings")).singleElement().hasToString("\"Ahoy, Jane, in a dry run\"");
@@ -70,13 +70,13 @@ class AdmissionReviewsTest {
     }
 
     @Test
-    void refusesWhatTheClassCannotHold() throws Exception {
+    void rejectsObjectsThatCannotBeDeserialized() throws Exception {
         JsonNode response = check("joe", "null", "{\"name\":\"Ada\",\"turnaround\":\"soon\"}");
         assertThat(response.path("status").path("message").asText()).startsWith("spec.turnaround: ");
     }
 
     @Test
-    void completesAndKeepsWhatTheClassDoesNotKnow() throws Exception {
+    void appliesDefaultsAndKeepsUnknownFields() throws Exception {
         JsonNode response = mapper.readTree(
                         reviews.defaults(boats, review("joe", "null", "{\"name\":\"Ada\",\"newer\":1}"))
                                 .body())
@@ -91,7 +91,7 @@ class AdmissionReviewsTest {
     }
 
     @Test
-    void saysWhatIsNoReview() {
+    void rejectsAMalformedReview() {
         assertBad("{", "not JSON: ");
         assertBad("{}", "expected kind AdmissionReview in admission.k8s.io/v1, but got ''");
         assertBad(

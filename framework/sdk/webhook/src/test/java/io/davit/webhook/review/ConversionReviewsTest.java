@@ -27,11 +27,11 @@ class ConversionReviewsTest {
         byte[] review = """
                 {"apiVersion":"apiextensions.k8s.io/v1","kind":"ConversionReview",
                  "request":{"uid":"1","desiredAPIVersion":"harbour.example.com/%s","objects":[%s]}}""".formatted(to, object).getBytes(StandardCharsets.UTF_8);
-        return mapper.readTree(conversions.answer(review)).path("response");
+        return mapper.readTree(conversions.handle(review)).path("response");
     }
 
     @Test
-    void keepsMetadataAndWhatTheRuntimeWritesIntoTheStatus() throws IOException {
+    void preservesMetadataAndRuntimeStatusFields() throws IOException {
         String v1 =
                 "{\"apiVersion\":\"harbour.example.com/v1\",\"kind\":\"Boat\",\"metadata\":{\"name\":\"ada\",\"uid\":\"7\","
                         + "\"annotations\":{\"a\":\"b\"},\"managedFields\":[{\"manager\":\"m\"}]},\"spec\":{\"name\":\"Ada\",\"length\":9},"
@@ -56,7 +56,7 @@ class ConversionReviewsTest {
     }
 
     @Test
-    void namesVersionsThatNothingConverts() throws IOException {
+    void reportsVersionsWithoutAConversion() throws IOException {
         JsonNode response = convert(
                 "v3", "{\"apiVersion\":\"harbour.example.com/v1\",\"kind\":\"Boat\",\"metadata\":{\"name\":\"ada\"}}");
         assertThat(response.path("result").path("message").asText())

@@ -19,7 +19,7 @@ class FieldPatchTest {
     }
 
     @Test
-    void changesWhatTheClassHasChanged() throws JsonProcessingException {
+    void patchesChangedFields() throws JsonProcessingException {
         patch(
                 "{'spec':{'a':1,'newer':true}}",
                 "{'spec':{'a':1}}",
@@ -28,17 +28,17 @@ class FieldPatchTest {
     }
 
     @Test
-    void saysNothingOfWhatOnlyTheClassSpellsOut() throws JsonProcessingException {
+    void ignoresFieldsAddedOnlyBySerialization() throws JsonProcessingException {
         patch("{'spec':{}}", "{'spec':{'suspend':false}}", "{'spec':{'suspend':false}}", "[]");
     }
 
     @Test
-    void removesOnlyWhatIsThere() throws JsonProcessingException {
+    void removesOnlyExistingFields() throws JsonProcessingException {
         patch("{'a':1}", "{'a':1,'b':0}", "{}", "[{'op':'remove','path':'/a'}]");
     }
 
     @Test
-    void addsAWholeObjectWhereThereIsNone() throws JsonProcessingException {
+    void addsAMissingParentObject() throws JsonProcessingException {
         patch("{}", "{}", "{'spec':{'a':1}}", "[{'op':'add','path':'/spec','value':{'a':1}}]");
     }
 

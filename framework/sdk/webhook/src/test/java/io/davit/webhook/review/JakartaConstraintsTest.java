@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class JakartaConstraintsTest {
 
     @Test
-    void nameTheFieldAsTheApiServerDoes() {
+    void formatsFieldPathsLikeTheApiServer() {
         Boat boat = new Boat();
         try (ValidatorFactory validators = Validation.byDefaultProvider()
                 .configure()

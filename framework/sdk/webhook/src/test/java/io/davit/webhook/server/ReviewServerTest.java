@@ -30,8 +30,8 @@ class ReviewServerTest {
 
     private volatile ServerIdentity identity = ServerIdentity.create("webhooks", HOSTS, Clock.systemUTC());
 
-    private ReviewServer start(ReviewLimits limits, Function<WebhookRequest, WebhookResponse> answers) {
-        return ReviewServer.start("127.0.0.1", 0, new ServingKeyManager(() -> identity.serving()), limits, answers);
+    private ReviewServer start(ReviewLimits limits, Function<WebhookRequest, WebhookResponse> responses) {
+        return ReviewServer.start("127.0.0.1", 0, new ServingKeyManager(() -> identity.serving()), limits, responses);
     }
 
     private HttpClient client() {
@@ -52,8 +52,8 @@ class ReviewServerTest {
     }
 
     @Test
-    void answersWhatIsPosted() throws IOException, InterruptedException {
-        try (ReviewServer server = start(ReviewLimits.USUAL, ReviewServerTest::length);
+    void respondsToAPostedReview() throws IOException, InterruptedException {
+        try (ReviewServer server = start(ReviewLimits.DEFAULT, ReviewServerTest::length);
                 HttpClient client = client()) {
             assertThat(client.send(post(server, "/check/a?timeout=3s", 100_000), BodyHandlers.ofString())
                             .body())
@@ -65,13 +65,13 @@ class ReviewServerTest {
     }
 
     @Test
-    void refusesWhatIsTooLarge() throws IOException, InterruptedException {
+    void rejectsAnOversizedBody() throws IOException, InterruptedException {
         try (ReviewServer server =
                         start(new ReviewLimits(1000, 2000, Duration.ofSeconds(10)), ReviewServerTest::length);
                 HttpClient client = client()) {
-            HttpResponse<String> answer = client.send(post(server, "/", 1001), BodyHandlers.ofString());
-            assertThat(answer.statusCode()).isEqualTo(413);
-            assertThat(answer.body()).isEqualTo("the request body exceeds 1000 bytes\n");
+            HttpResponse<String> response = client.send(post(server, "/", 1001), BodyHandlers.ofString());
+            assertThat(response.statusCode()).isEqualTo(413);
+            assertThat(response.body()).isEqualTo("the request body exceeds 1000 bytes\n");
             assertThat(client.send(post(server, "/", 1000), BodyHandlers.ofString())
                             .statusCode())
                     .isEqualTo(200);
@@ -79,7 +79,7 @@ class ReviewServerTest {
     }
 
     @Test
-    void hasLargeQuestionsAskedAgainWhileOthersFillTheMemory() throws Exception {
+    void throttlesLargeRequestsAtTheMemoryLimit() throws Exception {
         CountDownLatch asked = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
         Function<WebhookRequest, WebhookResponse> slow = webhookRequest -> {
@@ -113,7 +113,7 @@ class ReviewServerTest {
     }
 
     @Test
-    void answersBeforeTheApiServerGivesUpAndStopsTheWork() throws Exception {
+    void respondsAndCancelsBeforeTheApiServerTimesOut() throws Exception {
         CompletableFuture<String> end = new CompletableFuture<>();
         Function<WebhookRequest, WebhookResponse> endless = webhookRequest -> {
             try {
@@ -123,18 +123,18 @@ class ReviewServerTest {
             }
             return WebhookResponse.text(200, "too late");
         };
-        try (ReviewServer server = start(ReviewLimits.USUAL, endless);
+        try (ReviewServer server = start(ReviewLimits.DEFAULT, endless);
                 HttpClient client = client()) {
-            HttpResponse<String> answer = client.send(post(server, "/?timeout=1s", 0), BodyHandlers.ofString());
-            assertThat(answer.statusCode()).isEqualTo(504);
-            assertThat(answer.body()).isEqualTo("the webhook did not respond within 900 ms\n");
+            HttpResponse<String> response = client.send(post(server, "/?timeout=1s", 0), BodyHandlers.ofString());
+            assertThat(response.statusCode()).isEqualTo(504);
+            assertThat(response.body()).isEqualTo("the webhook did not respond within 900 ms\n");
             assertThat(end.get()).isEqualTo("interrupted");
         }
     }
 
     @Test
-    void showsAnotherCertificateWithoutEndingConnections() throws IOException, InterruptedException {
-        try (ReviewServer server = start(ReviewLimits.USUAL, ReviewServerTest::length);
+    void rotatesTheCertificateWithoutClosingConnections() throws IOException, InterruptedException {
+        try (ReviewServer server = start(ReviewLimits.DEFAULT, ReviewServerTest::length);
                 HttpClient before = client()) {
             assertThat(before.send(post(server, "/", 1), BodyHandlers.ofString())
                             .statusCode())
@@ -153,13 +153,13 @@ class ReviewServerTest {
     }
 
     @Test
-    void saysWhichPortIsTaken() {
-        try (ReviewServer server = start(ReviewLimits.USUAL, ReviewServerTest::length)) {
+    void reportsAPortInUse() {
+        try (ReviewServer server = start(ReviewLimits.DEFAULT, ReviewServerTest::length)) {
             assertThatThrownBy(() -> ReviewServer.start(
                             "127.0.0.1",
                             server.port(),
                             new ServingKeyManager(() -> identity.serving()),
-                            ReviewLimits.USUAL,
+                            ReviewLimits.DEFAULT,
                             ReviewServerTest::length))
                     .hasMessageContaining("the webhook server cannot listen on 127.0.0.1:" + server.port());
         }

@@ -35,7 +35,7 @@ public final class OpenIdMetadata {
      *
      * @param serverAddress the host and port that the client used
      */
-    public @Nullable DocumentResponse answer(
+    public @Nullable DocumentResponse handle(
             String method, String path, Negotiation negotiation, String serverAddress) {
         String plain = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         boolean keys = plain.equals(KEYS);
@@ -48,7 +48,7 @@ public final class OpenIdMetadata {
         String type = keys ? KEY_SET : JSON;
         negotiation.checkPath(List.of(type));
         byte[] body = keys
-                ? tokens.published().toString().getBytes(StandardCharsets.UTF_8)
+                ? tokens.publicKeySet().toString().getBytes(StandardCharsets.UTF_8)
                 : Json.bytes(configuration(serverAddress));
         return DocumentResponse.of(200, type, body);
     }

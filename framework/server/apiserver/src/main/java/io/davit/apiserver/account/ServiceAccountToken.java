@@ -2,7 +2,7 @@ package io.davit.apiserver.account;
 
 import io.davit.model.json.Json;
 import io.davit.registry.subresource.TokenGrant;
-import io.davit.registry.subresource.TokenGrant.Named;
+import io.davit.registry.subresource.TokenGrant.BoundObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,14 +22,14 @@ import tools.jackson.databind.node.ObjectNode;
 public record ServiceAccountToken(
         String id,
         String namespace,
-        Named account,
-        Map<String, Named> bound,
+        BoundObject account,
+        Map<String, BoundObject> bound,
         List<String> audiences,
         Instant notBefore,
         Instant expires) {
 
     private static final String ISSUER = "iss";
-    private static final String OURS = "kubernetes.io";
+    private static final String KUBERNETES_CLAIM = "kubernetes.io";
     private static final String SUBJECT = "system:serviceaccount:";
     private static final List<String> BINDABLE = List.of("pod", "secret", "node");
 
@@ -43,7 +43,7 @@ public record ServiceAccountToken(
                 .put("iat", issued)
                 .put(ISSUER, issuer)
                 .put("jti", id);
-        ObjectNode ours = claims.putObject(OURS);
+        ObjectNode ours = claims.putObject(KUBERNETES_CLAIM);
         ours.put("namespace", grant.namespace());
         BINDABLE.forEach(kind -> put(ours, kind, grant.bound().get(kind)));
         put(ours, "serviceaccount", grant.account());
@@ -54,25 +54,25 @@ public record ServiceAccountToken(
                 .put("sub", SUBJECT + grant.namespace() + ":" + grant.account().name());
     }
 
-    private static void put(ObjectNode claims, String kind, @Nullable Named object) {
+    private static void put(ObjectNode claims, String kind, @Nullable BoundObject object) {
         if (object != null) {
-            ObjectNode named = claims.putObject(kind).put("name", object.name());
+            ObjectNode reference = claims.putObject(kind).put("name", object.name());
             if (!object.uid().isEmpty()) {
-                named.put("uid", object.uid());
+                reference.put("uid", object.uid());
             }
         }
     }
 
     /** Parses claims. Returns null if they have another issuer or name no service account. */
     static @Nullable ServiceAccountToken of(JsonNode claims, String issuer) {
-        JsonNode ours = claims.path(OURS);
-        Named account = named(ours.path("serviceaccount"));
+        JsonNode ours = claims.path(KUBERNETES_CLAIM);
+        BoundObject account = parseReference(ours.path("serviceaccount"));
         if (!claims.path(ISSUER).asString("").equals(issuer) || account == null) {
             return null;
         }
-        Map<String, Named> bound = new LinkedHashMap<>();
+        Map<String, BoundObject> bound = new LinkedHashMap<>();
         for (String kind : BINDABLE) {
-            Named object = named(ours.path(kind));
+            BoundObject object = parseReference(ours.path(kind));
             if (object != null) {
                 bound.put(kind, object);
             }
@@ -89,8 +89,8 @@ public record ServiceAccountToken(
                 Instant.ofEpochSecond(claims.path("exp").asLong(0)));
     }
 
-    private static @Nullable Named named(JsonNode object) {
+    private static @Nullable BoundObject parseReference(JsonNode object) {
         String name = object.path("name").asString("");
-        return name.isEmpty() ? null : new Named(name, object.path("uid").asString(""));
+        return name.isEmpty() ? null : new BoundObject(name, object.path("uid").asString(""));
     }
 }

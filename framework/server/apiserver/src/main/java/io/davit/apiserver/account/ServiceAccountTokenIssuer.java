@@ -17,7 +17,7 @@ import io.davit.pki.AccountKeys;
 import io.davit.registry.request.Caller;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.subresource.TokenGrant;
-import io.davit.registry.subresource.TokenGrant.Named;
+import io.davit.registry.subresource.TokenGrant.BoundObject;
 import io.davit.registry.subresource.TokenSubresource;
 import io.davit.registry.watchcache.CachedObject;
 import java.security.interfaces.RSAPublicKey;
@@ -57,7 +57,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
     /* Clocks differ, and what is being deleted may still have to end its work. */
     private static final Duration LEEWAY = Duration.ofMinutes(1);
 
-    private static final Function<ObjectNode, Life> LIFE = Life::of;
+    private static final Function<ObjectNode, Lifetime> LIFETIME = Lifetime::of;
 
     private final AccountKeys keys;
     private final Catalog catalog;
@@ -73,7 +73,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
     public String issue(TokenGrant grant) {
         var signing = keys.signing();
         JWSHeader header = new JWSHeader.Builder(JWSAlgorithm.RS256)
-                .keyID(published(AccountKeys.publicOf(signing)).getKeyID())
+                .keyID(publicKeySet(AccountKeys.publicOf(signing)).getKeyID())
                 .build();
         ObjectNode claims = ServiceAccountToken.claims(grant, ISSUER, grant.id());
         JWSObject token = new JWSObject(header, new Payload(Json.text(claims)));
@@ -98,7 +98,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
                 }
             }
             return null;
-        } catch (ParseException | JOSEException notSignedHere) {
+        } catch (ParseException | JOSEException e) {
             return null;
         }
     }
@@ -121,14 +121,14 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
     }
 
     /** Returns the public keys as a JWK set, for external token verification. */
-    JWKSet published() {
+    JWKSet publicKeySet() {
         keys.signing();
         return new JWKSet(keys.trusted().stream()
-                .<com.nimbusds.jose.jwk.JWK>map(ServiceAccountTokenIssuer::published)
+                .<com.nimbusds.jose.jwk.JWK>map(ServiceAccountTokenIssuer::publicKeySet)
                 .toList());
     }
 
-    private static RSAKey published(RSAPublicKey key) {
+    private static RSAKey publicKeySet(RSAPublicKey key) {
         try {
             return new RSAKey.Builder(key)
                     .keyUse(KeyUse.SIGNATURE)
@@ -143,7 +143,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
     private Optional<String> rejection(ServiceAccountToken token, Collection<String> audiences, Instant now) {
         if (token.audiences().stream().noneMatch(audiences::contains)) {
             return Optional.of("token audiences %s is invalid for the target audiences %s"
-                    .formatted(quoted(token.audiences()), quoted(audiences)));
+                    .formatted(quote(token.audiences()), quote(audiences)));
         }
         if (!now.isAfter(token.notBefore().minus(LEEWAY))) {
             return Optional.of("service account token is not valid yet");
@@ -155,46 +155,47 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
     }
 
     private Optional<String> accountRejection(ServiceAccountToken token, Instant now) {
-        Named account = token.account();
-        Life life = life("serviceaccounts", token.namespace(), account);
-        if (life == null) {
+        BoundObject account = token.account();
+        Lifetime lifetime = lifetime("serviceaccounts", token.namespace(), account);
+        if (lifetime == null) {
             return Optional.of("serviceaccounts " + Json.quote(account.name()) + " not found");
         }
-        if (!life.uid().equals(account.uid())) {
+        if (!lifetime.uid().equals(account.uid())) {
             return Optional.of(
-                    "service account UID (%s) does not match claim (%s)".formatted(life.uid(), account.uid()));
+                    "service account UID (%s) does not match claim (%s)".formatted(lifetime.uid(), account.uid()));
         }
-        return life.isOver(now)
+        return lifetime.isExpired(now)
                 ? Optional.of("service account %s/%s has been deleted".formatted(token.namespace(), account.name()))
                 : Optional.empty();
     }
 
     private Optional<String> boundObjectRejection(ServiceAccountToken token, Instant now) {
-        for (Map.Entry<String, Named> bound : token.bound().entrySet()) {
+        for (Map.Entry<String, BoundObject> bound : token.bound().entrySet()) {
             String kind = bound.getKey();
             boolean node = kind.equals("node");
             if (node && token.bound().containsKey("pod")) {
                 continue; // A pod's node is named for information only.
             }
             String claimed = bound.getValue().uid();
-            Life life = life(RESOURCES.getOrDefault(kind, ""), node ? "" : token.namespace(), bound.getValue());
-            if (life != null && !life.uid().equals(claimed)) {
+            Lifetime lifetime =
+                    lifetime(RESOURCES.getOrDefault(kind, ""), node ? "" : token.namespace(), bound.getValue());
+            if (lifetime != null && !lifetime.uid().equals(claimed)) {
                 return Optional.of("%s UID (%s) does not match service account %s ref claim (%s)"
-                        .formatted(kind, life.uid(), kind, claimed));
+                        .formatted(kind, lifetime.uid(), kind, claimed));
             }
-            if (life == null || life.isOver(now)) {
+            if (lifetime == null || lifetime.isExpired(now)) {
                 return Optional.of("service account token has been invalidated");
             }
         }
         return Optional.empty();
     }
 
-    private @Nullable Life life(String resource, String namespace, Named object) {
-        CachedObject found = catalog.get(new GroupVersionResource("", "v1", resource), namespace, object.name());
-        return found == null ? null : found.read(LIFE);
+    private @Nullable Lifetime lifetime(String resource, String namespace, BoundObject object) {
+        CachedObject cached = catalog.get(new GroupVersionResource("", "v1", resource), namespace, object.name());
+        return cached == null ? null : cached.read(LIFETIME);
     }
 
-    private static String quoted(Collection<String> audiences) {
+    private static String quote(Collection<String> audiences) {
         return audiences.stream().map(Json::quote).collect(Collectors.joining(" ", "[", "]"));
     }
 
@@ -202,7 +203,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
         Map<String, List<String>> extra = new TreeMap<>();
         extra.put(EXTRA + "credential-id", List.of("JTI=" + token.id()));
         for (String kind : List.of("pod", "node")) {
-            Named object = token.bound().get(kind);
+            BoundObject object = token.bound().get(kind);
             if (object != null) {
                 extra.put(EXTRA + kind + "-name", List.of(object.name()));
                 if (!object.uid().isEmpty()) {
@@ -214,18 +215,19 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
     }
 
     /** The UID of a named object, and when tokens bound to it stop being valid. */
-    private record Life(String uid, Instant end) {
+    private record Lifetime(String uid, Instant expiresAt) {
 
-        static Life of(ObjectNode object) {
+        static Lifetime of(ObjectNode object) {
             Meta meta = Meta.of(object);
             if (meta.labels().containsKey(INVALID_SINCE)) {
-                return new Life(meta.uid(), Instant.EPOCH);
+                return new Lifetime(meta.uid(), Instant.EPOCH);
             }
-            return new Life(meta.uid(), meta.isTerminating() ? Instant.parse(meta.deletionTimestamp()) : Instant.MAX);
+            return new Lifetime(
+                    meta.uid(), meta.isTerminating() ? Instant.parse(meta.deletionTimestamp()) : Instant.MAX);
         }
 
-        boolean isOver(Instant now) {
-            return !now.minus(LEEWAY).isBefore(end);
+        boolean isExpired(Instant now) {
+            return !now.minus(LEEWAY).isBefore(expiresAt);
         }
     }
 }

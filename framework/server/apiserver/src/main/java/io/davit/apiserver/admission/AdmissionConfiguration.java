@@ -80,14 +80,14 @@ public final class AdmissionConfiguration {
     private void find(Section plugin) {
         String name = plugin.text("name");
         String path = plugin.text("path");
-        boolean here = plugin.has("configuration");
+        boolean isInline = plugin.has("configuration");
         Section configuration = plugin.section("configuration");
         plugin.end();
         if (!CONFIGURABLE.contains(name)) {
             errors.notSupported(plugin.at("name"), name, CONFIGURABLE);
         } else if (plugins.containsKey(name)) {
             errors.duplicate(plugin.at("name"), name);
-        } else if (here) {
+        } else if (isInline) {
             plugins.put(name, configuration);
         } else if (!path.isEmpty()) {
             file(plugin, name, path);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses the configuration of ImagePolicyWebhook. */
 final class ImagePolicyConfigReader {
 
-    private static final int LONGEST = 1800;
+    private static final int MAX_TTL_SECONDS = 1800;
 
     private ImagePolicyConfigReader() {}
 
@@ -20,7 +20,7 @@ final class ImagePolicyConfigReader {
         configuration.end();
         String file = policy.text("kubeConfigFile");
         Duration allowed = seconds(policy, "allowTTL", Duration.ofMinutes(5));
-        Duration refused = seconds(policy, "denyTTL", Duration.ofSeconds(30));
+        Duration rejected = seconds(policy, "denyTTL", Duration.ofSeconds(30));
         boolean allowsFailures = policy.flag("defaultAllow");
         // a failed connection is retried once, without backoff
         policy.has("retryBackoff");
@@ -38,7 +38,7 @@ final class ImagePolicyConfigReader {
                                 file,
                                 "the image policy webhook's URL must begin with https");
             }
-            return new ImageReviews.Settings(target, allowed, refused, allowsFailures);
+            return new ImageReviews.Settings(target, allowed, rejected, allowsFailures);
         } catch (RuntimeException e) {
             policy.errors().invalid(policy.at("kubeConfigFile"), file, String.valueOf(e.getMessage()));
             return null;
@@ -46,15 +46,15 @@ final class ImagePolicyConfigReader {
     }
 
     /** Reads a TTL between one second and 30 minutes; -1 disables caching, and 0 selects the default. */
-    private static Duration seconds(Section policy, String name, Duration usual) {
+    private static Duration seconds(Section policy, String name, Duration defaultValue) {
         long seconds = policy.number(name, 0);
-        if (seconds < -1 || seconds > LONGEST) {
+        if (seconds < -1 || seconds > MAX_TTL_SECONDS) {
             policy.errors()
                     .invalid(
                             policy.at(name),
                             seconds,
-                            "must be between 1 and " + LONGEST + " seconds, or -1 to disable caching");
+                            "must be between 1 and " + MAX_TTL_SECONDS + " seconds, or -1 to disable caching");
         }
-        return seconds == 0 ? usual : Duration.ofSeconds(Math.max(0, seconds));
+        return seconds == 0 ? defaultValue : Duration.ofSeconds(Math.max(0, seconds));
     }
 }

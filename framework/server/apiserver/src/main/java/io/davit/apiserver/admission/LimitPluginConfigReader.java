@@ -15,7 +15,7 @@ final class LimitPluginConfigReader {
 
     private static final String[] OPERATORS = {"In", "NotIn", "Exists", "DoesNotExist"};
 
-    private static final long REMEMBERED = 4096;
+    private static final long DEFAULT_CACHE_SIZE = 4096;
 
     private LimitPluginConfigReader() {}
 
@@ -24,12 +24,12 @@ final class LimitPluginConfigReader {
         List<EventLimit> limits = new ArrayList<>();
         for (Section each : configuration.sections("limits")) {
             EventLimit.Type type = each.requiredChoice("type", EventLimit.Type.values());
-            int perSecond = atLeastOne(each, "qps", 0);
-            int burst = atLeastOne(each, "burst", 0);
-            int remembered = atLeastOne(each, "cacheSize", REMEMBERED);
+            int perSecond = readPositive(each, "qps", 0);
+            int burst = readPositive(each, "burst", 0);
+            int cacheSize = readPositive(each, "cacheSize", DEFAULT_CACHE_SIZE);
             each.end();
             if (type != null) {
-                limits.add(new EventLimit(type, perSecond, burst, remembered));
+                limits.add(new EventLimit(type, perSecond, burst, cacheSize));
             }
         }
         configuration.end();
@@ -39,8 +39,8 @@ final class LimitPluginConfigReader {
         return limits;
     }
 
-    private static int atLeastOne(Section limit, String name, long usual) {
-        long number = limit.number(name, usual);
+    private static int readPositive(Section limit, String name, long defaultValue) {
+        long number = limit.number(name, defaultValue);
         if (number < 1 || number > Integer.MAX_VALUE) {
             limit.errors().invalid(limit.at(name), number, "must be positive and at most " + Integer.MAX_VALUE);
             return 1;

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class PodPluginConfigReader {
 
     private static final String SECURITY = "pod-security.admission.config.k8s.io/";
-    private static final String EVERYWHERE = "clusterDefaultNodeSelector";
+    private static final String CLUSTER_DEFAULT_KEY = "clusterDefaultNodeSelector";
 
     private PodPluginConfigReader() {}
 
@@ -28,8 +28,9 @@ final class PodPluginConfigReader {
         Section defaults = configuration.section("defaults");
         Map<String, String> labels = new HashMap<>();
         for (String mode : List.of("enforce", "audit", "warn")) {
-            labels.put(NamespacePolicy.PREFIX + mode, checked(defaults, mode, "privileged"));
-            labels.put(NamespacePolicy.PREFIX + mode + "-version", checked(defaults, mode + "-version", "latest"));
+            labels.put(NamespacePolicy.PREFIX + mode, readValidated(defaults, mode, "privileged"));
+            labels.put(
+                    NamespacePolicy.PREFIX + mode + "-version", readValidated(defaults, mode + "-version", "latest"));
         }
         defaults.end();
         Section exemptions = configuration.section("exemptions");
@@ -43,24 +44,24 @@ final class PodPluginConfigReader {
         return settings;
     }
 
-    private static String checked(Section defaults, String name, String usual) {
-        String given = defaults.text(name);
-        if (given.isEmpty()) {
-            return usual;
+    private static String readValidated(Section defaults, String name, String defaultValue) {
+        String configured = defaults.text(name);
+        if (configured.isEmpty()) {
+            return defaultValue;
         }
-        boolean wrong = !NamespacePolicy.of(Map.of(NamespacePolicy.PREFIX + name, given))
+        boolean invalid = !NamespacePolicy.of(Map.of(NamespacePolicy.PREFIX + name, configured))
                 .errors()
                 .isEmpty();
-        if (wrong) {
+        if (invalid) {
             defaults.errors()
                     .invalid(
                             defaults.at(name),
-                            given,
+                            configured,
                             name.endsWith("-version")
                                     ? "must be \"latest\" or \"v1.x\""
                                     : "must be one of privileged, baseline, restricted");
         }
-        return wrong ? usual : given;
+        return invalid ? defaultValue : configured;
     }
 
     static PodNodeSelector.Settings selectors(Section configuration) {
@@ -77,8 +78,8 @@ final class PodPluginConfigReader {
             }
         });
         configuration.end();
-        Map<String, String> usual = allowed.remove(EVERYWHERE);
-        return new PodNodeSelector.Settings(usual == null ? Map.of() : usual, allowed);
+        Map<String, String> defaultValue = allowed.remove(CLUSTER_DEFAULT_KEY);
+        return new PodNodeSelector.Settings(defaultValue == null ? Map.of() : defaultValue, allowed);
     }
 
     static PodTolerationRestriction.Settings tolerations(Section configuration) {

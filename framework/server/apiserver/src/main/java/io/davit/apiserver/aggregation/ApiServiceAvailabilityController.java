@@ -54,10 +54,10 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     private static final String LOCAL = "kube-aggregator.kubernetes.io/automanaged";
 
     private static final Caller AGGREGATOR = Caller.of("system:kube-aggregator", "system:masters");
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final Duration SHORTEST_RETRY = Duration.ofMillis(250);
-    private static final Duration LONGEST_RETRY = Duration.ofSeconds(1);
-    private static final int AT_ONCE = 16;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration MIN_RETRY_DELAY = Duration.ofMillis(250);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(1);
+    private static final int CONCURRENCY = 16;
 
     private final Catalog catalog;
     private final ServedVersion apiServices;
@@ -65,7 +65,7 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     private final ExtensionClient client;
     private final Clock clock;
     private final ChangeSignal changes;
-    private final RetryLoop loop = new RetryLoop("extension-servers", this::step, SHORTEST_RETRY, LONGEST_RETRY);
+    private final RetryLoop loop = new RetryLoop("extension-servers", this::step, MIN_RETRY_DELAY, MAX_RETRY_DELAY);
     private volatile Map<GroupVersion, ExtensionServerState> extensions = Map.of();
     private volatile long generation;
 
@@ -75,16 +75,16 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
         this.writer = writer;
         this.client = client;
         this.clock = clock;
-        this.changes = new ChangeSignal(apiServices.stored().cache(), loop::wake);
+        this.changes = new ChangeSignal(apiServices.stored().cache(), loop::trigger);
     }
 
     public static ApiServiceAvailabilityController start(
             Catalog catalog, Writer writer, ExtensionClient client, Clock clock) {
         ApiServiceAvailabilityController servers = new ApiServiceAvailabilityController(catalog, writer, client, clock);
-        servers.changes.seen();
-        servers.follow();
+        servers.changes.acknowledge();
+        servers.sync();
         if (!servers.extensions.isEmpty()) {
-            servers.loop.wake();
+            servers.loop.trigger();
         }
         return servers;
     }
@@ -97,8 +97,8 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
             return null;
         }
         boolean document = path.startsWith(OPENAPI + "/");
-        ExtensionServerState found = extension(document ? path.substring(OPENAPI.length()) : path);
-        return found == null || (document && found.openApi().isEmpty()) ? null : found.server();
+        ExtensionServerState state = extension(document ? path.substring(OPENAPI.length()) : path);
+        return state == null || (document && state.openApi().isEmpty()) ? null : state.server();
     }
 
     private @Nullable ExtensionServerState extension(String path) {
@@ -110,9 +110,9 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
 
     /** Returns why a server is unavailable; empty if it is available. */
     public String unavailableReason(ExtensionServer server) {
-        ExtensionServerState known = extensions.get(server.groupVersion());
-        return known != null && known.isAway()
-                ? Objects.requireNonNull(known.availability()).message()
+        ExtensionServerState current = extensions.get(server.groupVersion());
+        return current != null && current.isUnavailable()
+                ? Objects.requireNonNull(current.availability()).message()
                 : "";
     }
 
@@ -128,8 +128,8 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
                         each.server().groupVersion(),
                         each.server().groupPriority(),
                         each.server().versionPriority(),
-                        ResourceList.read(each.server().groupVersion(), each.described()),
-                        !each.isAway()))
+                        ResourceList.read(each.server().groupVersion(), each.resourceList()),
+                        !each.isUnavailable()))
                 .toList();
     }
 
@@ -158,30 +158,30 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     }
 
     private boolean step() {
-        changes.seen();
-        follow();
+        changes.acknowledge();
+        sync();
         Instant now = clock.instant();
         List<ExtensionServerState> due = extensions.values().stream()
                 .filter(each -> !now.isBefore(each.next()))
                 .toList();
-        Concurrently.map(due, AT_ONCE, this::ask).forEach(this::learn);
+        Concurrently.map(due, CONCURRENCY, this::probe).forEach(this::recordProbe);
         extensions.values().stream()
                 .map(ExtensionServerState::next)
                 .min(Comparator.naturalOrder())
-                .ifPresent(next ->
-                        loop.wakeAfter(Duration.between(clock.instant(), next).plusMillis(1)));
+                .ifPresent(next -> loop.triggerAfter(
+                        Duration.between(clock.instant(), next).plusMillis(1)));
         return false;
     }
 
     /** Syncs with the current APIServices. A server's state is retained unless its address changes. */
-    private void follow() {
-        Map<GroupVersion, ExtensionServerState> known = extensions;
+    private void sync() {
+        Map<GroupVersion, ExtensionServerState> current = extensions;
         Map<GroupVersion, ExtensionServerState> now = new HashMap<>();
         for (CachedObject each :
                 apiServices.stored().cache().list(apiServices.stored().prefix()).objects()) {
             ExtensionServer server = each.labels().containsKey(LOCAL) ? null : ExtensionServer.of(each.tree());
             if (server != null) {
-                ExtensionServerState before = known.get(server.groupVersion());
+                ExtensionServerState before = current.get(server.groupVersion());
                 now.put(
                         server.groupVersion(),
                         before != null && before.server().equals(server)
@@ -189,31 +189,31 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
                                 : ExtensionServerState.unknown(server));
             }
         }
-        if (!now.equals(known)) {
+        if (!now.equals(current)) {
             extensions = Map.copyOf(now);
             generation++;
         }
     }
 
-    private ExtensionServerState ask(ExtensionServerState extension) {
+    private ExtensionServerState probe(ExtensionServerState extension) {
         ExtensionServer server = extension.server();
         Availability problem = Availability.problem(catalog, server.service());
         if (problem != null) {
-            return extension.failed(problem, clock.instant());
+            return extension.withFailure(problem, clock.instant());
         }
         String url = url(server);
         try {
             JsonNode resources = get(server, server.path());
             String document = document(server);
             // the OpenAPI v2 document is large, so it is refetched only when something else has changed
-            boolean same = !extension.isAway()
+            boolean same = !extension.isUnavailable()
                     && !extension.definitions().isEmpty()
-                    && resources.equals(extension.described())
+                    && resources.equals(extension.resourceList())
                     && document.equals(extension.openApi());
             JsonNode defined = same ? extension.definitions() : definitions(server);
-            return extension.answered(resources, document, defined, clock.instant());
+            return extension.withSuccess(resources, document, defined, clock.instant());
         } catch (WebhookCallException | IllegalArgumentException e) {
-            return extension.failed(Availability.noAnswer(url, String.valueOf(e.getMessage())), clock.instant());
+            return extension.withFailure(Availability.noResponse(url, String.valueOf(e.getMessage())), clock.instant());
         }
     }
 
@@ -238,13 +238,13 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     /** Extracts this version's part of the server's OpenAPI v2 document. */
     private JsonNode definitions(ExtensionServer server) {
         try {
-            JsonNode whole = get(server, OPENAPI_V2);
-            ObjectNode own = Json.object();
-            ObjectNode paths = own.putObject("paths");
-            whole.path("paths").properties().stream()
+            JsonNode document = get(server, OPENAPI_V2);
+            ObjectNode filtered = Json.object();
+            ObjectNode paths = filtered.putObject("paths");
+            document.path("paths").properties().stream()
                     .filter(each -> each.getKey().startsWith(server.path() + "/"))
                     .forEach(each -> paths.set(each.getKey(), each.getValue()));
-            return paths.isEmpty() ? Json.object() : own.set("definitions", whole.path("definitions"));
+            return paths.isEmpty() ? Json.object() : filtered.set("definitions", document.path("definitions"));
         } catch (WebhookCallException e) {
             LOG.debug("no OpenAPI v2 of {}: {}", server.name(), e.getMessage());
             return Json.object();
@@ -262,35 +262,35 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
                         }
                         return content.aggregate().asByteArray();
                     })
-                    .blockFirst(PATIENCE);
+                    .blockFirst(TIMEOUT);
             return body == null ? Json.object() : Json.parse(body);
         } catch (ApiException e) {
             throw new WebhookCallException("no JSON: " + e.getMessage());
         } catch (IllegalStateException e) {
-            throw new WebhookCallException("no response within " + PATIENCE.toSeconds() + " seconds");
+            throw new WebhookCallException("no response within " + TIMEOUT.toSeconds() + " seconds");
         }
     }
 
-    private void learn(ExtensionServerState asked) {
+    private void recordProbe(ExtensionServerState state) {
         Map<GroupVersion, ExtensionServerState> now = new HashMap<>(extensions);
-        ExtensionServerState before = now.put(asked.server().groupVersion(), asked);
+        ExtensionServerState before = now.put(state.server().groupVersion(), state);
         extensions = Map.copyOf(now);
         if (before == null
-                || before.isAway() != asked.isAway()
-                || !before.openApi().equals(asked.openApi())
-                || !before.definitions().equals(asked.definitions())
-                || !before.described().equals(asked.described())) {
+                || before.isUnavailable() != state.isUnavailable()
+                || !before.openApi().equals(state.openApi())
+                || !before.definitions().equals(state.definitions())
+                || !before.resourceList().equals(state.resourceList())) {
             generation++;
         }
-        tell(asked);
+        updateStatus(state);
     }
 
-    private void tell(ExtensionServerState extension) {
+    private void updateStatus(ExtensionServerState extension) {
         Availability availability = Objects.requireNonNull(extension.availability());
         ResourceTarget target =
                 new ResourceTarget(apiServices, "", extension.server().name(), "status");
-        CachedObject present = apiServices.stored().cache().get(target.key());
-        if (present == null || availability.equals(told(present.tree()))) {
+        CachedObject existing = apiServices.stored().cache().get(target.key());
+        if (existing == null || availability.equals(reportedAvailability(existing.tree()))) {
             return;
         }
         LOG.info("extension API server {}: {}", extension.server().name(), availability.message());
@@ -298,15 +298,15 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
             writer.update(
                     target,
                     object -> {
-                        ObjectNode told = object.deepCopy();
+                        ObjectNode updated = object.deepCopy();
                         Conditions.set(
-                                told,
+                                updated,
                                 AVAILABLE,
                                 availability.available(),
                                 availability.reason(),
                                 availability.message(),
                                 clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
-                        return Decoded.clean(told);
+                        return Decoded.clean(updated);
                     },
                     Precondition.NONE,
                     false,
@@ -316,7 +316,7 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
         }
     }
 
-    private static Availability told(ObjectNode apiService) {
+    private static Availability reportedAvailability(ObjectNode apiService) {
         JsonNode condition = Conditions.find(apiService, AVAILABLE);
         return new Availability(
                 Conditions.isTrue(apiService, AVAILABLE),

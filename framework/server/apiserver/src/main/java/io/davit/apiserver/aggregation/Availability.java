@@ -18,14 +18,14 @@ record Availability(boolean available, String reason, String message) {
 
     private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
 
-    static Availability noAnswer(String url, String problem) {
+    static Availability noResponse(String url, String problem) {
         return missing("FailedDiscoveryCheck", "failing or missing response from " + url + ": " + problem);
     }
 
     /** Checks the Service without calling it. Returns null if there is no problem. */
-    static @Nullable Availability problem(Catalog catalog, WebhookEndpoint.Service wanted) {
-        String name = "service/" + wanted.name() + " in " + Json.quote(wanted.namespace());
-        CachedObject service = catalog.get(SERVICES, wanted.namespace(), wanted.name());
+    static @Nullable Availability problem(Catalog catalog, WebhookEndpoint.Service desired) {
+        String name = "service/" + desired.name() + " in " + Json.quote(desired.namespace());
+        CachedObject service = catalog.get(SERVICES, desired.namespace(), desired.name());
         if (service == null) {
             return missing("ServiceNotFound", name + " is not present");
         }
@@ -34,13 +34,13 @@ record Availability(boolean available, String reason, String message) {
             return null;
         }
         JsonNode port = spec.path("ports").values().stream()
-                .filter(each -> each.path("port").asInt(0) == wanted.port())
+                .filter(each -> each.path("port").asInt(0) == desired.port())
                 .findFirst()
                 .orElse(null);
         if (port == null) {
-            return missing("ServicePortError", name + " is not listening on port " + wanted.port());
+            return missing("ServicePortError", name + " is not listening on port " + desired.port());
         }
-        List<ObjectNode> slices = ServiceResolver.slices(catalog, wanted.namespace(), wanted.name());
+        List<ObjectNode> slices = ServiceResolver.slices(catalog, desired.namespace(), desired.name());
         if (slices.isEmpty()) {
             return missing("EndpointsNotFound", "cannot find endpointslices for " + name);
         }

@@ -55,10 +55,10 @@ import reactor.netty.resources.ConnectionProvider;
 public final class ExtensionClient implements AutoCloseable {
 
     /** Each watch needs its own connection. */
-    private static final int MOST_CONNECTIONS = 10_000;
+    private static final int MAX_CONNECTIONS = 10_000;
 
-    private static final Duration CONNECTED = Duration.ofSeconds(5);
-    private static final int MOST_CLIENTS = 200;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final int MAX_CLIENTS = 200;
 
     /**
      * The hop-by-hop headers. Headers listed in {@code Connection} are hop-by-hop too, but that list is ignored because
@@ -79,7 +79,7 @@ public final class ExtensionClient implements AutoCloseable {
     private final FrontProxy proxy;
     private final TrustedProxies names;
     private final ConnectionProvider connections = ConnectionProvider.builder("extension-servers")
-            .maxConnections(MOST_CONNECTIONS)
+            .maxConnections(MAX_CONNECTIONS)
             .maxIdleTime(Duration.ofSeconds(60))
             .build();
     private final Map<Client, HttpClient> clients = new ConcurrentHashMap<>();
@@ -152,18 +152,18 @@ public final class ExtensionClient implements AutoCloseable {
      *
      * @throws WebhookCallException as for {@link #send}
      */
-    public Mono<Tunnel.Refusal> upgrade(ExtensionServer server, Caller user, Request request, Channel client) {
+    public Mono<Tunnel.Rejection> upgrade(ExtensionServer server, Caller user, Request request, Channel client) {
         InetSocketAddress address = services.of(server.service());
-        HttpRequest handedOn = new DefaultFullHttpRequest(
+        HttpRequest proxied = new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1, HttpMethod.valueOf(request.method()), request.target());
-        fill(handedOn.headers(), server, user, request);
-        handedOn.headers()
+        fill(proxied.headers(), server, user, request);
+        proxied.headers()
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE)
                 .set(HttpHeaderNames.UPGRADE, request.headers().get(HttpHeaderNames.UPGRADE))
                 .set(HttpHeaderNames.CONTENT_LENGTH, 0);
         SslContext tls = ServiceTls.context(trust(server, proxy.client()));
         String host = server.service().host();
-        return Tunnel.open(address, allocator -> ServiceTls.handler(tls, allocator, host), handedOn, client)
+        return Tunnel.open(address, allocator -> ServiceTls.handler(tls, allocator, host), proxied, client)
                 .onErrorMap(failure ->
                         new WebhookCallException(ConnectionFailures.describe(Exceptions.unwrap(failure), address)));
     }
@@ -193,43 +193,44 @@ public final class ExtensionClient implements AutoCloseable {
         names.groupHeaders().stream().limit(1).forEach(header -> headers.set(header, user.groups()));
         names.extraPrefixes().stream()
                 .limit(1)
-                .forEach(prefix -> user.extra().forEach((key, values) -> headers.set(prefix + escaped(key), values)));
+                .forEach(prefix -> user.extra().forEach((key, values) -> headers.set(prefix + escape(key), values)));
     }
 
     /** Escapes the characters of an extra key that are not allowed in header names. */
-    private static String escaped(String key) {
+    private static String escape(String key) {
         return URLEncoder.encode(key, StandardCharsets.UTF_8)
                 .replace("+", "%20")
                 .replace("*", "%2A");
     }
 
     private HttpClient client(ExtensionServer server) {
-        Credential shown = proxy.client();
-        Client wanted = new Client(server, shown.certificate());
-        HttpClient known = clients.get(wanted);
-        if (known != null) {
-            return known;
+        Credential credential = proxy.client();
+        Client desired = new Client(server, credential.certificate());
+        HttpClient cached = clients.get(desired);
+        if (cached != null) {
+            return cached;
         }
-        if (clients.size() >= MOST_CLIENTS) {
+        if (clients.size() >= MAX_CLIENTS) {
             clients.clear();
         }
-        HttpClient made = ServiceTls.secure(
-                HttpClients.on(connections).option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECTED.toMillis()),
-                trust(server, shown),
+        HttpClient created = ServiceTls.secure(
+                HttpClients.withPool(connections)
+                        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis()),
+                trust(server, credential),
                 server.service().host());
-        clients.put(wanted, made);
-        return made;
+        clients.put(desired, created);
+        return created;
     }
 
-    private static SSLContext trust(ExtensionServer server, Credential shown) {
+    private static SSLContext trust(ExtensionServer server, Credential credential) {
         if (server.insecure()) {
-            return ClientTls.trustingAnybody(shown);
+            return ClientTls.trustingAnybody(credential);
         }
         try {
-            List<X509Certificate> authorities = server.caBundle().isEmpty()
+            List<X509Certificate> caCertificates = server.caBundle().isEmpty()
                     ? List.of()
                     : Pem.certificates(Base64.getMimeDecoder().decode(server.caBundle()));
-            return ClientTls.trusting(authorities, shown);
+            return ClientTls.trusting(caCertificates, credential);
         } catch (GeneralSecurityException e) {
             throw new IllegalArgumentException("spec.caBundle contains no PEM certificates", e);
         }
@@ -240,5 +241,5 @@ public final class ExtensionClient implements AutoCloseable {
         connections.dispose();
     }
 
-    private record Client(ExtensionServer server, X509Certificate shown) {}
+    private record Client(ExtensionServer server, X509Certificate clientCertificate) {}
 }

@@ -22,7 +22,7 @@ public record ExtensionServer(
         int groupPriority,
         int versionPriority) {
 
-    private static final int HTTPS = 443;
+    private static final int HTTPS_PORT = 443;
 
     /** Returns null for a local APIService, which has no service. */
     static @Nullable ExtensionServer of(ObjectNode apiService) {
@@ -37,7 +37,7 @@ public record ExtensionServer(
                 new WebhookEndpoint.Service(
                         service.path("namespace").asString(""),
                         service.path("name").asString(""),
-                        service.path("port").asInt(HTTPS),
+                        service.path("port").asInt(HTTPS_PORT),
                         ""),
                 spec.path("caBundle").asString("").strip(),
                 spec.path("insecureSkipTLSVerify").asBoolean(false),

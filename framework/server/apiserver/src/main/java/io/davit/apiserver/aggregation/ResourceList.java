@@ -47,10 +47,11 @@ final class ResourceList {
     /** A subresource's kind may belong to another group. */
     private static GroupVersionKind kind(GroupVersion version, JsonNode each) {
         String of = each.path("version").asString("");
-        GroupVersion its = of.isEmpty() || !each.path("name").asString("").contains("/")
-                ? version
-                : new GroupVersion(each.path("group").asString(""), of);
-        return its.kind(each.path("kind").asString(""));
+        GroupVersion resourceGroupVersion =
+                of.isEmpty() || !each.path("name").asString("").contains("/")
+                        ? version
+                        : new GroupVersion(each.path("group").asString(""), of);
+        return resourceGroupVersion.kind(each.path("kind").asString(""));
     }
 
     private static Set<String> verbs(JsonNode each) {

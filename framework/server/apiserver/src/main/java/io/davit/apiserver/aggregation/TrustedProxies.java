@@ -47,14 +47,14 @@ public record TrustedProxies(
         if (proxies == null) {
             return usual(List.of(frontProxy));
         }
-        List<X509Certificate> authorities = new ArrayList<>(proxies.authorities);
-        authorities.add(frontProxy);
+        List<X509Certificate> caCertificates = new ArrayList<>(proxies.authorities);
+        caCertificates.add(frontProxy);
         List<String> names = new ArrayList<>(proxies.names);
         if (!names.isEmpty() && !names.contains(FrontProxy.CLIENT)) {
             names.add(FrontProxy.CLIENT);
         }
         return new TrustedProxies(
-                authorities,
+                caCertificates,
                 names,
                 proxies.userHeaders,
                 proxies.uidHeaders,
@@ -63,9 +63,9 @@ public record TrustedProxies(
     }
 
     /** Uses kubeadm's default proxy name and header names. */
-    public static TrustedProxies usual(List<X509Certificate> authorities) {
+    public static TrustedProxies usual(List<X509Certificate> caCertificates) {
         return new TrustedProxies(
-                authorities,
+                caCertificates,
                 List.of(FrontProxy.CLIENT),
                 List.of("X-Remote-User"),
                 List.of("X-Remote-Uid"),

@@ -58,7 +58,7 @@ public final class Audit implements AutoCloseable {
     /** Begins auditing an authenticated request. */
     public AuditContext begin(Caller user, RequestInfo request, Supplier<RequestOrigin> origin) {
         AuditContext auditContext = trail(user, request, origin);
-        auditContext.received();
+        auditContext.onRequestReceived();
         return auditContext;
     }
 
@@ -67,9 +67,9 @@ public final class Audit implements AutoCloseable {
      *
      * @return the audit ID; empty if the request is not audited
      */
-    public String refuse(RequestInfo request, Supplier<RequestOrigin> origin, String message) {
+    public String reject(RequestInfo request, Supplier<RequestOrigin> origin, String message) {
         AuditContext auditContext = trail(null, request, origin);
-        auditContext.refused(message);
+        auditContext.rejected(message);
         return auditContext.id();
     }
 

@@ -33,11 +33,11 @@ public final class AuditContext {
     private final Map<String, String> annotations = new ConcurrentHashMap<>();
     private volatile @Nullable Caller impersonated;
     private volatile @Nullable ObjectNode status;
-    private volatile @Nullable AuditBody sent;
-    private volatile @Nullable AuditBody answer;
+    private volatile @Nullable AuditBody requestBody;
+    private volatile @Nullable AuditBody response;
     private volatile boolean started;
     private volatile boolean failed;
-    private volatile boolean over;
+    private volatile boolean finished;
 
     private AuditContext() {
         this.request = null;
@@ -59,21 +59,21 @@ public final class AuditContext {
     }
 
     /** Returns whether the request body is needed, which also supplies the name of a created object. */
-    public boolean wantsRequest() {
+    public boolean needsRequestBody() {
         return request != null;
     }
 
     /** Returns whether events include the {@code requestObject}. */
-    public boolean wantsRequestObject() {
+    public boolean logsRequestObject() {
         return request != null && request.treatment().level().includes(AuditLevel.REQUEST);
     }
 
-    public boolean wantsAnswer() {
+    public boolean wantsResponse() {
         return request != null && request.treatment().level().includes(AuditLevel.REQUEST_RESPONSE);
     }
 
     /** Records the impersonated user. */
-    public void as(Caller other) {
+    public void recordImpersonation(Caller other) {
         if (request != null) {
             impersonated = other;
         }
@@ -88,14 +88,14 @@ public final class AuditContext {
         annotations.putIfAbsent(key, value);
     }
 
-    public void sent(AuditBody body) {
-        if (wantsRequest()) {
-            sent = body;
+    public void recordRequestBody(AuditBody body) {
+        if (needsRequestBody()) {
+            requestBody = body;
         }
     }
 
     /** Records the response object. A {@code Status} is included in the event at every audit level. */
-    public void answered(JsonNode tree, int size) {
+    public void recordResponse(JsonNode tree, int size) {
         if (request == null) {
             return;
         }
@@ -103,17 +103,17 @@ public final class AuditContext {
                 && tree.path("apiVersion").asString("").equals("v1")) {
             status = status(tree);
         }
-        answered(new AuditBody(size, () -> tree));
+        recordResponse(new AuditBody(size, () -> tree));
     }
 
-    public void answered(AuditBody body) {
-        if (wantsAnswer()) {
-            answer = body;
+    public void recordResponse(AuditBody body) {
+        if (wantsResponse()) {
+            response = body;
         }
     }
 
     /** Records an unexpected server error. */
-    public void failed(Throwable failure) {
+    public void recordPanic(Throwable failure) {
         if (request != null) {
             failed = true;
             status = words().put("status", "Failure")
@@ -123,22 +123,22 @@ public final class AuditContext {
         }
     }
 
-    void received() {
+    void onRequestReceived() {
         if (request != null) {
-            emit(AuditStage.RECEIVED, request.received());
+            emit(AuditStage.RECEIVED, request.receivedAt());
         }
     }
 
     /** Emits the single event of a request that failed authentication. */
-    void refused(String message) {
+    void rejected(String message) {
         if (request != null) {
             status = words().put("message", message);
-            started(401);
+            onResponseStarted(401);
         }
     }
 
     /** Records that the response headers of a long-running request were sent. */
-    public void started(int code) {
+    public void onResponseStarted(int code) {
         if (request != null && !started) {
             started = true;
             code(code);
@@ -150,11 +150,11 @@ public final class AuditContext {
      * Transfers ownership for work that outlives the response, such as a WebSocket. The new owner must complete the
      * context.
      */
-    public AuditContext takeOver() {
+    public AuditContext detach() {
         if (request == null) {
             return this;
         }
-        over = true;
+        finished = true;
         AuditContext rest = new AuditContext(request, clock, sink, onComplete);
         rest.impersonated = impersonated;
         rest.status = status;
@@ -165,12 +165,12 @@ public final class AuditContext {
 
     /** Records that the response is complete. Only the first call has an effect. */
     public void complete(int code) {
-        if (request == null || over) {
+        if (request == null || finished) {
             return;
         }
-        over = true;
+        finished = true;
         if (request.info().isLongRunning()) {
-            started(code);
+            onResponseStarted(code);
         }
         code(code);
         emit(failed ? AuditStage.PANIC : AuditStage.COMPLETE, clock.instant());
@@ -178,15 +178,16 @@ public final class AuditContext {
     }
 
     private void code(int code) {
-        ObjectNode known = status;
+        ObjectNode currentStatus = status;
         // copied, so that earlier events are not modified
-        status = (known == null ? words() : known.deepCopy()).put("code", code);
+        status = (currentStatus == null ? words() : currentStatus.deepCopy()).put("code", code);
     }
 
     private void emit(AuditStage stage, Instant time) {
-        AuditEvent.Request about = request;
-        if (about != null && !about.treatment().omitted().contains(stage)) {
-            sink.accept(new AuditEvent(about, stage, time, impersonated, status, sent, answer, annotations));
+        AuditEvent.Request currentRequest = request;
+        if (currentRequest != null && !currentRequest.treatment().omitted().contains(stage)) {
+            sink.accept(new AuditEvent(
+                    currentRequest, stage, time, impersonated, status, requestBody, response, annotations));
         }
     }
 

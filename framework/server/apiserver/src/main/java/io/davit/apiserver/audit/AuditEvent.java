@@ -19,15 +19,15 @@ import tools.jackson.databind.node.ObjectNode;
 final class AuditEvent {
 
     /** The approximate size of an event without bodies. */
-    private static final int USUAL = 2_000;
+    private static final int BASE_SIZE = 2_000;
 
     private final Request request;
     private final AuditStage stage;
     private final Instant time;
     private final @Nullable Caller impersonated;
     private final @Nullable ObjectNode status;
-    private final @Nullable AuditBody sent;
-    private final @Nullable AuditBody answer;
+    private final @Nullable AuditBody requestBody;
+    private final @Nullable AuditBody response;
     private final Map<String, String> annotations;
     private byte @Nullable [] json;
 
@@ -38,7 +38,7 @@ final class AuditEvent {
             RequestInfo info,
             RequestOrigin origin,
             @Nullable Caller user,
-            Instant received) {}
+            Instant receivedAt) {}
 
     AuditEvent(
             Request request,
@@ -46,39 +46,39 @@ final class AuditEvent {
             Instant time,
             @Nullable Caller impersonated,
             @Nullable ObjectNode status,
-            @Nullable AuditBody sent,
-            @Nullable AuditBody answer,
+            @Nullable AuditBody requestBody,
+            @Nullable AuditBody response,
             Map<String, String> annotations) {
         this.request = request;
         this.stage = stage;
         this.time = time;
         this.impersonated = impersonated;
         this.status = status;
-        this.sent = sent;
-        this.answer = answer;
+        this.requestBody = requestBody;
+        this.response = response;
         this.annotations = Map.copyOf(annotations);
     }
 
     /** Returns the approximate size in memory, in bytes. */
     int size() {
-        return USUAL + (sent == null ? 0 : sent.size()) + (answer == null ? 0 : answer.size());
+        return BASE_SIZE + (requestBody == null ? 0 : requestBody.size()) + (response == null ? 0 : response.size());
     }
 
     /** Returns the event as a single line of JSON, without a line terminator. */
     synchronized byte[] json() {
-        byte[] known = json;
-        if (known == null) {
-            known = written();
-            json = known;
+        byte[] cached = json;
+        if (cached == null) {
+            cached = serialize();
+            json = cached;
         }
-        return known;
+        return cached;
     }
 
     /** Client input must not be able to kill the writer thread. */
-    private byte[] written() {
+    private byte[] serialize() {
         try {
-            return Json.bytes(tree(read(sent), read(answer)));
-        } catch (RuntimeException | StackOverflowError unfit) {
+            return Json.bytes(tree(read(requestBody), read(response)));
+        } catch (RuntimeException | StackOverflowError e) {
             return Json.bytes(tree(null, null));
         }
     }
@@ -87,7 +87,7 @@ final class AuditEvent {
         return auditBody == null ? null : auditBody.tree().get();
     }
 
-    private ObjectNode tree(@Nullable JsonNode object, @Nullable JsonNode answered) {
+    private ObjectNode tree(@Nullable JsonNode object, @Nullable JsonNode responseObject) {
         AuditLevel level = request.treatment().level();
         ObjectNode event = Json.object()
                 .put("kind", "Event")
@@ -110,12 +110,12 @@ final class AuditEvent {
             event.set("responseStatus", status);
         }
         if (object != null && level.includes(AuditLevel.REQUEST)) {
-            event.set("requestObject", shown(object));
+            event.set("requestObject", omitManagedFields(object));
         }
-        if (answered != null && level.includes(AuditLevel.REQUEST_RESPONSE)) {
-            event.set("responseObject", shown(answered));
+        if (responseObject != null && level.includes(AuditLevel.REQUEST_RESPONSE)) {
+            event.set("responseObject", omitManagedFields(responseObject));
         }
-        event.put("requestReceivedTimestamp", Timestamp.micros(request.received()));
+        event.put("requestReceivedTimestamp", Timestamp.micros(request.receivedAt()));
         event.put("stageTimestamp", Timestamp.micros(time));
         if (!annotations.isEmpty()) {
             ObjectNode notes = event.putObject("annotations");
@@ -142,7 +142,7 @@ final class AuditEvent {
         return reference;
     }
 
-    private JsonNode shown(JsonNode object) {
+    private JsonNode omitManagedFields(JsonNode object) {
         if (!request.treatment().withoutManagedFields()) {
             return object;
         }

@@ -7,10 +7,10 @@ enum AuditLevel {
     REQUEST("Request"),
     REQUEST_RESPONSE("RequestResponse");
 
-    private final String word;
+    private final String value;
 
-    AuditLevel(String word) {
-        this.word = word;
+    AuditLevel(String value) {
+        this.value = value;
     }
 
     boolean includes(AuditLevel other) {
@@ -20,6 +20,6 @@ enum AuditLevel {
     /** Returns the name used in policies and events. */
     @Override
     public String toString() {
-        return word;
+        return value;
     }
 }

@@ -36,6 +36,6 @@ public final class AuditPolicy {
                 return rule.treatment();
             }
         }
-        return RequestAuditConfig.NOTHING;
+        return RequestAuditConfig.NONE;
     }
 }

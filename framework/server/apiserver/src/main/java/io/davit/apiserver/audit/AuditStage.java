@@ -9,15 +9,15 @@ enum AuditStage {
     /** Replaces {@link #COMPLETE} after an unexpected server error. */
     PANIC("Panic");
 
-    private final String word;
+    private final String value;
 
-    AuditStage(String word) {
-        this.word = word;
+    AuditStage(String value) {
+        this.value = value;
     }
 
     /** Returns the name used in policies and events. */
     @Override
     public String toString() {
-        return word;
+        return value;
     }
 }

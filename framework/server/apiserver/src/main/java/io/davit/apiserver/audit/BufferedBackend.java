@@ -20,16 +20,16 @@ import org.slf4j.LoggerFactory;
 final class BufferedBackend implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BufferedBackend.class);
-    private static final long MOST_BYTES =
+    private static final long MAX_BYTES =
             Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 16);
-    private static final Duration SILENCE = Duration.ofMinutes(1);
+    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
-    private final BlockingQueue<Item> waiting = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Item> buffer = new LinkedBlockingQueue<>();
     private final AtomicLong bytes = new AtomicLong();
-    private final AtomicLong told = new AtomicLong(System.nanoTime() - SILENCE.toNanos());
+    private final AtomicLong lastWarningTime = new AtomicLong(System.nanoTime() - WARNING_INTERVAL.toNanos());
     private final String name;
-    private final int most;
-    private final Duration patience;
+    private final int max;
+    private final Duration timeout;
     private final Backend backend;
     private final Thread thread;
 
@@ -40,7 +40,7 @@ final class BufferedBackend implements AutoCloseable {
         void write(List<AuditEvent> events) throws Exception;
 
         /** Signals shutdown: only the buffered events remain, so retries should be cut short. */
-        default void hurry() {}
+        default void beginShutdown() {}
 
         default void close() {}
     }
@@ -50,24 +50,24 @@ final class BufferedBackend implements AutoCloseable {
 
     /**
      * @param name the backend's name in metrics
-     * @param most the maximum batch size
-     * @param patience the maximum time to wait for a batch to fill
+     * @param max the maximum batch size
+     * @param timeout the maximum time to wait for a batch to fill
      */
-    BufferedBackend(String name, int most, Duration patience, Backend backend) {
+    BufferedBackend(String name, int max, Duration timeout, Backend backend) {
         this.name = name;
-        this.most = most;
-        this.patience = patience;
+        this.max = max;
+        this.timeout = timeout;
         this.backend = backend;
         this.thread = Thread.ofPlatform().name("audit-" + name).daemon().start(this::run);
     }
 
     void add(AuditEvent event) {
-        if (bytes.addAndGet(event.size()) > MOST_BYTES) {
+        if (bytes.addAndGet(event.size()) > MAX_BYTES) {
             bytes.addAndGet(-event.size());
-            lost(1, "the audit buffer is full");
+            recordDropped(1, "the audit buffer is full");
             return;
         }
-        waiting.add(new Item(event));
+        buffer.add(new Item(event));
     }
 
     private void run() {
@@ -82,7 +82,7 @@ final class BufferedBackend implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (Exception e) {
-                lost(batch.size(), String.valueOf(e.getMessage()));
+                recordDropped(batch.size(), String.valueOf(e.getMessage()));
             }
             bytes.addAndGet(-batch.stream().mapToLong(AuditEvent::size).sum());
         }
@@ -92,28 +92,28 @@ final class BufferedBackend implements AutoCloseable {
     /** Fills a batch. Returns false if it is the last one. */
     private boolean gather(List<AuditEvent> batch) throws InterruptedException {
         long until = 0;
-        Item next = waiting.take();
+        Item next = buffer.take();
         while (next != null && next.event() != null) {
             batch.add(next.event());
-            until = until == 0 ? System.nanoTime() + patience.toNanos() : until;
-            next = batch.size() == most ? null : waiting.poll(until - System.nanoTime(), TimeUnit.NANOSECONDS);
+            until = until == 0 ? System.nanoTime() + timeout.toNanos() : until;
+            next = batch.size() == max ? null : buffer.poll(until - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
         return next == null;
     }
 
-    private void lost(int events, String why) {
+    private void recordDropped(int events, String reason) {
         AuditMetrics.ERRORS.with(name).add(events);
         long now = System.nanoTime();
-        long before = told.get();
-        if (now - before >= SILENCE.toNanos() && told.compareAndSet(before, now)) {
-            LOG.error("dropping audit events backend={} reason={}", name, why);
+        long before = lastWarningTime.get();
+        if (now - before >= WARNING_INTERVAL.toNanos() && lastWarningTime.compareAndSet(before, now)) {
+            LOG.error("dropping audit events backend={} reason={}", name, reason);
         }
     }
 
     @Override
     public void close() {
-        waiting.add(new Item(null));
-        backend.hurry();
+        buffer.add(new Item(null));
+        backend.beginShutdown();
         try {
             thread.join();
         } catch (InterruptedException e) {

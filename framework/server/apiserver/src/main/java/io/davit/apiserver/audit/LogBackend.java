@@ -12,7 +12,7 @@ import java.util.List;
 /** Writes events as lines. */
 final class LogBackend implements BufferedBackend.Backend {
 
-    private static final int MOST = 1_000;
+    private static final int MAX_BATCH_SIZE = 1_000;
 
     private final Lines lines;
 
@@ -52,7 +52,7 @@ final class LogBackend implements BufferedBackend.Backend {
     }
 
     private static BufferedBackend queue(Lines lines) {
-        return new BufferedBackend("log", MOST, Duration.ZERO, new LogBackend(lines));
+        return new BufferedBackend("log", MAX_BATCH_SIZE, Duration.ZERO, new LogBackend(lines));
     }
 
     @Override

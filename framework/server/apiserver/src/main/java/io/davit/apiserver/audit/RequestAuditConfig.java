@@ -5,7 +5,7 @@ import java.util.Set;
 /** The result of evaluating the audit policy for a request. */
 record RequestAuditConfig(AuditLevel level, Set<AuditStage> omitted, boolean withoutManagedFields) {
 
-    static final RequestAuditConfig NOTHING = new RequestAuditConfig(AuditLevel.NONE, Set.of(), false);
+    static final RequestAuditConfig NONE = new RequestAuditConfig(AuditLevel.NONE, Set.of(), false);
 
     RequestAuditConfig {
         omitted = Set.copyOf(omitted);

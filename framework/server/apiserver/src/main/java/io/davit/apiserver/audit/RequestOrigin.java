@@ -11,10 +11,10 @@ import java.util.List;
  */
 public record RequestOrigin(String id, String uri, List<String> addresses, String userAgent) {
 
-    private static final int MOST = 1024;
+    private static final int MAX_LENGTH = 1024;
 
     public RequestOrigin {
         addresses = List.copyOf(addresses);
-        userAgent = userAgent.length() <= MOST ? userAgent : userAgent.substring(0, MOST) + "...TRUNCATED";
+        userAgent = userAgent.length() <= MAX_LENGTH ? userAgent : userAgent.substring(0, MAX_LENGTH) + "...TRUNCATED";
     }
 }

@@ -53,21 +53,21 @@ final class RotatedLogs {
     /** Rotates the log. */
     void put() throws IOException {
         Instant now = clock.instant();
-        Path aside = named(now);
-        while (Files.exists(aside) || Files.exists(aside.resolveSibling(aside.getFileName() + COMPRESSED))) {
+        Path rotated = rotatedPath(now);
+        while (Files.exists(rotated) || Files.exists(rotated.resolveSibling(rotated.getFileName() + COMPRESSED))) {
             now = now.plusMillis(1);
-            aside = named(now);
+            rotated = rotatedPath(now);
         }
-        Files.move(log, aside);
-        tidy();
+        Files.move(log, rotated);
+        cleanUp();
     }
 
-    private Path named(Instant time) {
+    private Path rotatedPath(Instant time) {
         return log.resolveSibling(prefix + TIME.format(LocalDateTime.ofInstant(time, ZoneOffset.UTC)) + suffix);
     }
 
     /** Deletes excess and expired files and compresses the rest, including those from earlier runs. */
-    void tidy() {
+    void cleanUp() {
         work.execute(() -> {
             try {
                 Instant oldest =

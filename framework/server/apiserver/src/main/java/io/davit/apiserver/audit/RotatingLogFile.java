@@ -14,18 +14,18 @@ import java.time.Clock;
 /** An append-only log file that is rotated when a line would exceed its size limit. */
 final class RotatingLogFile implements LogBackend.Lines {
 
-    private static final int BUFFER = 64 * 1024;
+    private static final int BUFFER_SIZE = 64 * 1024;
 
     private final Path path;
-    private final long most;
+    private final long max;
     private final RotatedLogs full;
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private FileChannel file;
     private long size;
 
-    private RotatingLogFile(Path path, long most, RotatedLogs full) throws IOException {
+    private RotatingLogFile(Path path, long max, RotatedLogs full) throws IOException {
         this.path = path;
-        this.most = most;
+        this.max = max;
         this.full = full;
         this.file = open(path);
         this.size = file.size();
@@ -40,10 +40,10 @@ final class RotatingLogFile implements LogBackend.Lines {
             Files.createDirectories(path.resolveSibling(""));
             RotatingLogFile file =
                     new RotatingLogFile(path, (long) log.megabytes() << 20, new RotatedLogs(path, log, clock));
-            file.full.tidy();
+            file.full.cleanUp();
             return file;
         } catch (IOException e) {
-            throw new AuditException("the audit log " + log.path() + " cannot be written: " + why(e), e);
+            throw new AuditException("the audit log " + log.path() + " cannot be written: " + reason(e), e);
         }
     }
 
@@ -57,7 +57,7 @@ final class RotatingLogFile implements LogBackend.Lines {
 
     @Override
     public void write(byte[] line) throws IOException {
-        if (size + buffer.size() + line.length > most && size + buffer.size() > 0) {
+        if (size + buffer.size() + line.length > max && size + buffer.size() > 0) {
             flush();
             file.close();
             full.put();
@@ -65,7 +65,7 @@ final class RotatingLogFile implements LogBackend.Lines {
             size = file.size();
         }
         buffer.writeBytes(line);
-        if (buffer.size() >= BUFFER) {
+        if (buffer.size() >= BUFFER_SIZE) {
             flush();
         }
     }
@@ -96,9 +96,9 @@ final class RotatingLogFile implements LogBackend.Lines {
         full.close();
     }
 
-    private static String why(IOException e) {
-        return e instanceof FileSystemException wrong && wrong.getReason() != null
-                ? wrong.getReason()
+    private static String reason(IOException e) {
+        return e instanceof FileSystemException fileError && fileError.getReason() != null
+                ? fileError.getReason()
                 : e.getClass().getSimpleName() + " " + e.getMessage();
     }
 }

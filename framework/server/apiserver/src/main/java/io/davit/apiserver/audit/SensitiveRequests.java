@@ -14,10 +14,10 @@ final class SensitiveRequests {
     private SensitiveRequests() {}
 
     /** Caps the audit level at {@code Metadata} for requests whose bodies contain secrets. */
-    static RequestAuditConfig limit(RequestAuditConfig wanted, RequestInfo request) {
-        return wanted.level().includes(AuditLevel.REQUEST) && isConfidential(request)
-                ? new RequestAuditConfig(AuditLevel.METADATA, wanted.omitted(), wanted.withoutManagedFields())
-                : wanted;
+    static RequestAuditConfig limit(RequestAuditConfig desired, RequestInfo request) {
+        return desired.level().includes(AuditLevel.REQUEST) && isConfidential(request)
+                ? new RequestAuditConfig(AuditLevel.METADATA, desired.omitted(), desired.withoutManagedFields())
+                : desired;
     }
 
     private static boolean isConfidential(RequestInfo request) {

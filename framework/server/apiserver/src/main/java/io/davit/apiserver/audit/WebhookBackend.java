@@ -20,25 +20,25 @@ final class WebhookBackend implements BufferedBackend.Backend {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookBackend.class);
 
-    private static final int MOST = 400;
-    private static final Duration GATHER = Duration.ofSeconds(1);
+    private static final int MAX_BATCH_SIZE = 400;
+    private static final Duration BATCH_MAX_WAIT = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
     /** How long a batch is retried before it is dropped in favor of later ones. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(5);
 
     /** How long a batch is retried during shutdown. */
-    private static final Duration LAST_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration LAST_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final String BEGIN =
+    private static final String EVENT_LIST_PREFIX =
             "{\"kind\":\"EventList\",\"apiVersion\":\"audit.k8s.io/v1\",\"metadata\":{},\"items\":[";
 
     private final WebhookTarget target;
     private final HttpClient client;
-    private final CountDownLatch ending = new CountDownLatch(1);
-    private volatile long lastMoment = Long.MAX_VALUE;
+    private final CountDownLatch stopping = new CountDownLatch(1);
+    private volatile long shutdownDeadline = Long.MAX_VALUE;
 
     private WebhookBackend(WebhookTarget target) {
         this.target = target;
@@ -50,35 +50,37 @@ final class WebhookBackend implements BufferedBackend.Backend {
     }
 
     static BufferedBackend of(WebhookTarget target) {
-        return new BufferedBackend("webhook", MOST, GATHER, new WebhookBackend(target));
+        return new BufferedBackend("webhook", MAX_BATCH_SIZE, BATCH_MAX_WAIT, new WebhookBackend(target));
     }
 
     @Override
     public void write(List<AuditEvent> events) throws IOException, InterruptedException {
         HttpRequest request = request(events);
-        long began = System.nanoTime();
-        Duration pause = FIRST_PAUSE;
+        long startTime = System.nanoTime();
+        Duration delay = INITIAL_BACKOFF;
         for (String failure = send(request); !failure.isEmpty(); failure = send(request)) {
-            if (isOver(began, pause)) {
+            if (shouldGiveUp(startTime, delay)) {
                 throw new IOException(failure);
             }
             LOG.warn("failed to send audit events, will retry url={} reason={}", target.server(), failure);
-            ending.await(pause.toNanos(), TimeUnit.NANOSECONDS);
-            if (ending.getCount() == 0) {
-                Thread.sleep(FIRST_PAUSE);
+            stopping.await(delay.toNanos(), TimeUnit.NANOSECONDS);
+            if (stopping.getCount() == 0) {
+                Thread.sleep(INITIAL_BACKOFF);
             }
-            pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
+            delay = delay.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? delay.multipliedBy(2) : MAX_BACKOFF;
         }
     }
 
-    private boolean isOver(long began, Duration pause) {
+    private boolean shouldGiveUp(long startTime, Duration delay) {
         long now = System.nanoTime();
-        return ending.getCount() == 0 ? now - lastMoment > 0 : now - began + pause.toNanos() > PATIENCE.toNanos();
+        return stopping.getCount() == 0
+                ? now - shutdownDeadline > 0
+                : now - startTime + delay.toNanos() > RETRY_TIMEOUT.toNanos();
     }
 
     private HttpRequest request(List<AuditEvent> events) {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        body.writeBytes(BEGIN.getBytes(StandardCharsets.US_ASCII));
+        body.writeBytes(EVENT_LIST_PREFIX.getBytes(StandardCharsets.US_ASCII));
         for (int i = 0; i < events.size(); i++) {
             if (i > 0) {
                 body.write(',');
@@ -116,9 +118,9 @@ final class WebhookBackend implements BufferedBackend.Backend {
     }
 
     @Override
-    public void hurry() {
-        lastMoment = System.nanoTime() + LAST_PATIENCE.toNanos();
-        ending.countDown();
+    public void beginShutdown() {
+        shutdownDeadline = System.nanoTime() + LAST_TIMEOUT.toNanos();
+        stopping.countDown();
     }
 
     @Override

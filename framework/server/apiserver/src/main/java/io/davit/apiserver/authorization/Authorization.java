@@ -25,20 +25,20 @@ public final class Authorization implements AutoCloseable {
     /** The default chain: the Node authorizer and RBAC. */
     public static final Authorization USUAL = new Authorization(null);
 
-    private final @Nullable ReloadingFile<Chosen> file;
+    private final @Nullable ReloadingFile<Chain> file;
 
-    private record Chosen(List<ChainedAuthorizer> members) {
+    private record Chain(List<ChainedAuthorizer> members) {
 
-        boolean askOthers() {
+        boolean callsWebhooks() {
             return members.stream().anyMatch(WebhookAuthorizer.class::isInstance);
         }
 
-        boolean allowEverything() {
+        boolean allowsAll() {
             return members.contains(BuiltInAuthorizer.ALWAYS_ALLOW);
         }
     }
 
-    private Authorization(@Nullable ReloadingFile<Chosen> file) {
+    private Authorization(@Nullable ReloadingFile<Chain> file) {
         this.file = file;
     }
 
@@ -53,37 +53,37 @@ public final class Authorization implements AutoCloseable {
         return new Authorization(ReloadingFile.start(
                 "authorization configuration",
                 file,
-                text -> chosen(AuthorizationConfiguration.parse(text, kubeconfigs), clock),
-                ReloadingFile.USUAL));
+                text -> buildChain(AuthorizationConfiguration.parse(text, kubeconfigs), clock),
+                ReloadingFile.DEFAULT_INTERVAL));
     }
 
-    private static Chosen chosen(List<AuthorizerConfig> all, Clock clock) {
-        return new Chosen(all.stream().map(each -> member(each, clock)).toList());
+    private static Chain buildChain(List<AuthorizerConfig> all, Clock clock) {
+        return new Chain(all.stream().map(each -> member(each, clock)).toList());
     }
 
-    private static ChainedAuthorizer member(AuthorizerConfig chosen, Clock clock) {
-        return switch (chosen.type()) {
+    private static ChainedAuthorizer member(AuthorizerConfig selected, Clock clock) {
+        return switch (selected.type()) {
             case ALWAYS_ALLOW -> BuiltInAuthorizer.ALWAYS_ALLOW;
             case ALWAYS_DENY -> BuiltInAuthorizer.ALWAYS_DENY;
             case NODE -> BuiltInAuthorizer.NODE;
             case RBAC -> BuiltInAuthorizer.RBAC;
-            case WEBHOOK -> new WebhookAuthorizer(chosen.name(), Objects.requireNonNull(chosen.webhook()), clock);
+            case WEBHOOK -> new WebhookAuthorizer(selected.name(), Objects.requireNonNull(selected.webhook()), clock);
         };
     }
 
     /** Returns the authorizer that evaluates the chain. */
-    public Authorizer over(NodeAuthorizer usual) {
-        return file == null ? usual : new UnionAuthorizer(() -> file.now().members(), usual);
+    public Authorizer over(NodeAuthorizer delegate) {
+        return file == null ? delegate : new UnionAuthorizer(() -> file.now().members(), delegate);
     }
 
     /** Returns whether a decision may block on a webhook. */
     public boolean asksOthers() {
-        return file != null && file.now().askOthers();
+        return file != null && file.now().callsWebhooks();
     }
 
     /** Returns whether all requests are allowed, in which case anonymous authentication is disabled. */
     public boolean allowsEverything() {
-        return file != null && file.now().allowEverything();
+        return file != null && file.now().allowsAll();
     }
 
     @Override

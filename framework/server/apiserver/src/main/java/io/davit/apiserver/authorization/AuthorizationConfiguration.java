@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class AuthorizationConfiguration {
 
-    private static final Duration LONGEST = Duration.ofSeconds(30);
-    private static final int MOST_CONDITIONS = 64;
+    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_CONDITIONS = 64;
     private static final List<String> TYPES =
-            Arrays.stream(AuthorizerType.values()).map(AuthorizerType::word).toList();
+            Arrays.stream(AuthorizerType.values()).map(AuthorizerType::value).toList();
 
     private final Function<Path, WebhookTarget> kubeconfigs;
     private final FieldErrors errors = new FieldErrors();
@@ -76,41 +76,42 @@ final class AuthorizationConfiguration {
         return all;
     }
 
-    private @Nullable AuthorizerType type(Section entry, Set<AuthorizerType> known) {
+    private @Nullable AuthorizerType type(Section entry, Set<AuthorizerType> seen) {
         String word = entry.text("type");
         AuthorizerType type = AuthorizerType.of(word);
         if (word.isEmpty()) {
             errors.required(entry.at("type"), "must be one of " + String.join(", ", TYPES));
         } else if (type == null) {
             errors.notSupported(entry.at("type"), word, TYPES);
-        } else if (!known.add(type) && type != AuthorizerType.WEBHOOK) {
+        } else if (!seen.add(type) && type != AuthorizerType.WEBHOOK) {
             errors.duplicate(entry.at("type"), word);
         }
         return type;
     }
 
-    private String name(Section entry, Set<String> known) {
+    private String name(Section entry, Set<String> seen) {
         String name = entry.text("name");
         if (name.isEmpty()) {
             errors.required(entry.at("name"), "identifies the authorizer in metrics and logs");
-        } else if (!known.add(name)) {
+        } else if (!seen.add(name)) {
             errors.duplicate(entry.at("name"), name);
         } else {
             Names.dns1123Subdomain(name)
-                    .forEach(wrong -> errors.invalid(entry.at("name"), name, "authorizer name is invalid: " + wrong));
+                    .forEach(problem ->
+                            errors.invalid(entry.at("name"), name, "authorizer name is invalid: " + problem));
         }
         return name;
     }
 
     private @Nullable WebhookSettings webhook(Section entry, @Nullable AuthorizerType type) {
-        boolean given = entry.has("webhook");
+        boolean hasWebhook = entry.has("webhook");
         if (type != AuthorizerType.WEBHOOK) {
-            if (given && type != null) {
+            if (hasWebhook && type != null) {
                 errors.invalid(entry.at("webhook"), "may only be specified when type=Webhook");
             }
             return null;
         }
-        if (!given) {
+        if (!hasWebhook) {
             errors.required(entry.at("webhook"), "required when type=Webhook");
             return null;
         }
@@ -121,13 +122,13 @@ final class AuthorizationConfiguration {
         Duration timeout = time(section, "timeout", Duration.ZERO);
         if (timeout.isZero()) {
             errors.required(section.at("timeout"), "such as 3s");
-        } else if (timeout.compareTo(LONGEST) > 0) {
+        } else if (timeout.compareTo(MAX_TIMEOUT) > 0) {
             errors.invalid(section.at("timeout"), section.text("timeout"), "must be > 0s and <= 30s");
         }
         Duration allowed = time(section, "authorizedTTL", Duration.ofMinutes(5));
-        Duration refused = time(section, "unauthorizedTTL", Duration.ofSeconds(30));
-        boolean remembersAllowed = isOn(section, "cacheAuthorizedRequests");
-        boolean remembersRefused = isOn(section, "cacheUnauthorizedRequests");
+        Duration rejected = time(section, "unauthorizedTTL", Duration.ofSeconds(30));
+        boolean cacheAuthorized = isEnabled(section, "cacheAuthorizedRequests");
+        boolean cacheUnauthorized = isEnabled(section, "cacheUnauthorizedRequests");
         String version = oneOf(section, "subjectAccessReviewVersion", List.of("v1", "v1beta1"));
         String policy = oneOf(section, "failurePolicy", List.of("NoOpinion", "Deny"));
         WebhookTarget target = target(section.section("connectionInfo"));
@@ -139,13 +140,13 @@ final class AuthorizationConfiguration {
                         target,
                         version,
                         timeout,
-                        remembersAllowed ? allowed : Duration.ZERO,
-                        remembersRefused ? refused : Duration.ZERO,
+                        cacheAuthorized ? allowed : Duration.ZERO,
+                        cacheUnauthorized ? rejected : Duration.ZERO,
                         policy.equals("Deny"),
                         conditions);
     }
 
-    private static boolean isOn(Section section, String name) {
+    private static boolean isEnabled(Section section, String name) {
         return !section.has(name) || section.flag(name);
     }
 
@@ -160,19 +161,19 @@ final class AuthorizationConfiguration {
     }
 
     /**
-     * @param usual the default if the field is absent or zero
+     * @param defaultValue the default if the field is absent or zero
      */
-    private Duration time(Section section, String name, Duration usual) {
+    private Duration time(Section section, String name, Duration defaultValue) {
         String text = section.text(name);
         try {
             Duration time = text.isEmpty() ? Duration.ZERO : Durations.parse(text);
             if (time.isNegative()) {
                 errors.invalid(section.at(name), text, "must be > 0s");
             }
-            return time.isZero() ? usual : time;
+            return time.isZero() ? defaultValue : time;
         } catch (UnreadableException e) {
             errors.invalid(section.at(name), text, e.message());
-            return LONGEST;
+            return MAX_TIMEOUT;
         }
     }
 
@@ -197,14 +198,14 @@ final class AuthorizationConfiguration {
             return null;
         }
         try {
-            return checked(kubeconfigs.apply(Path.of(file)), connection);
+            return validateTarget(kubeconfigs.apply(Path.of(file)), connection);
         } catch (RuntimeException e) {
             errors.invalid(connection.at("kubeConfigFile"), file, String.valueOf(e.getMessage()));
             return null;
         }
     }
 
-    private WebhookTarget checked(WebhookTarget target, Section connection) {
+    private WebhookTarget validateTarget(WebhookTarget target, Section connection) {
         URI server = target.server();
         if (!"https".equals(server.getScheme())) {
             errors.invalid(
@@ -225,18 +226,18 @@ final class AuthorizationConfiguration {
         } else if (!version.isEmpty() && !version.equals("v1")) {
             errors.notSupported(section.at("matchConditionSubjectAccessReviewVersion"), version, List.of("v1"));
         }
-        if (entries.size() > MOST_CONDITIONS) {
-            errors.tooMany(section.at("matchConditions"), entries.size(), MOST_CONDITIONS);
+        if (entries.size() > MAX_CONDITIONS) {
+            errors.tooMany(section.at("matchConditions"), entries.size(), MAX_CONDITIONS);
             return List.of();
         }
         List<MatchCondition> conditions = new ArrayList<>();
-        Set<String> known = new HashSet<>();
+        Set<String> seen = new HashSet<>();
         for (Section entry : entries) {
             String text = entry.text("expression");
             entry.end();
             if (text.isBlank()) {
                 errors.required(entry.at("expression"), "must be a CEL expression");
-            } else if (!known.add(text)) {
+            } else if (!seen.add(text)) {
                 errors.duplicate(entry.at("expression"), text);
             } else {
                 MatchCondition condition = MatchCondition.compile(text, entry.at("expression"), errors);

@@ -11,20 +11,20 @@ public enum AuthorizerType {
     RBAC("RBAC"),
     WEBHOOK("Webhook");
 
-    private final String word;
+    private final String value;
 
-    AuthorizerType(String word) {
-        this.word = word;
+    AuthorizerType(String value) {
+        this.value = value;
     }
 
-    public String word() {
-        return word;
+    public String value() {
+        return value;
     }
 
     /** Returns null for an unknown name. */
-    public static @Nullable AuthorizerType of(String word) {
+    public static @Nullable AuthorizerType of(String value) {
         return Arrays.stream(values())
-                .filter(each -> each.word.equals(word))
+                .filter(each -> each.value.equals(value))
                 .findFirst()
                 .orElse(null);
     }

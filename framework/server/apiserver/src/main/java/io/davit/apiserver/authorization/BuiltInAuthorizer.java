@@ -12,12 +12,12 @@ import java.util.List;
 enum BuiltInAuthorizer implements ChainedAuthorizer {
     ALWAYS_ALLOW {
         @Override
-        public Opinion opinion(NodeAuthorizer usual, User user, Action action) {
+        public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
             return new Opinion.Decided(new Decision.Allow(""));
         }
 
         @Override
-        public Rights rights(NodeAuthorizer usual, User user, String namespace) {
+        public Rights permissions(NodeAuthorizer delegate, User user, String namespace) {
             return new Rights(
                     List.of(
                             new Rule(List.of("*"), List.of("*"), List.of("*"), List.of(), List.of()),
@@ -28,25 +28,25 @@ enum BuiltInAuthorizer implements ChainedAuthorizer {
 
     ALWAYS_DENY {
         @Override
-        public Opinion opinion(NodeAuthorizer usual, User user, Action action) {
+        public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
             return new Opinion.None("Everything is forbidden.", "");
         }
 
         @Override
-        public Rights rights(NodeAuthorizer usual, User user, String namespace) {
+        public Rights permissions(NodeAuthorizer delegate, User user, String namespace) {
             return new Rights(List.of(), "");
         }
     },
 
     NODE {
         @Override
-        public Opinion opinion(NodeAuthorizer usual, User user, Action action) {
-            Decision decision = usual.ofNode(user, action);
+        public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
+            Decision decision = delegate.ofNode(user, action);
             return decision == null ? new Opinion.None("", "") : Opinion.of(decision);
         }
 
         @Override
-        public Rights rights(NodeAuthorizer usual, User user, String namespace) {
+        public Rights permissions(NodeAuthorizer delegate, User user, String namespace) {
             return user.node().isEmpty()
                     ? new Rights(List.of(), "")
                     : new Rights(List.of(), false, "node authorizer does not support user rule resolution");
@@ -55,13 +55,13 @@ enum BuiltInAuthorizer implements ChainedAuthorizer {
 
     RBAC {
         @Override
-        public Opinion opinion(NodeAuthorizer usual, User user, Action action) {
-            return Opinion.of(usual.roles().decide(user, action));
+        public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
+            return Opinion.of(delegate.roles().decide(user, action));
         }
 
         @Override
-        public Rights rights(NodeAuthorizer usual, User user, String namespace) {
-            return usual.roles().rights(user, namespace);
+        public Rights permissions(NodeAuthorizer delegate, User user, String namespace) {
+            return delegate.roles().rights(user, namespace);
         }
     }
 }

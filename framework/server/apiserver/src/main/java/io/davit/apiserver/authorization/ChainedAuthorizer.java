@@ -9,11 +9,11 @@ import io.davit.registry.rbac.nodes.NodeAuthorizer;
 interface ChainedAuthorizer {
 
     /**
-     * @param usual the Node and RBAC authorizer
+     * @param delegate the Node and RBAC authorizer
      */
-    Opinion opinion(NodeAuthorizer usual, User user, Action action);
+    Opinion authorize(NodeAuthorizer delegate, User user, Action action);
 
-    Rights rights(NodeAuthorizer usual, User user, String namespace);
+    Rights permissions(NodeAuthorizer delegate, User user, String namespace);
 
     default void close() {}
 }

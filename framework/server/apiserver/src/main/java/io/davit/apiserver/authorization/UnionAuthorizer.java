@@ -16,11 +16,11 @@ import java.util.function.Supplier;
 final class UnionAuthorizer implements Authorizer {
 
     private final Supplier<List<ChainedAuthorizer>> members;
-    private final NodeAuthorizer usual;
+    private final NodeAuthorizer delegate;
 
-    UnionAuthorizer(Supplier<List<ChainedAuthorizer>> members, NodeAuthorizer usual) {
+    UnionAuthorizer(Supplier<List<ChainedAuthorizer>> members, NodeAuthorizer delegate) {
         this.members = members;
-        this.usual = usual;
+        this.delegate = delegate;
     }
 
     @Override
@@ -31,7 +31,7 @@ final class UnionAuthorizer implements Authorizer {
         List<String> reasons = new ArrayList<>();
         List<String> failures = new ArrayList<>();
         for (ChainedAuthorizer each : members.get()) {
-            switch (each.opinion(usual, user, action)) {
+            switch (each.authorize(delegate, user, action)) {
                 case Opinion.Decided(Decision decision) -> {
                     return decision;
                 }
@@ -42,7 +42,7 @@ final class UnionAuthorizer implements Authorizer {
             }
         }
         reasons.removeIf(String::isEmpty);
-        return new Decision.Deny(String.join("\n", reasons), joined(failures));
+        return new Decision.Deny(String.join("\n", reasons), join(failures));
     }
 
     @Override
@@ -51,16 +51,16 @@ final class UnionAuthorizer implements Authorizer {
         List<String> problems = new ArrayList<>();
         boolean complete = true;
         for (ChainedAuthorizer each : members.get()) {
-            Rights its = each.rights(usual, user, namespace);
-            rules.addAll(its.rules());
-            problems.add(its.problem());
-            complete &= its.complete();
+            Rights granted = each.permissions(delegate, user, namespace);
+            rules.addAll(granted.rules());
+            problems.add(granted.problem());
+            complete &= granted.complete();
         }
-        return new Rights(rules, complete, joined(problems));
+        return new Rights(rules, complete, join(problems));
     }
 
     /** Formats errors like upstream's aggregate error. */
-    private static String joined(List<String> problems) {
+    private static String join(List<String> problems) {
         List<String> all =
                 problems.stream().filter(each -> !each.isEmpty()).distinct().toList();
         return all.size() > 1 ? "[" + String.join(", ", all) + "]" : String.join("", all);

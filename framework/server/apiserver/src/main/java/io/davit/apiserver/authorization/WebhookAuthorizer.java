@@ -27,58 +27,58 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookAuthorizer.class);
 
-    private static final int MOST = 8192;
+    private static final int MAX_CACHE_ENTRIES = 8192;
 
     /** Longer reviews are not cached, because the client controls their size. */
-    private static final int LONGEST = 10_000;
+    private static final int MAX_CACHED_REVIEW_LENGTH = 10_000;
 
     private final String name;
     private final WebhookSettings settings;
     private final ReviewClient client;
-    private final ResponseCache<String, Opinion> known;
+    private final ResponseCache<String, Opinion> cache;
 
     WebhookAuthorizer(String name, WebhookSettings settings, Clock clock) {
         this.name = name;
         this.settings = settings;
         this.client = new ReviewClient(settings.target(), settings.timeout());
-        this.known = new ResponseCache<>(MOST, clock);
+        this.cache = new ResponseCache<>(MAX_CACHE_ENTRIES, clock);
     }
 
     @Override
-    public Opinion opinion(NodeAuthorizer usual, User user, Action action) {
+    public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
         ObjectNode spec = AccessReview.spec(user, action);
         return switch (MatchCondition.all(settings.conditions(), spec)) {
-            case MatchConditionResult.Hold ignored -> answer(spec);
-            case MatchConditionResult.DoNotHold ignored -> new Opinion.None("", "");
-            case MatchConditionResult.Fail fail -> failed(fail.why());
+            case MatchConditionResult.Matched ignored -> review(spec);
+            case MatchConditionResult.NotMatched ignored -> new Opinion.None("", "");
+            case MatchConditionResult.Fail fail -> onFailure(fail.reason());
         };
     }
 
-    private Opinion answer(ObjectNode spec) {
-        String question = Json.text(spec);
-        Opinion answer = known.get(question);
-        if (answer != null) {
-            return answer;
+    private Opinion review(ObjectNode spec) {
+        String request = Json.text(spec);
+        Opinion response = cache.get(request);
+        if (response != null) {
+            return response;
         }
         JsonNode status;
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         String result = "error";
         try {
             status = client.status(AccessReview.of(spec, settings.version()));
             result = "success";
         } catch (UncheckedIOException e) {
-            return failed(String.valueOf(e.getMessage()));
+            return onFailure(String.valueOf(e.getMessage()));
         } finally {
-            Metrics.AUTHORIZATION_WEBHOOK_DURATION.with(name, result).add(System.nanoTime() - began);
+            Metrics.AUTHORIZATION_WEBHOOK_DURATION.with(name, result).add(System.nanoTime() - startTime);
         }
-        answer = read(status);
-        if (question.length() < LONGEST) {
-            known.put(
-                    question,
-                    answer,
-                    status.path("allowed").asBoolean(false) ? settings.allowed() : settings.refused());
+        response = read(status);
+        if (request.length() < MAX_CACHED_REVIEW_LENGTH) {
+            cache.put(
+                    request,
+                    response,
+                    status.path("allowed").asBoolean(false) ? settings.allowed() : settings.rejected());
         }
-        return answer;
+        return response;
     }
 
     private static Opinion read(JsonNode status) {
@@ -91,13 +91,15 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
         return allowed ? new Opinion.Decided(new Decision.Allow(reason)) : new Opinion.None(reason, "");
     }
 
-    private Opinion failed(String why) {
-        LOG.warn("authorization webhook failed name={} reason={}", name, why);
-        return settings.deniesFailures() ? new Opinion.Decided(new Decision.Deny("", why)) : new Opinion.None("", why);
+    private Opinion onFailure(String reason) {
+        LOG.warn("authorization webhook failed name={} reason={}", name, reason);
+        return settings.deniesFailures()
+                ? new Opinion.Decided(new Decision.Deny("", reason))
+                : new Opinion.None("", reason);
     }
 
     @Override
-    public Rights rights(NodeAuthorizer usual, User user, String namespace) {
+    public Rights permissions(NodeAuthorizer delegate, User user, String namespace) {
         return new Rights(List.of(), false, "webhook authorizer does not support user rule resolution");
     }
 

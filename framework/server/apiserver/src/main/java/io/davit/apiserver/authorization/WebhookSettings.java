@@ -10,7 +10,7 @@ import java.util.List;
  * @param version the version of {@code authorization.k8s.io} that it accepts
  * @param timeout the timeout of a call
  * @param allowed the cache TTL of allowed decisions; zero disables caching
- * @param refused the cache TTL of all other decisions
+ * @param rejected the cache TTL of all other decisions
  * @param deniesFailures whether a failed call denies the request instead of deferring to the next authorizer
  * @param conditions the match conditions, which must all be true for the webhook to be called
  */
@@ -19,7 +19,7 @@ record WebhookSettings(
         String version,
         Duration timeout,
         Duration allowed,
-        Duration refused,
+        Duration rejected,
         boolean deniesFailures,
         List<MatchCondition> conditions) {
 

@@ -28,17 +28,17 @@ public final class ConfigurationParser {
     /**
      * Parses an object of any kind.
      *
-     * @param what its name in error messages
+     * @param description its name in error messages
      * @throws ConfigurationException if the text contains no object
      */
-    public static JsonNode tree(String text, String what) {
+    public static JsonNode tree(String text, String description) {
         try {
             YamlBody body = YamlBody.read(text.getBytes(StandardCharsets.UTF_8));
             if (!body.duplicates().isEmpty()) {
                 throw new ConfigurationException("duplicate keys: " + String.join(", ", body.duplicates()));
             }
             if (!body.root().isObject()) {
-                throw new ConfigurationException("the file contains no " + what);
+                throw new ConfigurationException("the file contains no " + description);
             }
             return body.root();
         } catch (YamlBody.InvalidYamlException e) {

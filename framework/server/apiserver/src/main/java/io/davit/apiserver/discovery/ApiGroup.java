@@ -90,12 +90,12 @@ record ApiGroup(String name, boolean custom, Map<String, List<ResourceDefinition
         return new ApiGroup(this.name, custom, more, old);
     }
 
-    String preferred() {
+    String preferredVersion() {
         return versions.keySet().iterator().next();
     }
 
     /** Returns a resource in the most preferred version that serves it. */
-    ResourceDefinition preferred(ResourceDefinition of) {
+    ResourceDefinition preferredVersion(ResourceDefinition of) {
         for (List<ResourceDefinition> members : versions.values()) {
             for (ResourceDefinition member : members) {
                 if (member.plural().equals(of.plural())) {
@@ -110,11 +110,11 @@ record ApiGroup(String name, boolean custom, Map<String, List<ResourceDefinition
         Map<String, List<ResourceDefinition>> versions =
                 custom ? new TreeMap<>(VersionPriority.BEST_FIRST) : new LinkedHashMap<>();
         for (ResourceDefinition member : members) {
-            List<ResourceDefinition> known =
+            List<ResourceDefinition> resources =
                     versions.computeIfAbsent(member.kind().version(), version -> new ArrayList<>());
             // a resource without verbs has a broken CRD, so only its group is listed
             if (!member.verbs().isEmpty()) {
-                known.add(member);
+                resources.add(member);
             }
         }
         versions.values().forEach(list -> list.sort(Comparator.comparing(ResourceDefinition::plural)));

@@ -44,19 +44,19 @@ public final class Discovery {
         return new Discovery(definitions, foreign);
     }
 
-    public boolean knows(String group) {
+    public boolean hasGroup(String group) {
         return groups.containsKey(group);
     }
 
-    public boolean knows(GroupVersion groupVersion) {
+    public boolean hasGroup(GroupVersion groupVersion) {
         ApiGroup group = groups.get(groupVersion.group());
         return group != null && group.versions().containsKey(groupVersion.version());
     }
 
     /** Returns whether a group has only custom resources; false for an unknown group. */
     public boolean custom(String group) {
-        ApiGroup found = groups.get(group);
-        return found != null && found.custom();
+        ApiGroup apiGroup = groups.get(group);
+        return apiGroup != null && apiGroup.custom();
     }
 
     /** The {@code APIVersions} of {@code /api}. */
@@ -78,7 +78,7 @@ public final class Discovery {
     public ObjectNode groups() {
         ObjectNode document = Json.object().put("kind", "APIGroupList").put("apiVersion", "v1");
         ArrayNode list = document.putArray("groups");
-        named().forEach(group -> describe(group, list.addObject()));
+        namedGroups().forEach(group -> describe(group, list.addObject()));
         return document;
     }
 
@@ -105,8 +105,8 @@ public final class Discovery {
         document.put("groupVersion", groupVersion.toString());
         ArrayNode list = document.putArray("resources");
         for (ResourceDefinition member : members) {
-            resource(group, member, list.addObject());
-            subresources(member).forEach(subresource -> subresource(member, subresource, list.addObject()));
+            addResource(group, member, list.addObject());
+            subresources(member).forEach(subresource -> addSubresource(member, subresource, list.addObject()));
         }
         return document;
     }
@@ -114,12 +114,12 @@ public final class Discovery {
     /** The aggregated document of {@code /api}. */
     public ObjectNode aggregatedCore() {
         ApiGroup core = groups.get("");
-        return aggregated(core == null ? List.of() : List.of(core));
+        return aggregatedDocument(core == null ? List.of() : List.of(core));
     }
 
     /** The aggregated document of {@code /apis}. */
     public ObjectNode aggregatedGroups() {
-        return aggregated(named());
+        return aggregatedDocument(namedGroups());
     }
 
     /** Returns the discovery paths in alphabetical order. */
@@ -133,24 +133,24 @@ public final class Discovery {
         return paths;
     }
 
-    private List<ApiGroup> named() {
+    private List<ApiGroup> namedGroups() {
         return groups.values().stream().filter(group -> !group.name().isEmpty()).toList();
     }
 
     private static ObjectNode describe(ApiGroup group, ObjectNode node) {
         node.put("name", group.name());
         ArrayNode versions = node.putArray("versions");
-        group.versions().keySet().forEach(version -> version(group, version, versions.addObject()));
-        version(group, group.preferred(), node.putObject("preferredVersion"));
+        group.versions().keySet().forEach(version -> addVersion(group, version, versions.addObject()));
+        addVersion(group, group.preferredVersion(), node.putObject("preferredVersion"));
         return node;
     }
 
-    private static void version(ApiGroup group, String version, ObjectNode node) {
+    private static void addVersion(ApiGroup group, String version, ObjectNode node) {
         node.put("groupVersion", new GroupVersion(group.name(), version).toString())
                 .put("version", version);
     }
 
-    private static void resource(ApiGroup group, ResourceDefinition definition, ObjectNode node) {
+    private static void addResource(ApiGroup group, ResourceDefinition definition, ObjectNode node) {
         node.put("name", definition.plural());
         node.put("singularName", definition.singular());
         node.put("namespaced", definition.namespaced());
@@ -159,11 +159,11 @@ public final class Discovery {
         addUnlessEmpty(node, "shortNames", definition.shortNames());
         addUnlessEmpty(node, "categories", definition.categories());
         if (definition.allows("create") && definition.allows("get")) {
-            node.put("storageVersionHash", StorageVersionHash.of(group.preferred(definition)));
+            node.put("storageVersionHash", StorageVersionHash.of(group.preferredVersion(definition)));
         }
     }
 
-    private static void subresource(ResourceDefinition definition, Subresource subresource, ObjectNode node) {
+    private static void addSubresource(ResourceDefinition definition, Subresource subresource, ObjectNode node) {
         node.put("name", definition.plural() + "/" + subresource.name());
         node.put("singularName", "");
         node.put("namespaced", definition.namespaced());
@@ -175,7 +175,7 @@ public final class Discovery {
         add(node, "verbs", new TreeSet<>(subresource.verbs()));
     }
 
-    private static ObjectNode aggregated(List<ApiGroup> groups) {
+    private static ObjectNode aggregatedDocument(List<ApiGroup> groups) {
         ObjectNode document =
                 Json.object().put("kind", "APIGroupDiscoveryList").put("apiVersion", "apidiscovery.k8s.io/v2");
         document.putObject("metadata");
@@ -195,7 +195,7 @@ public final class Discovery {
                 ObjectNode node = versions.addObject().put("version", version);
                 if (!members.isEmpty()) {
                     ArrayNode resources = node.putArray("resources");
-                    members.forEach(member -> aggregated(member, resources.addObject()));
+                    members.forEach(member -> aggregatedDocument(member, resources.addObject()));
                 }
                 node.put("freshness", stale ? "Stale" : "Current");
             });
@@ -203,9 +203,9 @@ public final class Discovery {
         return document;
     }
 
-    private static void aggregated(ResourceDefinition definition, ObjectNode node) {
+    private static void aggregatedDocument(ResourceDefinition definition, ObjectNode node) {
         node.put("resource", definition.plural());
-        kind(definition, new Subresource("", definition.kind(), false, definition.verbs()), node);
+        addKind(definition, new Subresource("", definition.kind(), false, definition.verbs()), node);
         node.put("scope", definition.namespaced() ? "Namespaced" : "Cluster");
         node.put("singularResource", definition.singular());
         add(node, "verbs", verbs(definition));
@@ -216,7 +216,7 @@ public final class Discovery {
             ArrayNode list = node.putArray("subresources");
             for (Subresource subresource : subresources) {
                 ObjectNode part = list.addObject().put("subresource", subresource.name());
-                kind(definition, subresource, part);
+                addKind(definition, subresource, part);
                 add(part, "verbs", new TreeSet<>(subresource.verbs()));
             }
         }
@@ -226,12 +226,12 @@ public final class Discovery {
      * Built-in resources include a kind's group and version only if it belongs to another group; custom resources
      * always include them.
      */
-    private static void kind(ResourceDefinition definition, Subresource answers, ObjectNode node) {
-        boolean named = definition.custom() || answers.foreignKind();
+    private static void addKind(ResourceDefinition definition, Subresource responses, ObjectNode node) {
+        boolean named = definition.custom() || responses.foreignKind();
         node.putObject("responseKind")
-                .put("group", named ? answers.kind().group() : "")
-                .put("version", named ? answers.kind().version() : "")
-                .put("kind", answers.kind().kind());
+                .put("group", named ? responses.kind().group() : "")
+                .put("version", named ? responses.kind().version() : "")
+                .put("kind", responses.kind().kind());
     }
 
     private static Collection<String> verbs(ResourceDefinition definition) {
@@ -251,17 +251,17 @@ public final class Discovery {
         if (!definition.custom()) {
             return new java.util.TreeMap<>(definition.subresources()).values();
         }
-        List<Subresource> found = new ArrayList<>();
+        List<Subresource> subresources = new ArrayList<>();
         for (String name : CUSTOM_SUBRESOURCES) {
             Subresource subresource = definition.subresource(name);
             if (subresource != null) {
-                found.add(subresource);
+                subresources.add(subresource);
             }
         }
         definition.subresources().values().stream()
                 .filter(each -> !CUSTOM_SUBRESOURCES.contains(each.name()))
-                .forEach(found::add);
-        return found;
+                .forEach(subresources::add);
+        return subresources;
     }
 
     private static void add(ObjectNode node, String field, Collection<String> values) {

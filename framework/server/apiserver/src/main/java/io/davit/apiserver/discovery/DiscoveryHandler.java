@@ -45,7 +45,7 @@ public final class DiscoveryHandler {
      * @param serverAddress the host and port that the client used
      * @param ifNoneMatch the {@code If-None-Match} header, or empty
      */
-    public @Nullable DocumentResponse answer(
+    public @Nullable DocumentResponse handle(
             String method, String path, Negotiation negotiation, String serverAddress, String ifNoneMatch) {
         if (path.equals("/") || path.equals("/index.html")) {
             return root();
@@ -62,18 +62,19 @@ public final class DiscoveryHandler {
         if (path.equals("/api") || path.equals("/api/")) {
             get(method);
             negotiation.checkPath(MediaTypes.OBJECT);
-            return aggregated(negotiation, ifNoneMatch, this::core, () -> discovery.coreVersions(serverAddress));
+            return aggregatedResponse(
+                    negotiation, ifNoneMatch, this::core, () -> discovery.coreVersions(serverAddress));
         }
         if (path.startsWith("/api/")) {
             return resources(method, negotiation, parts(path), true);
         }
         if (path.equals("/apis") || path.equals("/apis/")) {
-            return aggregated(negotiation, ifNoneMatch, this::groups, discovery::groups);
+            return aggregatedResponse(negotiation, ifNoneMatch, this::groups, discovery::groups);
         }
-        return path.startsWith("/apis/") ? below(method, negotiation, parts(path)) : null;
+        return path.startsWith("/apis/") ? handleGroup(method, negotiation, parts(path)) : null;
     }
 
-    private @Nullable DocumentResponse below(String method, Negotiation negotiation, List<String> parts) {
+    private @Nullable DocumentResponse handleGroup(String method, Negotiation negotiation, List<String> parts) {
         String name = parts.size() > 1 ? parts.get(1) : "";
         ObjectNode group = discovery.group(name);
         if (group == null) {
@@ -82,7 +83,7 @@ public final class DiscoveryHandler {
         if (parts.size() > 2) {
             return resources(method, negotiation, parts, false);
         }
-        return plain(negotiation, group);
+        return legacyResponse(negotiation, group);
     }
 
     private @Nullable DocumentResponse resources(
@@ -97,7 +98,7 @@ public final class DiscoveryHandler {
             throw Statuses.noSuchPath();
         }
         built(method, negotiation, version.group());
-        return plain(negotiation, document);
+        return legacyResponse(negotiation, document);
     }
 
     /**
@@ -117,16 +118,16 @@ public final class DiscoveryHandler {
         }
     }
 
-    private static DocumentResponse plain(Negotiation negotiation, ObjectNode document) {
-        NegotiatedFormat form = negotiation.plain();
-        return DocumentResponse.of(200, form.contentType(), ResponseSerializer.bytes(document, form));
+    private static DocumentResponse legacyResponse(Negotiation negotiation, ObjectNode document) {
+        NegotiatedFormat format = negotiation.untransformed();
+        return DocumentResponse.of(200, format.contentType(), ResponseSerializer.bytes(document, format));
     }
 
-    private static DocumentResponse aggregated(
+    private static DocumentResponse aggregatedResponse(
             Negotiation negotiation, String ifNoneMatch, Supplier<byte[]> aggregated, Supplier<ObjectNode> lists) {
-        NegotiatedFormat form = negotiation.aggregatedDiscovery();
-        if (form == null) {
-            return plain(negotiation, lists.get());
+        NegotiatedFormat format = negotiation.aggregatedDiscovery();
+        if (format == null) {
+            return legacyResponse(negotiation, lists.get());
         }
         byte[] json = aggregated.get();
         String tag = "\"" + HexFormat.of().withUpperCase().formatHex(StorageVersionHash.digest("SHA-512", json)) + "\"";
@@ -134,10 +135,10 @@ public final class DiscoveryHandler {
         if (ifNoneMatch.equals(tag)) {
             return new DocumentResponse(304, "", new byte[0], headers);
         }
-        byte[] body = form.encoding() == Encoding.JSON && !form.pretty()
+        byte[] body = format.encoding() == Encoding.JSON && !format.pretty()
                 ? ResponseSerializer.line(json)
-                : ResponseSerializer.bytes(Json.parse(json), form);
-        return new DocumentResponse(200, form.contentType() + AGGREGATED, body, headers);
+                : ResponseSerializer.bytes(Json.parse(json), format);
+        return new DocumentResponse(200, format.contentType() + AGGREGATED, body, headers);
     }
 
     private byte[] core() {

@@ -35,7 +35,7 @@ public final class Health {
     }
 
     /** The result of a check at an endpoint such as {@code readyz}. */
-    public record Result(String check, String endpoint, boolean well) {}
+    public record Result(String check, String endpoint, boolean healthy) {}
 
     /** Runs every check for each endpoint that it belongs to. */
     public List<Result> results() {
@@ -45,11 +45,11 @@ public final class Health {
                         .map(endpoint -> new Result(
                                 check.name(),
                                 endpoint.text(),
-                                ask(check, endpoint).isEmpty())))
+                                runCheck(check, endpoint).isEmpty())))
                 .toList();
     }
 
-    private static String ask(HealthCheck check, Endpoint endpoint) {
+    private static String runCheck(HealthCheck check, Endpoint endpoint) {
         String problem = check.problem().get();
         Metrics.HEALTH_CHECKS
                 .with(check.name(), problem.isEmpty() ? "success" : "error", endpoint.text())
@@ -81,7 +81,7 @@ public final class Health {
     private @Nullable DocumentResponse one(Endpoint endpoint, String name) {
         for (HealthCheck check : checks) {
             if (check.name().equals(name) && check.partOf().contains(endpoint)) {
-                String problem = ask(check, endpoint);
+                String problem = runCheck(check, endpoint);
                 return problem.isEmpty() ? text(200, "ok") : text(500, "internal server error: " + problem + "\n");
             }
         }
@@ -91,18 +91,18 @@ public final class Health {
     private DocumentResponse all(Endpoint endpoint, String name, Query query) {
         TreeSet<String> excluded = new TreeSet<>(query.all("exclude"));
         StringBuilder lines = new StringBuilder();
-        boolean well = true;
+        boolean healthy = true;
         for (HealthCheck check : checks) {
             if (!check.partOf().contains(endpoint)) {
                 continue;
             }
             if (excluded.remove(check.name())) {
                 lines.append("[+]").append(check.name()).append(" excluded: ok\n");
-            } else if (ask(check, endpoint).isEmpty()) {
+            } else if (runCheck(check, endpoint).isEmpty()) {
                 lines.append("[+]").append(check.name()).append(" ok\n");
             } else {
                 lines.append("[-]").append(check.name()).append(" failed: reason withheld\n");
-                well = false;
+                healthy = false;
             }
         }
         if (!excluded.isEmpty()) {
@@ -110,7 +110,7 @@ public final class Health {
                     .append(excluded.stream().map(Json::quote).collect(Collectors.joining(", ")))
                     .append('\n');
         }
-        if (!well) {
+        if (!healthy) {
             return text(500, lines + name + " check failed\n");
         }
         return text(200, query.has("verbose") ? lines + name + " check passed\n" : "ok");

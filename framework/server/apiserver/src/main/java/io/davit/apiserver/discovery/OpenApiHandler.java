@@ -27,7 +27,7 @@ public final class OpenApiHandler {
     public static final String V2 = "/openapi/v2";
     private static final String V3 = "/openapi/v3";
     private static final String JSON = "application/json";
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
     private static final DateTimeFormatter HTTP_DATE =
             DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'UTC'", Locale.ROOT);
 
@@ -42,7 +42,7 @@ public final class OpenApiHandler {
      * @param ifNoneMatch the {@code If-None-Match} header, or empty
      * @param now the start of the cache lifetime of a document that is requested by hash
      */
-    public static @Nullable DocumentResponse answer(
+    public static @Nullable DocumentResponse handle(
             OpenApi documents,
             Map<String, String> foreign,
             String path,
@@ -59,18 +59,23 @@ public final class OpenApiHandler {
         String name = path.substring(V3.length() + 1);
         String hash = documents.v3Hash(name);
         if (hash == null) {
-            return DocumentResponse.of(404, "", NOTHING);
+            return DocumentResponse.of(404, "", EMPTY);
         }
-        String asked = query.first("hash");
-        if (!asked.isEmpty() && !asked.equals(hash)) {
+        String requestedHash = query.first("hash");
+        if (!requestedHash.isEmpty() && !requestedHash.equals(hash)) {
             Map<String, String> headers =
                     Map.of("Location", path + "?hash=" + hash, "ETag", tag(hash), "Vary", "Accept");
-            return new DocumentResponse(301, JSON, NOTHING, headers);
+            return new DocumentResponse(301, JSON, EMPTY, headers);
         }
         OpenApiDocument document = documents.v3(name);
         return document == null
-                ? DocumentResponse.of(404, "", NOTHING)
-                : document(document, "v3", accept, ifNoneMatch, asked.isEmpty() ? Map.of() : lasting(now));
+                ? DocumentResponse.of(404, "", EMPTY)
+                : document(
+                        document,
+                        "v3",
+                        accept,
+                        ifNoneMatch,
+                        requestedHash.isEmpty() ? Map.of() : immutableCacheHeaders(now));
     }
 
     /** Serves the given document as {@code /openapi/v2}. */
@@ -90,21 +95,21 @@ public final class OpenApiHandler {
 
     private static DocumentResponse document(
             OpenApiDocument document, String version, String accept, String ifNoneMatch, Map<String, String> caching) {
-        OpenApiFormat form = OpenApiFormat.of(accept, version);
-        if (form == null) {
-            return new DocumentResponse(406, "", NOTHING, Map.of("Vary", "Accept"));
+        OpenApiFormat format = OpenApiFormat.of(accept, version);
+        if (format == null) {
+            return new DocumentResponse(406, "", EMPTY, Map.of("Vary", "Accept"));
         }
         String tag = tag(document.hash());
         Map<String, String> headers = new LinkedHashMap<>(caching);
         headers.put("ETag", tag);
         headers.put("Vary", "Accept");
         List<String> has = List.of(ifNoneMatch.split(", *"));
-        boolean known = has.contains("*") || has.contains(tag) || has.contains("W/" + tag);
-        if (known) {
-            return new DocumentResponse(304, "", NOTHING, headers);
+        boolean notModified = has.contains("*") || has.contains(tag) || has.contains("W/" + tag);
+        if (notModified) {
+            return new DocumentResponse(304, "", EMPTY, headers);
         }
-        byte[] body = form == OpenApiFormat.JSON ? document.json() : document.protobuf();
-        return new DocumentResponse(200, form.contentType(version), body, headers);
+        byte[] body = format == OpenApiFormat.JSON ? document.json() : document.protobuf();
+        return new DocumentResponse(200, format.contentType(version), body, headers);
     }
 
     private static String tag(String hash) {
@@ -115,7 +120,7 @@ public final class OpenApiHandler {
      * Returns the cache headers for a document that is requested by hash, which is immutable. Client caches rely on
      * {@code Expires}.
      */
-    private static Map<String, String> lasting(Instant now) {
+    private static Map<String, String> immutableCacheHeaders(Instant now) {
         String inAYear = HTTP_DATE.format(now.atOffset(ZoneOffset.UTC).plusYears(1));
         return Map.of("Cache-Control", "public, immutable", "Expires", inAYear);
     }

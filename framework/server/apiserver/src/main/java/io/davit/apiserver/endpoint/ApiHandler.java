@@ -44,7 +44,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     private final Registry registry;
     private final ApiServiceAvailabilityController extensions;
 
-    private final Scheduler blocking =
+    private final Scheduler blockingScheduler =
             Schedulers.fromExecutorService(Executors.newVirtualThreadPerTaskExecutor(), "api");
     private final ReadEndpoint reads;
     private final WatchEndpoint watches;
@@ -53,7 +53,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     private final ComponentStatuses components;
     private final ConnectEndpoint connectEndpoint;
     private final SnapshotEndpoint snapshots;
-    private final ExtensionEndpoint forwarding;
+    private final ExtensionEndpoint extensionEndpoint;
 
     public ApiHandler(
             Registry registry,
@@ -67,41 +67,41 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
             Clock clock) {
         this.registry = registry;
         this.extensions = extensions;
-        this.forwarding = new ExtensionEndpoint(extensions, extensionClient);
+        this.extensionEndpoint = new ExtensionEndpoint(extensions, extensionClient);
         SubresourceEndpoint subresources = new SubresourceEndpoint(registry, registry.tokenRequests(accounts), clock);
-        this.reads = new ReadEndpoint(blocking, subresources, clock);
+        this.reads = new ReadEndpoint(blockingScheduler, subresources, clock);
         this.watches = new WatchEndpoint(registry.store(), clock);
         Reviews reviews = new Reviews(tokens, registry.authorizer(), clock);
-        this.writes = new WriteEndpoint(registry, blocking, subresources, reviews, clock);
+        this.writes = new WriteEndpoint(registry, blockingScheduler, subresources, reviews, clock);
         this.documents =
                 new DocumentEndpoint(registry.catalog(), extensions, new OpenIdMetadata(accounts), health, metrics);
         this.components = new ComponentStatuses(registry, clock);
         this.connectEndpoint = new ConnectEndpoint(registry, nodes);
-        this.snapshots = new SnapshotEndpoint(registry.store(), task -> blocking.schedule(task));
+        this.snapshots = new SnapshotEndpoint(registry.store(), task -> blockingScheduler.schedule(task));
     }
 
     @Override
     public Mono<Void> handle(ServerWebExchange exchange) {
-        return answer(ApiRequest.of(exchange));
+        return dispatch(ApiRequest.of(exchange));
     }
 
-    private Mono<Void> answer(ApiRequest request) {
+    private Mono<Void> dispatch(ApiRequest request) {
         try {
-            return route(request).onErrorResume(failure -> refuse(request, failure));
+            return route(request).onErrorResume(failure -> reject(request, failure));
         } catch (RuntimeException e) {
-            return refuse(request, e);
+            return reject(request, e);
         }
     }
 
     /** Runs first on shutdown, before the server waits for responses to complete. */
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
-        watches.end();
+        watches.endWatches();
     }
 
     @Override
     public void close() {
-        blocking.dispose();
+        blockingScheduler.dispose();
     }
 
     /** Returns whether requests for this path may be proxied to an extension server, a node or a pod. */
@@ -118,63 +118,65 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         RequestInfo info = request.info();
         ExtensionServer extension = extensions.at(info.path());
         if (extension != null) {
-            return forwarding.forward(request, extension);
+            return extensionEndpoint.forward(request, extension);
         }
-        ServedVersion served = info.resourceRequest() ? registry.catalog().find(info.groupVersionResource()) : null;
-        if (served == null) {
+        ServedVersion servedVersion =
+                info.resourceRequest() ? registry.catalog().find(info.groupVersionResource()) : null;
+        if (servedVersion == null) {
             return info.path().equals(SnapshotEndpoint.PATH) && request.method().equals("GET")
                     ? snapshots.save(request)
                     : documents.handle(request);
         }
-        if (served.definition().custom()) {
-            if (served.definition().verbs().isEmpty()) {
+        if (servedVersion.definition().custom()) {
+            if (servedVersion.definition().verbs().isEmpty()) {
                 throw ApiException.internal("error resolving resource");
             }
-            warn(request, served);
-            if (!Routing.custom(info, served.definition())) {
+            warn(request, servedVersion);
+            if (!Routing.custom(info, servedVersion.definition())) {
                 return documents.missing(request);
             }
-            return answer(request.withoutProtobuf(), served);
+            return dispatch(request.withoutProtobuf(), servedVersion);
         }
-        if (!builtIn(request, served.definition())) {
+        if (!checkBuiltInRoute(request, servedVersion.definition())) {
             return documents.handle(request);
         }
         if (ConnectEndpoint.NAMES.contains(info.subresource())) {
-            request.measurement().begin(RequestMetricLabels.meters(request, served));
-            return Mono.defer(() -> connectEndpoint.connect(request, served)).subscribeOn(blocking);
+            request.measurement().begin(RequestMetricLabels.meters(request, servedVersion));
+            return Mono.defer(() -> connectEndpoint.connect(request, servedVersion))
+                    .subscribeOn(blockingScheduler);
         }
-        return answer(request, served);
+        return dispatch(request, servedVersion);
     }
 
     /** Duplicate warnings are sent only once. */
-    private static void warn(ApiRequest request, ServedVersion served) {
-        String deprecation = served.definition().deprecationWarning();
+    private static void warn(ApiRequest request, ServedVersion servedVersion) {
+        String deprecation = servedVersion.definition().deprecationWarning();
         if (!deprecation.isEmpty()) {
             request.warnings().add(deprecation);
             request.trail().annotate("k8s.io/deprecated", "true");
         }
     }
 
-    private Mono<Void> answer(ApiRequest request, ServedVersion served) {
-        request.measurement().begin(RequestMetricLabels.meters(request, served));
-        warn(request, served);
-        boolean stored = !served.groupResource().equals(ComponentStatuses.RESOURCE);
+    private Mono<Void> dispatch(ApiRequest request, ServedVersion servedVersion) {
+        request.measurement().begin(RequestMetricLabels.meters(request, servedVersion));
+        warn(request, servedVersion);
+        boolean stored = !servedVersion.groupResource().equals(ComponentStatuses.RESOURCE);
         return switch (request.info().verb()) {
-            case "get" -> stored ? reads.get(request, served) : components.get(request, served);
-            case "list" -> stored ? reads.list(request, served) : components.list(request, served);
-            case "watch" -> watches.watch(request, served);
-            case "create", "update", "patch", "delete", "deletecollection" -> writes.handle(request, served);
+            case "get" -> stored ? reads.get(request, servedVersion) : components.get(request, servedVersion);
+            case "list" -> stored ? reads.list(request, servedVersion) : components.list(request, servedVersion);
+            case "watch" -> watches.watch(request, servedVersion);
+            case "create", "update", "patch", "delete", "deletecollection" -> writes.handle(request, servedVersion);
             default -> throw Statuses.noSuchMethod();
         };
     }
 
     /** Applies the checks of upstream's router. Returns false if it has no such route. */
-    private boolean builtIn(ApiRequest request, ResourceDefinition definition) {
+    private boolean checkBuiltInRoute(ApiRequest request, ResourceDefinition definition) {
         ResourcePath path = ResourcePath.parse(request.info().path(), this::hasSubresource);
         if (path == null || !path.resource().equals(definition.plural())) {
             return false;
         }
-        Routing.builtIn(request.method(), path, definition);
+        Routing.checkBuiltInRoute(request.method(), path, definition);
         if (request.method().equals("PATCH")) {
             MediaTypes.checkPatch(request.header("Content-Type"));
         }
@@ -191,7 +193,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         return namespaces != null && namespaces.definition().subresource(name) != null;
     }
 
-    private static Mono<Void> refuse(ApiRequest request, Throwable failure) {
+    private static Mono<Void> reject(ApiRequest request, Throwable failure) {
         if (Responses.isCommittedOrClosed(request.exchange().getResponse())) {
             return Mono.error(failure);
         }
@@ -202,19 +204,19 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
                     request.info().path(),
                     failure);
         }
-        ApiException refusal = Statuses.refusal(failure);
-        boolean foreseen = failure instanceof ApiException || failure instanceof StoreException;
-        count(request, refusal, failure instanceof StoreException);
-        Mono<Void> refused = Responses.refuse(request, refusal);
-        if (!foreseen) {
-            request.trail().failed(failure);
+        ApiException rejection = Statuses.rejection(failure);
+        boolean expected = failure instanceof ApiException || failure instanceof StoreException;
+        count(request, rejection, failure instanceof StoreException);
+        Mono<Void> rejected = Responses.reject(request, rejection);
+        if (!expected) {
+            request.trail().recordPanic(failure);
         }
-        return refused;
+        return rejected;
     }
 
     /** Records a write that was rejected by the body size limit or a limit of the store. */
-    private static void count(ApiRequest request, ApiException refusal, boolean byStore) {
-        boolean tooLarge = refusal.reason() == Reason.REQUEST_ENTITY_TOO_LARGE;
+    private static void count(ApiRequest request, ApiException rejection, boolean byStore) {
+        boolean tooLarge = rejection.reason() == Reason.REQUEST_ENTITY_TOO_LARGE;
         if (tooLarge) {
             LOG.warn(
                     "rejected a request body that is too large method={} path={}",
@@ -222,8 +224,8 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
                     request.info().path());
         }
         if (tooLarge || (byStore && !request.method().equals("GET"))) {
-            RequestMeters.terminated(
-                    RequestMetricLabels.verb(request), request.info(), Integer.toString(refusal.code()));
+            RequestMeters.recordTermination(
+                    RequestMetricLabels.verb(request), request.info(), Integer.toString(rejection.code()));
         }
     }
 }

@@ -44,10 +44,10 @@ public record ApiRequest(
     public static ApiRequest read(ServerWebExchange exchange, Duration timeout) {
         HttpHeaders headers = exchange.getRequest().getHeaders();
         String target = text(headers.getFirst(TARGET));
-        int question = target.indexOf('?');
-        Query query = Query.parse(question < 0 ? "" : target.substring(question + 1));
+        int request = target.indexOf('?');
+        Query query = Query.parse(request < 0 ? "" : target.substring(request + 1));
         String method = exchange.getRequest().getMethod().name();
-        RequestInfo info = RequestInfo.parse(method, question < 0 ? target : target.substring(0, question), query);
+        RequestInfo info = RequestInfo.parse(method, request < 0 ? target : target.substring(0, request), query);
         Negotiation negotiation = new Negotiation(
                 text(headers.getFirst(HttpHeaders.ACCEPT)), text(headers.getFirst(HttpHeaders.USER_AGENT)), query);
         return new ApiRequest(
@@ -89,25 +89,45 @@ public record ApiRequest(
                 deadline);
     }
 
-    public ApiRequest by(Caller known) {
+    public ApiRequest withCaller(Caller authenticated) {
         return new ApiRequest(
-                exchange, method, info, query, negotiation, known, warnings, measurement, trail, seat, deadline);
+                exchange,
+                method,
+                info,
+                query,
+                negotiation,
+                authenticated,
+                warnings,
+                measurement,
+                trail,
+                seat,
+                deadline);
     }
 
     /** Returns a copy with the given audit context. */
-    public ApiRequest audited(AuditContext its) {
+    public ApiRequest withAudit(AuditContext auditContext) {
         return new ApiRequest(
-                exchange, method, info, query, negotiation, caller, warnings, measurement, its, seat, deadline);
+                exchange,
+                method,
+                info,
+                query,
+                negotiation,
+                caller,
+                warnings,
+                measurement,
+                auditContext,
+                seat,
+                deadline);
     }
 
     /** Returns a copy that holds the given seat. */
-    public ApiRequest seated(Seat its) {
+    public ApiRequest withSeat(Seat newSeat) {
         return new ApiRequest(
-                exchange, method, info, query, negotiation, caller, warnings, measurement, trail, its, deadline);
+                exchange, method, info, query, negotiation, caller, warnings, measurement, trail, newSeat, deadline);
     }
 
     /** Stores the request in the exchange, for the handler. */
-    public void keep() {
+    public void storeInExchange() {
         exchange.getAttributes().put(ATTRIBUTE, this);
     }
 

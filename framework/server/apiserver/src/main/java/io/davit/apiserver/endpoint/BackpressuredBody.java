@@ -22,7 +22,7 @@ import reactor.netty.http.server.HttpServerResponse;
  * Sends a response body with byte-based backpressure. Reactor Netty prefetches about a hundred chunks regardless of
  * their size, and holds them in memory for a stalled client.
  *
- * <p>At most {@link #WINDOW} bytes are in flight, and the next chunk is requested only after the previous one is
+ * <p>At most {@link #WINDOW_BYTES} bytes are in flight, and the next chunk is requested only after the previous one is
  * written. After each window the event loop yields to its other connections. If a client reads nothing for too long,
  * its connection or HTTP/2 stream is closed.
  */
@@ -30,63 +30,62 @@ final class BackpressuredBody extends Mono<Void> {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackpressuredBody.class);
 
-    private static final int WINDOW = 128 * 1024;
-    private static final int SLICE = 64 * 1024;
-    private static final Duration POLL = Duration.ofMillis(20);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final int WINDOW_BYTES = 128 * 1024;
+    private static final int SLICE_BYTES = 64 * 1024;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final ApiRequest request;
     private final Channel channel;
-    private final Publisher<byte[]> pieces;
-    private final Duration patience;
+    private final Publisher<byte[]> chunks;
+    private final Duration timeout;
 
-    private BackpressuredBody(ApiRequest request, Channel channel, Publisher<byte[]> pieces, Duration patience) {
+    private BackpressuredBody(ApiRequest request, Channel channel, Publisher<byte[]> chunks, Duration timeout) {
         this.request = request;
         this.channel = channel;
-        this.pieces = pieces;
-        this.patience = patience;
+        this.chunks = chunks;
+        this.timeout = timeout;
     }
 
     /** Sends the response headers, which must be final, and then the chunks. */
-    static Mono<Void> send(ApiRequest request, HttpServerResponse response, Publisher<byte[]> pieces) {
-        return response.then()
-                .then(new BackpressuredBody(request, ((Connection) response).channel(), pieces, PATIENCE));
+    static Mono<Void> send(ApiRequest request, HttpServerResponse response, Publisher<byte[]> chunks) {
+        return response.then().then(new BackpressuredBody(request, ((Connection) response).channel(), chunks, TIMEOUT));
     }
 
     @Override
-    public void subscribe(CoreSubscriber<? super Void> whole) {
-        pieces.subscribe(new Sending(whole));
+    public void subscribe(CoreSubscriber<? super Void> subscriber) {
+        chunks.subscribe(new Sending(subscriber));
     }
 
     /** All state is confined to the event loop. */
     @SuppressWarnings("FutureReturnValueIgnored") // the futures of scheduled tasks and of close are not needed
     private final class Sending implements CoreSubscriber<byte[]>, Subscription {
 
-        private final CoreSubscriber<? super Void> whole;
+        private final CoreSubscriber<? super Void> subscriber;
         private final @Nullable Http2StreamQuota share =
                 request.info().verb().equals("watch") ? Http2StreamQuota.of(channel) : null;
         private Subscription source = Operators.emptySubscription();
-        private byte @Nullable [] piece;
+        private byte @Nullable [] chunk;
         private int sent;
-        private int underWay;
+        private int inFlightBytes;
         private long progress;
-        private boolean asked;
-        private boolean asking;
+        private boolean requested;
+        private boolean requesting;
         private boolean writing;
         private boolean due;
-        private boolean watched;
+        private boolean stallCheckScheduled;
         private boolean complete;
-        private volatile boolean over;
+        private volatile boolean finished;
 
-        Sending(CoreSubscriber<? super Void> whole) {
-            this.whole = whole;
+        Sending(CoreSubscriber<? super Void> subscriber) {
+            this.subscriber = subscriber;
         }
 
         @Override
         public void onSubscribe(Subscription subscription) {
             source = subscription;
-            whole.onSubscribe(this);
-            channel.eventLoop().execute(this::goOn);
+            subscriber.onSubscribe(this);
+            channel.eventLoop().execute(this::resume);
         }
 
         /** Does nothing, because this publisher only signals completion. */
@@ -95,24 +94,24 @@ final class BackpressuredBody extends Mono<Void> {
 
         @Override
         public void cancel() {
-            over = true;
+            finished = true;
             source.cancel();
         }
 
         @Override
         public void onNext(byte[] next) {
             // a synchronous source would starve the event loop's other connections
-            if (channel.eventLoop().inEventLoop() && !asking) {
-                take(next);
+            if (channel.eventLoop().inEventLoop() && !requesting) {
+                acceptChunk(next);
             } else {
-                channel.eventLoop().execute(() -> take(next));
+                channel.eventLoop().execute(() -> acceptChunk(next));
             }
         }
 
-        private void take(byte[] next) {
-            piece = next;
+        private void acceptChunk(byte[] next) {
+            chunk = next;
             sent = 0;
-            asked = false;
+            requested = false;
             write();
         }
 
@@ -120,7 +119,7 @@ final class BackpressuredBody extends Mono<Void> {
         public void onComplete() {
             channel.eventLoop().execute(() -> {
                 complete = true;
-                goOn();
+                resume();
             });
         }
 
@@ -132,62 +131,64 @@ final class BackpressuredBody extends Mono<Void> {
         /** Writes as much of the chunk as the window allows. */
         private void write() {
             due = false;
-            byte[] bytes = piece;
-            if (over || bytes == null) {
+            byte[] bytes = chunk;
+            if (finished || bytes == null) {
                 return;
             }
             writing = true;
-            for (int room = room(); sent < bytes.length && room > 0; room = room()) {
-                int length = Math.min(Math.min(SLICE, room), bytes.length - sent);
-                underWay += length;
+            for (int available = availableWindow();
+                    sent < bytes.length && available > 0;
+                    available = availableWindow()) {
+                int length = Math.min(Math.min(SLICE_BYTES, available), bytes.length - sent);
+                inFlightBytes += length;
                 channel.write(Unpooled.wrappedBuffer(bytes, sent, length))
-                        .addListener(written -> written(length, written));
+                        .addListener(written -> onWritten(length, written));
                 sent += length;
             }
             if (sent == bytes.length) {
-                piece = null;
+                chunk = null;
             }
             channel.flush();
             writing = false;
-            goOn();
+            resume();
         }
 
         /** Returns how many more bytes may be in flight. */
-        private int room() {
-            return (share == null ? WINDOW : Math.min(WINDOW, share.left())) - underWay;
+        private int availableWindow() {
+            return (share == null ? WINDOW_BYTES : Math.min(WINDOW_BYTES, share.left())) - inFlightBytes;
         }
 
-        private void written(int length, Future<?> written) {
-            underWay -= length;
+        private void onWritten(int length, Future<?> written) {
+            inFlightBytes -= length;
             progress = System.nanoTime();
             if (!written.isSuccess()) {
                 Throwable cause = written.cause();
                 fail(cause == null ? new IllegalStateException("not written") : cause);
             } else if (!writing) {
-                goOn();
+                resume();
             }
         }
 
-        private void goOn() {
-            if (over) {
+        private void resume() {
+            if (finished) {
                 return;
             }
-            if (piece != null) {
+            if (chunk != null) {
                 sendRest();
             } else if (complete) {
-                if (underWay == 0) {
-                    over = true;
-                    whole.onComplete();
+                if (inFlightBytes == 0) {
+                    finished = true;
+                    subscriber.onComplete();
                 } else {
                     watch();
                 }
-            } else if (underWay >= WINDOW) {
+            } else if (inFlightBytes >= WINDOW_BYTES) {
                 watch();
-            } else if (!asked) {
-                asked = true;
-                asking = true;
+            } else if (!requested) {
+                requested = true;
+                requesting = true;
                 source.request(1);
-                asking = false;
+                requesting = false;
             }
         }
 
@@ -196,52 +197,54 @@ final class BackpressuredBody extends Mono<Void> {
          * signal free capacity.
          */
         private void sendRest() {
-            boolean blocked = room() <= 0;
+            boolean blocked = availableWindow() <= 0;
             if (blocked) {
                 watch();
             }
-            if (!due && (!blocked || underWay == 0)) {
+            if (!due && (!blocked || inFlightBytes == 0)) {
                 due = true;
-                channel.eventLoop().schedule(this::write, blocked ? POLL.toNanos() : 0, TimeUnit.NANOSECONDS);
+                channel.eventLoop().schedule(this::write, blocked ? POLL_INTERVAL.toNanos() : 0, TimeUnit.NANOSECONDS);
             }
         }
 
         private void fail(Throwable failure) {
-            if (!over) {
-                over = true;
+            if (!finished) {
+                finished = true;
                 source.cancel();
-                whole.onError(failure);
+                subscriber.onError(failure);
             }
         }
 
         /** Starts the timeout for a client that has stopped reading. */
         private void watch() {
-            if (!watched) {
-                watched = true;
+            if (!stallCheckScheduled) {
+                stallCheckScheduled = true;
                 progress = System.nanoTime();
-                look(patience.toNanos());
+                scheduleStallCheck(timeout.toNanos());
             }
         }
 
-        private void look(long in) {
+        private void scheduleStallCheck(long in) {
             channel.eventLoop().schedule(this::endIfStopped, in, TimeUnit.NANOSECONDS);
         }
 
         private void endIfStopped() {
-            boolean waits = piece == null ? underWay >= WINDOW || (complete && underWay > 0) : room() <= 0;
-            if (over || !waits) {
-                watched = false;
+            boolean waits = chunk == null
+                    ? inFlightBytes >= WINDOW_BYTES || (complete && inFlightBytes > 0)
+                    : availableWindow() <= 0;
+            if (finished || !waits) {
+                stallCheckScheduled = false;
                 return;
             }
-            long left = patience.toNanos() - (System.nanoTime() - progress);
+            long left = timeout.toNanos() - (System.nanoTime() - progress);
             if (left > 0) {
-                look(left);
+                scheduleStallCheck(left);
                 return;
             }
-            RequestMeters.terminated(RequestMeters.verb(request.info().verb(), false), request.info(), "closed");
+            RequestMeters.recordTermination(RequestMeters.verb(request.info().verb(), false), request.info(), "closed");
             LOG.warn(
                     "closed a connection whose client has stopped reading for {} s verb={} path={}",
-                    patience.toSeconds(),
+                    timeout.toSeconds(),
                     request.info().verb(),
                     request.info().path());
             cancel();

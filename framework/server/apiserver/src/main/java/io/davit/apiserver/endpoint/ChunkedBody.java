@@ -11,15 +11,15 @@ final class ChunkedBody {
     private static final int SIZE = 256 * 1024;
 
     private final Queue<byte[]> full = new ArrayDeque<>();
-    private final ByteArrayOutputStream last = new ByteArrayOutputStream(1024);
+    private final ByteArrayOutputStream currentChunk = new ByteArrayOutputStream(1024);
     private long length;
 
     void add(byte[] part) {
         length += part.length;
-        last.writeBytes(part);
-        if (last.size() >= SIZE) {
-            full.add(last.toByteArray());
-            last.reset();
+        currentChunk.writeBytes(part);
+        if (currentChunk.size() >= SIZE) {
+            full.add(currentChunk.toByteArray());
+            currentChunk.reset();
         }
     }
 
@@ -29,8 +29,8 @@ final class ChunkedBody {
 
     /** Emits the body. May be called only once. */
     Flux<byte[]> send() {
-        if (last.size() > 0) {
-            full.add(last.toByteArray());
+        if (currentChunk.size() > 0) {
+            full.add(currentChunk.toByteArray());
         }
         return Flux.generate(sink -> {
             byte[] next = full.poll();

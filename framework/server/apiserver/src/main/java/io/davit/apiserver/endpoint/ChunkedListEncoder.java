@@ -13,12 +13,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ChunkedListEncoder {
 
-    private static final int AT_ONCE = 200;
+    private static final int BATCH_SIZE = 200;
 
     private final ObjectNode frame;
     private final int size;
     private final IntFunction<ObjectNode> element;
-    private final NegotiatedFormat form;
+    private final NegotiatedFormat format;
 
     /** The lengths of the text before the elements, and of the text from a final {@code true} element to the end. */
     private final int head;
@@ -28,11 +28,11 @@ final class ChunkedListEncoder {
     /**
      * @param frame the list without elements; its last field must be their array
      */
-    ChunkedListEncoder(ObjectNode frame, int size, IntFunction<ObjectNode> element, NegotiatedFormat form) {
+    ChunkedListEncoder(ObjectNode frame, int size, IntFunction<ObjectNode> element, NegotiatedFormat format) {
         this.frame = frame;
         this.size = size;
         this.element = element;
-        this.form = form;
+        this.format = format;
         // Two lists that differ only in their single element reveal where the elements begin.
         byte[] marked = bytes(frame.arrayNode().add(true));
         this.head = Arrays.mismatch(marked, bytes(frame.arrayNode().add(false)));
@@ -40,13 +40,13 @@ final class ChunkedListEncoder {
     }
 
     int parts() {
-        return Math.max(1, Math.ceilDiv(size, AT_ONCE));
+        return Math.max(1, Math.ceilDiv(size, BATCH_SIZE));
     }
 
     byte[] part(int number) {
-        int end = Math.min(size, (number + 1) * AT_ONCE);
+        int end = Math.min(size, (number + 1) * BATCH_SIZE);
         ArrayNode elements = frame.arrayNode();
-        for (int index = number * AT_ONCE; index < end; index++) {
+        for (int index = number * BATCH_SIZE; index < end; index++) {
             elements.add(element.apply(index));
         }
         if (end < size) {
@@ -59,6 +59,6 @@ final class ChunkedListEncoder {
     private byte[] bytes(ArrayNode elements) {
         ObjectNode list = frame.deepCopy();
         ((ArrayNode) list.valueStream().toList().getLast()).addAll(elements);
-        return ResponseSerializer.bytes(list, form);
+        return ResponseSerializer.bytes(list, format);
     }
 }

@@ -35,36 +35,38 @@ final class ComponentStatuses {
         this.transforms = new ResponseTransforms(clock);
     }
 
-    Mono<Void> get(ApiRequest request, ServedVersion served) {
-        NegotiatedFormat form = request.negotiation().resource();
+    Mono<Void> get(ApiRequest request, ServedVersion servedVersion) {
+        NegotiatedFormat format = request.negotiation().resource();
         GetOptions.parse(request.query());
         if (!request.info().name().equals(STORE)) {
             // Upstream names the kind here, not the resource.
             throw ApiException.notFound(
-                    new GroupResource("", served.definition().singular()),
+                    new GroupResource("", servedVersion.definition().singular()),
                     request.info().name());
         }
-        return Responses.tree(request, 200, transforms.object(request, served, Json.bytes(store()), form), form);
+        return Responses.tree(
+                request, 200, transforms.object(request, servedVersion, Json.bytes(store()), format), format);
     }
 
-    Mono<Void> list(ApiRequest request, ServedVersion served) {
-        NegotiatedFormat form = request.negotiation().resource();
+    Mono<Void> list(ApiRequest request, ServedVersion servedVersion) {
+        NegotiatedFormat format = request.negotiation().resource();
         ListOptions.parse(request.query(), false);
-        if (!(form.transform() instanceof Transform.None)) {
+        if (!(format.transform() instanceof Transform.None)) {
             ObjectVersions only = new ObjectVersions(store(), store());
-            ObjectNode table =
-                    transforms.transformer(request, served, form.transform()).list(Json.object(), List.of(only));
-            return Responses.tree(request, 200, table, form);
+            ObjectNode table = transforms
+                    .transformer(request, servedVersion, format.transform())
+                    .list(Json.object(), List.of(only));
+            return Responses.tree(request, 200, table, format);
         }
         ObjectNode list =
-                Json.object().put("kind", served.definition().listKind()).put("apiVersion", "v1");
+                Json.object().put("kind", servedVersion.definition().listKind()).put("apiVersion", "v1");
         list.putObject("metadata");
         ArrayNode items = list.putArray("items");
         ObjectNode item = store();
         item.remove("kind");
         item.remove("apiVersion");
         items.add(item);
-        return Responses.tree(request, 200, list, form);
+        return Responses.tree(request, 200, list, format);
     }
 
     private ObjectNode store() {

@@ -62,29 +62,29 @@ final class ConnectEndpoint {
         this.pods = new PodProxy(catalog, nodes, this::agent);
     }
 
-    Mono<Void> connect(ApiRequest request, ServedVersion served) {
+    Mono<Void> connect(ApiRequest request, ServedVersion servedVersion) {
         RequestInfo info = request.info();
         if (info.subresource().equals("log")) {
-            return log(request, served);
+            return log(request, servedVersion);
         }
-        requireCreate(request, served);
-        admit(request, served);
+        requireCreate(request, servedVersion);
+        admit(request, servedVersion);
         return switch (info.subresource()) {
             case "exec", "attach" -> {
-                ObjectNode pod = pod(served, info);
+                ObjectNode pod = pod(servedVersion, info);
                 String container = container(pod, request.query());
                 yield nodes.exec(request, agent(pod), container);
             }
-            case "portforward" -> nodes.forward(request, agent(pod(served, info)));
-            default -> proxy(request, served);
+            case "portforward" -> nodes.forward(request, agent(pod(servedVersion, info)));
+            default -> proxy(request, servedVersion);
         };
     }
 
     /** A WebSocket begins with a GET but grants the same access as a POST, so it requires the create verb. */
-    private void requireCreate(ApiRequest request, ServedVersion served) {
+    private void requireCreate(ApiRequest request, ServedVersion servedVersion) {
         RequestInfo info = request.info();
         if (info.verb().equals("get")
-                && served.groupResource().equals(PODS)
+                && servedVersion.groupResource().equals(PODS)
                 && !info.subresource().equals("proxy")) {
             Action create = new Action.OnResource(
                     "create", "", info.resource(), info.subresource(), info.namespace(), info.name());
@@ -94,10 +94,10 @@ final class ConnectEndpoint {
         }
     }
 
-    private void admit(ApiRequest request, ServedVersion served) {
+    private void admit(ApiRequest request, ServedVersion servedVersion) {
         RequestInfo info = request.info();
         ObjectNode options = options(request.query(), info);
-        ResourceTarget target = new ResourceTarget(served, info.namespace(), info.name(), info.subresource());
+        ResourceTarget target = new ResourceTarget(servedVersion, info.namespace(), info.name(), info.subresource());
         admission.admit(
                 target,
                 options,
@@ -128,27 +128,27 @@ final class ConnectEndpoint {
             case "portforward" -> {
                 ArrayNode ports = Json.array();
                 query.all("ports")
-                        .forEach(some -> Stream.of(some.split(",", -1))
+                        .forEach(value -> Stream.of(value.split(",", -1))
                                 .map(ConnectEndpoint::port32)
                                 .forEach(ports::add));
                 if (!ports.isEmpty()) {
                     options.set("ports", ports);
                 }
             }
-            default -> put(options, "path", proxied(info, info.path()));
+            default -> put(options, "path", proxyPath(info, info.path()));
         }
         return options;
     }
 
     /** Returns the part of the path after the {@code proxy} segment. Earlier segments may contain that word too. */
-    private static String proxied(RequestInfo info, String path) {
+    private static String proxyPath(RequestInfo info, String path) {
         String[] parts = path.split("/", info.namespace().isEmpty() ? 6 : 8);
         return parts[parts.length - 1].substring("proxy".length());
     }
 
     /** Returns the raw path after the {@code proxy} segment, with the query. */
     static String target(ApiRequest request) {
-        return proxied(request.info(), request.header(ApiRequest.TARGET));
+        return proxyPath(request.info(), request.header(ApiRequest.TARGET));
     }
 
     private static void put(ObjectNode options, String name, String text) {
@@ -165,21 +165,21 @@ final class ConnectEndpoint {
     }
 
     private static int port32(String port) {
-        String why = "invalid syntax";
+        String reason = "invalid syntax";
         if (DIGITS.matcher(port).matches()) {
             try {
                 return Integer.parseInt(port);
             } catch (NumberFormatException e) {
-                why = "value out of range";
+                reason = "value out of range";
             }
         }
         throw ApiException.badRequest(
-                "cannot convert to []int32: strconv.ParseUint: parsing " + Json.quote(port) + ": " + why);
+                "cannot convert to []int32: strconv.ParseUint: parsing " + Json.quote(port) + ": " + reason);
     }
 
-    private Mono<Void> log(ApiRequest request, ServedVersion served) {
+    private Mono<Void> log(ApiRequest request, ServedVersion servedVersion) {
         validateLogOptions(request);
-        ObjectNode pod = pod(served, request.info());
+        ObjectNode pod = pod(servedVersion, request.info());
         String container = container(pod, request.query());
         if (!node(pod).isEmpty()) {
             return nodes.log(request, agent(pod), container);
@@ -211,16 +211,17 @@ final class ConnectEndpoint {
         }
     }
 
-    private static ObjectNode pod(ServedVersion served, RequestInfo info) {
-        return object(served, info.namespace(), info.name());
+    private static ObjectNode pod(ServedVersion servedVersion, RequestInfo info) {
+        return object(servedVersion, info.namespace(), info.name());
     }
 
-    private static ObjectNode object(ServedVersion served, String namespace, String name) {
-        CachedObject found = served.stored().cache().get(served.stored().key(namespace, name));
-        if (found == null) {
-            throw ApiException.notFound(served.groupResource(), name);
+    private static ObjectNode object(ServedVersion servedVersion, String namespace, String name) {
+        CachedObject cached =
+                servedVersion.stored().cache().get(servedVersion.stored().key(namespace, name));
+        if (cached == null) {
+            throw ApiException.notFound(servedVersion.groupResource(), name);
         }
-        return found.tree();
+        return cached.tree();
     }
 
     /**
@@ -234,19 +235,19 @@ final class ConnectEndpoint {
                     .forEach(each -> names.add(each.path("name").asString("")));
         }
         String name = pod.path("metadata").path("name").asString("");
-        String asked = query.first("container");
+        String requested = query.first("container");
         JsonNode main = pod.path("spec").path("containers");
-        if (asked.isEmpty() && main.size() == 1) {
+        if (requested.isEmpty() && main.size() == 1) {
             return main.path(0).path("name").asString("");
         }
-        if (asked.isEmpty()) {
+        if (requested.isEmpty()) {
             throw ApiException.badRequest("a container name must be specified for pod " + name + ", choose one of: ["
                     + String.join(" ", names) + "]");
         }
-        if (!names.contains(asked)) {
-            throw ApiException.badRequest("container " + asked + " is not valid for pod " + name);
+        if (!names.contains(requested)) {
+            throw ApiException.badRequest("container " + requested + " is not valid for pod " + name);
         }
-        return asked;
+        return requested;
     }
 
     private static String node(ObjectNode pod) {
@@ -265,11 +266,11 @@ final class ConnectEndpoint {
     }
 
     private NodeAddress agent(String node, GroupResource missing) {
-        CachedObject found = catalog.get(new GroupVersionResource("", "v1", "nodes"), "", node);
-        if (found == null) {
+        CachedObject cached = catalog.get(new GroupVersionResource("", "v1", "nodes"), "", node);
+        if (cached == null) {
             throw ApiException.notFound(missing, node);
         }
-        NodeAddress address = NodeAddress.of(found.tree());
+        NodeAddress address = NodeAddress.of(cached.tree());
         if (address.host().isEmpty()) {
             throw new ApiException(
                     Reason.SERVICE_UNAVAILABLE,
@@ -278,14 +279,15 @@ final class ConnectEndpoint {
         return address;
     }
 
-    private Mono<Void> proxy(ApiRequest request, ServedVersion served) {
+    private Mono<Void> proxy(ApiRequest request, ServedVersion servedVersion) {
         RequestInfo info = request.info();
-        String kind = served.definition().singular();
+        String kind = servedVersion.definition().singular();
         PodProxy.Name name = PodProxy.Name.parse(info.name(), kind);
         return switch (kind) {
             case "node" -> toNode(request, agent(name.name(), NODES));
-            case "service" -> pods.toService(request, served, object(served, info.namespace(), name.name()), name);
-            default -> pods.toPod(request, object(served, info.namespace(), name.name()), name);
+            case "service" ->
+                pods.toService(request, servedVersion, object(servedVersion, info.namespace(), name.name()), name);
+            default -> pods.toPod(request, object(servedVersion, info.namespace(), name.name()), name);
         };
     }
 

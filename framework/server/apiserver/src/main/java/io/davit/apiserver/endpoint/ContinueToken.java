@@ -40,7 +40,7 @@ record ContinueToken(long revision, String after) {
         try {
             bytes = Base64.getUrlDecoder().decode(token);
         } catch (IllegalArgumentException e) {
-            throw invalid("illegal base64 data at input byte " + firstWrong(token));
+            throw invalid("illegal base64 data at input byte " + firstInvalidOffset(token));
         }
         String problem = GoJson.objectProblem(new String(bytes, StandardCharsets.UTF_8));
         if (!problem.isEmpty()) {
@@ -50,11 +50,11 @@ record ContinueToken(long revision, String after) {
     }
 
     /** Returns the offset of the first invalid base64 character, or of the truncated final group. */
-    private static int firstWrong(String token) {
+    private static int firstInvalidOffset(String token) {
         for (int i = 0; i < token.length(); i++) {
             char c = token.charAt(i);
-            boolean fine = c < 0x80 && (Character.isLetterOrDigit(c) || c == '-' || c == '_');
-            if (!fine) {
+            boolean valid = c < 0x80 && (Character.isLetterOrDigit(c) || c == '-' || c == '_');
+            if (!valid) {
                 return i;
             }
         }
@@ -67,7 +67,7 @@ record ContinueToken(long revision, String after) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(json);
     }
 
-    private static ApiException invalid(String why) {
-        return ApiException.badRequest("invalid continue token: continue key is not valid: " + why);
+    private static ApiException invalid(String reason) {
+        return ApiException.badRequest("invalid continue token: continue key is not valid: " + reason);
     }
 }

@@ -91,23 +91,29 @@ final class DocumentEndpoint {
 
     /** Returns whether the response only needs a lookup. */
     private boolean isReady(String path) {
-        Derived known = derived;
-        return known != null && known.isOf(catalog, extensions) && !path.startsWith("/openapi");
+        Derived cached = derived;
+        return cached != null && cached.isOf(catalog, extensions) && !path.startsWith("/openapi");
     }
 
     private Mono<Void> describe(ApiRequest request, String path) {
-        Derived present = derived();
+        Derived existing = derived();
         String accept = request.header(HttpHeaders.ACCEPT);
-        String known = request.header(HttpHeaders.IF_NONE_MATCH);
+        String ifNoneMatch = request.header(HttpHeaders.IF_NONE_MATCH);
         DocumentResponse document = path.equals(OpenApiHandler.V2)
-                ? OpenApiHandler.v2(definitions(present), accept, known)
-                : OpenApiHandler.answer(
-                        present.openApi, extensions.documents(), path, request.query(), accept, known, clock.instant());
+                ? OpenApiHandler.v2(definitions(existing), accept, ifNoneMatch)
+                : OpenApiHandler.handle(
+                        existing.openApi,
+                        extensions.documents(),
+                        path,
+                        request.query(),
+                        accept,
+                        ifNoneMatch,
+                        clock.instant());
         if (document == null) {
-            document = issuer.answer(request.method(), path, request.negotiation(), request.header(HttpHeaders.HOST));
+            document = issuer.handle(request.method(), path, request.negotiation(), request.header(HttpHeaders.HOST));
         }
         if (document == null) {
-            document = present.paths.answer(
+            document = existing.paths.handle(
                     request.method(),
                     path,
                     request.negotiation(),
@@ -118,17 +124,17 @@ final class DocumentEndpoint {
     }
 
     /** Returns the OpenAPI v2 document, merged with those of extension servers. */
-    private OpenApiDocument definitions(Derived present) {
+    private OpenApiDocument definitions(Derived existing) {
         List<JsonNode> foreign = extensions.definitions();
         if (foreign.isEmpty()) {
-            return present.openApi.v2();
+            return existing.openApi.v2();
         }
-        Merged known = merged;
-        if (known == null || !known.of().equals(present)) {
-            known = new Merged(present, present.openApi.v2().with(foreign));
-            merged = known;
+        Merged cached = merged;
+        if (cached == null || !cached.of().equals(existing)) {
+            cached = new Merged(existing, existing.openApi.v2().with(foreign));
+            merged = cached;
         }
-        return known.document();
+        return cached.document();
     }
 
     private record Merged(Derived of, OpenApiDocument document) {}
@@ -156,19 +162,19 @@ final class DocumentEndpoint {
 
     /** Returns the documents for the currently served resources. */
     private synchronized Derived derived() {
-        Derived known = derived;
-        if (known == null || !known.isOf(catalog, extensions)) {
+        Derived cached = derived;
+        if (cached == null || !cached.isOf(catalog, extensions)) {
             long generation = catalog.generation();
             long foreign = extensions.generation();
             List<ResourceDefinition> served = catalog.definitions();
-            known = new Derived(
+            cached = new Derived(
                     generation,
                     foreign,
                     new DiscoveryHandler(Discovery.of(served, extensions.versions()), OTHER_PATHS),
-                    known == null ? OpenApi.of(served) : known.openApi.with(served));
-            derived = known;
+                    cached == null ? OpenApi.of(served) : cached.openApi.with(served));
+            derived = cached;
         }
-        return known;
+        return cached;
     }
 
     private record Derived(long generation, long foreign, DiscoveryHandler paths, OpenApi openApi) {

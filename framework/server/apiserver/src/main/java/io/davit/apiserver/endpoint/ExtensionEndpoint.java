@@ -35,9 +35,9 @@ final class ExtensionEndpoint {
 
     Mono<Void> forward(ApiRequest request, ExtensionServer server) {
         request.measurement().begin(RequestMeters.ofUnserved(RequestMetricLabels.verb(request)));
-        String away = servers.unavailableReason(server);
-        if (!away.isEmpty()) {
-            throw unavailable(server, away);
+        String unavailableReason = servers.unavailableReason(server);
+        if (!unavailableReason.isEmpty()) {
+            throw unavailable(server, unavailableReason);
         }
         HttpServerRequest received =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
@@ -51,7 +51,7 @@ final class ExtensionEndpoint {
                             request.caller(),
                             new ExtensionClient.Request(
                                     request.method(), target(request), headers, ProxyBodies.body(received)),
-                            (response, content) -> answer(request, response, content))
+                            (response, content) -> respond(request, response, content))
                     .then()
                     .onErrorMap(WebhookCallException.class, failure -> unavailable(server, failure.message()));
         } catch (WebhookCallException e) {
@@ -67,29 +67,29 @@ final class ExtensionEndpoint {
                         request.caller(),
                         new ExtensionClient.Request(request.method(), target(request), headers, Flux.empty()),
                         channel)
-                .flatMap(refused -> Responses.text(request, refused.code(), refused.text()))
+                .flatMap(rejected -> Responses.text(request, rejected.code(), rejected.text()))
                 .onErrorMap(WebhookCallException.class, failure -> unavailable(server, failure.message()));
     }
 
     /** Rebuilds the target from the authorized path, so that the extension server cannot interpret it differently. */
     private static String target(ApiRequest request) {
         String sent = request.header(ApiRequest.TARGET);
-        int question = sent.indexOf('?');
+        int query = sent.indexOf('?');
         return UriUtils.encodePath(request.info().path(), StandardCharsets.UTF_8)
-                + (question < 0 ? "" : sent.substring(question));
+                + (query < 0 ? "" : sent.substring(query));
     }
 
-    private static Mono<Void> answer(ApiRequest request, HttpClientResponse from, ByteBufFlux content) {
+    private static Mono<Void> respond(ApiRequest request, HttpClientResponse from, ByteBufFlux content) {
         int code = from.status().code();
         return code >= 300 && code < 400 && from.responseHeaders().contains(HttpHeaderNames.LOCATION)
                 ? Mono.error(new WebhookCallException(
                         "the backend attempted to redirect this request, which is not permitted"))
-                : ProxyBodies.answer(request, from, content);
+                : ProxyBodies.streamResponse(request, from, content);
     }
 
-    private static ApiException unavailable(ExtensionServer server, String why) {
+    private static ApiException unavailable(ExtensionServer server, String reason) {
         return new ApiException(
                 Reason.SERVICE_UNAVAILABLE,
-                "the extension API server of " + server.name() + " is not available: " + why);
+                "the extension API server of " + server.name() + " is not available: " + reason);
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /** The server's health checks, named as in kube-apiserver. */
 public final class HealthChecks {
 
-    private static final Supplier<String> WELL = () -> "";
+    private static final Supplier<String> HEALTHY = () -> "";
 
     private HealthChecks() {}
 
@@ -25,19 +25,19 @@ public final class HealthChecks {
             }
         };
         return List.of(
-                HealthCheck.of("ping", WELL),
-                HealthCheck.of("log", WELL),
+                HealthCheck.of("ping", HEALTHY),
+                HealthCheck.of("log", HEALTHY),
                 HealthCheck.of("etcd", store),
                 HealthCheck.ofReadiness("etcd-readiness", store),
-                HealthCheck.ofReadiness("informer-sync", WELL),
-                HealthCheck.of("poststarthook/start-apiextensions-controllers", WELL),
-                HealthCheck.of("poststarthook/crd-informer-synced", WELL),
-                HealthCheck.of("poststarthook/start-system-namespaces-controller", WELL),
-                HealthCheck.of("poststarthook/rbac/bootstrap-roles", WELL),
-                HealthCheck.of("poststarthook/scheduling/bootstrap-system-priority-classes", WELL),
-                HealthCheck.of("poststarthook/priority-and-fairness-config-producer", WELL),
-                HealthCheck.of("poststarthook/bootstrap-controller", WELL),
-                HealthCheck.of("poststarthook/start-kubernetes-service-cidr-controller", WELL),
-                HealthCheck.ofReadiness("shutdown", WELL));
+                HealthCheck.ofReadiness("informer-sync", HEALTHY),
+                HealthCheck.of("poststarthook/start-apiextensions-controllers", HEALTHY),
+                HealthCheck.of("poststarthook/crd-informer-synced", HEALTHY),
+                HealthCheck.of("poststarthook/start-system-namespaces-controller", HEALTHY),
+                HealthCheck.of("poststarthook/rbac/bootstrap-roles", HEALTHY),
+                HealthCheck.of("poststarthook/scheduling/bootstrap-system-priority-classes", HEALTHY),
+                HealthCheck.of("poststarthook/priority-and-fairness-config-producer", HEALTHY),
+                HealthCheck.of("poststarthook/bootstrap-controller", HEALTHY),
+                HealthCheck.of("poststarthook/start-kubernetes-service-cidr-controller", HEALTHY),
+                HealthCheck.ofReadiness("shutdown", HEALTHY));
     }
 }

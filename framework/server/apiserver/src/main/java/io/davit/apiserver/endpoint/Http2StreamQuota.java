@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Http2StreamQuota {
 
-    private static final int MARGIN = 64 * 1024;
+    private static final int MARGIN_BYTES = 64 * 1024;
 
     private final Http2Connection connection;
     private final int id;
@@ -43,7 +43,7 @@ final class Http2StreamQuota {
             return 0;
         }
         Http2RemoteFlowController windows = connection.remote().flowController();
-        int whole = windows.initialWindowSize();
-        return whole / 2 + Math.min(MARGIN, whole / 8) - (whole - windows.windowSize(stream));
+        int windowSize = windows.initialWindowSize();
+        return windowSize / 2 + Math.min(MARGIN_BYTES, windowSize / 8) - (windowSize - windows.windowSize(stream));
     }
 }

@@ -14,7 +14,7 @@ import reactor.core.publisher.Flux;
 final class ListBody {
 
     private static final byte[] END = {']', '}', '\n'};
-    private static final int PIECE = 256 * 1024;
+    private static final int CHUNK_SIZE = 256 * 1024;
 
     private final byte[] head;
     private final ServedObjects items;
@@ -32,8 +32,11 @@ final class ListBody {
         this.length = sum;
     }
 
-    static ListBody of(ServedVersion served, ListMeta meta, List<CachedObject> objects) {
-        return new ListBody(!served.definition().custom(), head(served.definition(), meta), served.bytes(objects));
+    static ListBody of(ServedVersion servedVersion, ListMeta meta, List<CachedObject> objects) {
+        return new ListBody(
+                !servedVersion.definition().custom(),
+                head(servedVersion.definition(), meta),
+                servedVersion.bytes(objects));
     }
 
     long length() {
@@ -41,29 +44,29 @@ final class ListBody {
     }
 
     /** Returns the body in chunks of similar size. */
-    Flux<byte[]> pieces() {
+    Flux<byte[]> chunks() {
         return Flux.generate(() -> 0, (from, sink) -> {
             int to = from;
             int size = from == 0 ? head.length : 0;
-            while (to < items.size() && size < PIECE) {
+            while (to < items.size() && size < CHUNK_SIZE) {
                 size += (to > 0 ? 1 : 0) + items.length(to) - skipped(to);
                 to++;
             }
             boolean last = to == items.size();
-            ByteBuffer piece = ByteBuffer.allocate(size + (last ? END.length : 0));
+            ByteBuffer chunk = ByteBuffer.allocate(size + (last ? END.length : 0));
             if (from == 0) {
-                piece.put(head);
+                chunk.put(head);
             }
             for (int i = from; i < to; i++) {
                 if (i > 0) {
-                    piece.put((byte) ',');
+                    chunk.put((byte) ',');
                 }
-                put(piece, i);
+                put(chunk, i);
             }
             if (last) {
-                piece.put(END);
+                chunk.put(END);
             }
-            sink.next(piece.array());
+            sink.next(chunk.array());
             if (last) {
                 sink.complete();
             }
@@ -71,13 +74,13 @@ final class ListBody {
         });
     }
 
-    private void put(ByteBuffer piece, int index) {
+    private void put(ByteBuffer chunk, int index) {
         byte[] item = items.get(index);
         int skip = skipped(index);
         if (skip == 0) {
-            piece.put(item);
+            chunk.put(item);
         } else {
-            piece.put((byte) '{').put(item, skip + 1, item.length - skip - 1);
+            chunk.put((byte) '{').put(item, skip + 1, item.length - skip - 1);
         }
     }
 

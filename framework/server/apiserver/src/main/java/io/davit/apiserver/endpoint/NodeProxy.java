@@ -38,7 +38,7 @@ import reactor.netty.http.server.WebsocketServerSpec;
  */
 final class NodeProxy {
 
-    private static final int LONGEST_REFUSAL = 64 * 1024;
+    private static final int LONGEST_REJECTION = 64 * 1024;
     private static final String BASE64 = "base64.binary.k8s.io";
 
     /** The headers that negotiate a connection upgrade. */
@@ -113,9 +113,9 @@ final class NodeProxy {
         return nodes.get(
                 node,
                 target,
-                answer -> answer.code() == HttpStatus.OK.value()
-                        ? send.apply(answer.contentType(), answer.body())
-                        : text(answer.body()).flatMap(text -> Mono.error(refusal(answer.code(), text))));
+                response -> response.code() == HttpStatus.OK.value()
+                        ? send.apply(response.contentType(), response.body())
+                        : text(response.body()).flatMap(text -> Mono.error(rejection(response.code(), text))));
     }
 
     Mono<Void> exec(ApiRequest request, NodeAddress node, String container) {
@@ -139,8 +139,8 @@ final class NodeProxy {
         return upgrade(request, node, target.toString());
     }
 
-    private static QueryStringEncoder target(ApiRequest request, String what, String container) {
-        String pod = "/" + what + "/" + request.info().namespace() + "/"
+    private static QueryStringEncoder target(ApiRequest request, String description, String container) {
+        String pod = "/" + description + "/" + request.info().namespace() + "/"
                 + request.info().name();
         return new QueryStringEncoder(container.isEmpty() ? pod : pod + "/" + container);
     }
@@ -152,21 +152,21 @@ final class NodeProxy {
         if (request.header("Upgrade").isEmpty() || !netty.version().equals(HttpVersion.HTTP_1_1)) {
             throw ApiException.badRequest("Upgrade request required");
         }
-        HttpRequest handedOn =
+        HttpRequest proxied =
                 new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.valueOf(request.method()), target);
         PROTOCOL.forEach(name -> {
             List<String> values = netty.requestHeaders().getAll(name);
             if (!values.isEmpty()) {
-                handedOn.headers().set(name, values);
+                proxied.headers().set(name, values);
             }
         });
-        handedOn.headers().set(HttpHeaderNames.CONTENT_LENGTH, 0);
+        proxied.headers().set(HttpHeaderNames.CONTENT_LENGTH, 0);
         request.exchange().getResponse().setStatusCode(HttpStatus.SWITCHING_PROTOCOLS);
-        return nodes.upgrade(node, handedOn, ((Connection) netty).channel())
-                .flatMap(refused -> Responses.text(request, refused.code(), refused.text()));
+        return nodes.upgrade(node, proxied, ((Connection) netty).channel())
+                .flatMap(rejected -> Responses.text(request, rejected.code(), rejected.text()));
     }
 
-    private static ApiException refusal(int code, String text) {
+    private static ApiException rejection(int code, String text) {
         String message = text.strip();
         return switch (code) {
             case 400 -> ApiException.badRequest(message);
@@ -177,8 +177,8 @@ final class NodeProxy {
     }
 
     private static Mono<String> text(Flux<byte[]> body) {
-        return body.reduceWith(ByteArrayOutputStream::new, (all, piece) -> {
-                    all.write(piece, 0, Math.min(piece.length, LONGEST_REFUSAL - all.size()));
+        return body.reduceWith(ByteArrayOutputStream::new, (all, chunk) -> {
+                    all.write(chunk, 0, Math.min(chunk.length, LONGEST_REJECTION - all.size()));
                     return all;
                 })
                 .map(all -> all.toString(StandardCharsets.UTF_8));

@@ -56,8 +56,9 @@ final class PodProxy {
 
         static Name parse(String text, String kind) {
             String[] parts = text.split(":", -1);
-            boolean known = parts.length < 3 || List.of("", "http", SECURE).contains(parts[0]);
-            if (parts.length > 3 || !known) {
+            boolean validScheme =
+                    parts.length < 3 || List.of("", "http", SECURE).contains(parts[0]);
+            if (parts.length > 3 || !validScheme) {
                 throw ApiException.badRequest("invalid " + kind + " request " + Json.quote(text));
             }
             return switch (parts.length) {
@@ -73,22 +74,25 @@ final class PodProxy {
     }
 
     /** A port of a pod. */
-    private record Place(ObjectNode pod, int port) {}
+    private record PodPort(ObjectNode pod, int port) {}
 
     Mono<Void> toPod(ApiRequest request, ObjectNode pod, Name name) {
         if (pod.path("status").path("podIP").asString("").isEmpty()) {
             throw ApiException.badRequest("address not allowed");
         }
-        return send(request, new Place(pod, port(pod, name.port())), name.isSecure());
+        return send(request, new PodPort(pod, port(pod, name.port())), name.isSecure());
     }
 
     /** Returns the requested port, or by default the first container port. */
-    private static int port(ObjectNode pod, String asked) {
-        if (!asked.isEmpty()) {
-            if (asked.matches("[0-9]{1,5}") && Integer.parseInt(asked) > 0 && Integer.parseInt(asked) < 1 << 16) {
-                return Integer.parseInt(asked);
+    private static int port(ObjectNode pod, String requested) {
+        if (!requested.isEmpty()) {
+            if (requested.matches("[0-9]{1,5}")
+                    && Integer.parseInt(requested) > 0
+                    && Integer.parseInt(requested) < 1 << 16) {
+                return Integer.parseInt(requested);
             }
-            throw ApiException.badRequest("the pod port must be a number from 1 to 65535, not " + Json.quote(asked));
+            throw ApiException.badRequest(
+                    "the pod port must be a number from 1 to 65535, not " + Json.quote(requested));
         }
         for (JsonNode container : pod.path("spec").path("containers")) {
             int first = container.path("ports").path(0).path("containerPort").asInt(0);
@@ -111,20 +115,20 @@ final class PodProxy {
         if (slices.isEmpty()) {
             throw ApiException.notFound(services.groupResource(), name.name());
         }
-        List<Place> places = places(slices, port.path("name").asString(""));
-        if (places.isEmpty()) {
+        List<PodPort> backends = readyBackends(slices, port.path("name").asString(""));
+        if (backends.isEmpty()) {
             throw unavailable("no endpoints available for service " + Json.quote(name.name()));
         }
-        return send(request, places.get(ThreadLocalRandom.current().nextInt(places.size())), name.isSecure());
+        return send(request, backends.get(ThreadLocalRandom.current().nextInt(backends.size())), name.isSecure());
     }
 
-    private static ApiException unavailable(String why) {
-        return new ApiException(Reason.SERVICE_UNAVAILABLE, why);
+    private static ApiException unavailable(String reason) {
+        return new ApiException(Reason.SERVICE_UNAVAILABLE, reason);
     }
 
     /** Returns the endpoints of a Service that accept new connections. */
-    private List<Place> places(List<ObjectNode> slices, String portName) {
-        List<Place> places = new ArrayList<>();
+    private List<PodPort> readyBackends(List<ObjectNode> slices, String portName) {
+        List<PodPort> backends = new ArrayList<>();
         for (ObjectNode slice : slices) {
             for (JsonNode port : slice.path("ports")) {
                 if (port.path("name").asString("").equals(portName)
@@ -136,13 +140,13 @@ final class PodProxy {
                                 ? pod(slice.path("metadata").path("namespace").asString(""), endpoint.path("targetRef"))
                                 : null;
                         if (pod != null) {
-                            places.add(new Place(pod, port.path("port").asInt(0)));
+                            backends.add(new PodPort(pod, port.path("port").asInt(0)));
                         }
                     }
                 }
             }
         }
-        return places;
+        return backends;
     }
 
     /**
@@ -150,13 +154,13 @@ final class PodProxy {
      * to pods in other namespaces.
      */
     private @Nullable ObjectNode pod(String namespace, JsonNode reference) {
-        CachedObject found = reference.path("kind").asString("").equals("Pod")
+        CachedObject cached = reference.path("kind").asString("").equals("Pod")
                 ? catalog.get(PODS, namespace, reference.path("name").asString(""))
                 : null;
-        return found == null ? null : found.tree();
+        return cached == null ? null : cached.tree();
     }
 
-    private Mono<Void> send(ApiRequest request, Place place, boolean secure) {
+    private Mono<Void> send(ApiRequest request, PodPort backend, boolean secure) {
         String sent = request.header(ApiRequest.TARGET);
         String target = ConnectEndpoint.target(request);
         boolean reading = request.method().equals("GET") || request.method().equals("HEAD");
@@ -170,16 +174,16 @@ final class PodProxy {
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
         LinkRewriter links = new LinkRewriter(sent.substring(0, sent.length() - target.length()));
         HttpClient client = nodes.pod(
-                agent.apply(place.pod()),
-                place.pod().path("metadata").path("namespace").asString(""),
-                place.pod().path("metadata").path("name").asString(""),
-                place.port(),
+                agent.apply(backend.pod()),
+                backend.pod().path("metadata").path("namespace").asString(""),
+                backend.pod().path("metadata").path("name").asString(""),
+                backend.port(),
                 secure);
         return client.headers(headers -> copy(received.requestHeaders(), headers))
                 .request(HttpMethod.valueOf(request.method()))
                 .uri(target.startsWith("/") ? target : "/" + target)
                 .send(ProxyBodies.body(received))
-                .response((answer, content) -> ProxyBodies.answer(request, answer, content, links))
+                .response((response, content) -> ProxyBodies.streamResponse(request, response, content, links))
                 .then()
                 .onErrorMap(
                         failure -> !(failure instanceof ApiException),

@@ -26,12 +26,13 @@ final class ProxyBodies {
     }
 
     /** Streams a proxied response to the client. */
-    static Mono<Void> answer(ApiRequest request, HttpClientResponse from, ByteBufFlux content) {
-        return answer(request, from, content.asByteArray());
+    static Mono<Void> streamResponse(ApiRequest request, HttpClientResponse from, ByteBufFlux content) {
+        return streamResponse(request, from, content.asByteArray());
     }
 
     /** Streams a pod's response to the client, with its redirects and links pointing at the proxy. */
-    static Mono<Void> answer(ApiRequest request, HttpClientResponse from, ByteBufFlux content, LinkRewriter links) {
+    static Mono<Void> streamResponse(
+            ApiRequest request, HttpClientResponse from, ByteBufFlux content, LinkRewriter links) {
         HttpHeaders headers = from.responseHeaders();
         String location = headers.get(HttpHeaderNames.LOCATION);
         if (location != null) {
@@ -40,10 +41,10 @@ final class ProxyBodies {
         if (!headers.get(HttpHeaderNames.CONTENT_TYPE, "").startsWith("text/html")
                 || headers.contains(HttpHeaderNames.CONTENT_ENCODING)
                 || headers.contains(HttpHeaderNames.CONTENT_RANGE)) {
-            return answer(request, from, content);
+            return streamResponse(request, from, content);
         }
         headers.remove(HttpHeaderNames.CONTENT_LENGTH);
-        return answer(
+        return streamResponse(
                 request,
                 from,
                 content.asByteArray()
@@ -52,7 +53,7 @@ final class ProxyBodies {
                         .filter(part -> part.length > 0));
     }
 
-    private static Mono<Void> answer(ApiRequest request, HttpClientResponse from, Flux<byte[]> content) {
+    private static Mono<Void> streamResponse(ApiRequest request, HttpClientResponse from, Flux<byte[]> content) {
         int code = from.status().code();
         ServerHttpResponse response = Responses.prepare(request, code, "");
         org.springframework.http.HttpHeaders to = response.getHeaders();

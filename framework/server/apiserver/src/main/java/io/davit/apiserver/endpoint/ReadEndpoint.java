@@ -35,75 +35,75 @@ import reactor.core.scheduler.Schedulers;
  */
 final class ReadEndpoint {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** The maximum number of objects that a list may scan on the event loop. */
-    private static final int FEW = 200;
+    private static final int MAX_INLINE_OBJECTS = 200;
 
     /** The number of conversions above which a list counts as slow. */
-    private static final int MANY = 1_000;
+    private static final int LARGE_LIST_THRESHOLD = 1_000;
 
     /** The maximum size of an object that is converted on the event loop. */
-    private static final int SMALL = 8 * 1024;
+    private static final int MAX_INLINE_BYTES = 8 * 1024;
 
     /** The approximate memory overhead of an object that is also in the cache. */
-    private static final int OBJECT = 200;
+    private static final int OBJECT_OVERHEAD_BYTES = 200;
 
     private final Scheduler longWork = Schedulers.fromExecutor(Workers.LONG);
     private final Scheduler shortWork = Schedulers.fromExecutor(Workers.SHORT);
-    private final Scheduler blocking;
+    private final Scheduler blockingScheduler;
     private final ResponseTransforms transforms;
     private final SubresourceEndpoint subresources;
 
-    ReadEndpoint(Scheduler blocking, SubresourceEndpoint subresources, Clock clock) {
+    ReadEndpoint(Scheduler blockingScheduler, SubresourceEndpoint subresources, Clock clock) {
         this.subresources = subresources;
-        this.blocking = blocking;
+        this.blockingScheduler = blockingScheduler;
         this.transforms = new ResponseTransforms(clock);
     }
 
-    Mono<Void> get(ApiRequest request, ServedVersion served) {
+    Mono<Void> get(ApiRequest request, ServedVersion servedVersion) {
         ResourceTarget target = new ResourceTarget(
-                served,
+                servedVersion,
                 request.info().namespace(),
                 request.info().name(),
                 request.info().subresource());
-        if (!target.subresource().isEmpty() && !isPartOf(served, target.subresource())) {
+        if (!target.subresource().isEmpty() && !isPartOf(servedVersion, target.subresource())) {
             subresources.requireReadable(target);
-            return get(request, target, found -> subresources.get(request, target, found));
+            return get(request, target, cached -> subresources.get(request, target, cached));
         }
-        requireVerb(served, "get");
-        NegotiatedFormat form = request.negotiation().resource();
-        return get(request, target, found -> object(request, served, form, found));
+        requireVerb(servedVersion, "get");
+        NegotiatedFormat format = request.negotiation().resource();
+        return get(request, target, cached -> object(request, servedVersion, format, cached));
     }
 
-    private Mono<Void> get(ApiRequest request, ResourceTarget target, Function<CachedObject, Mono<Void>> answer) {
+    private Mono<Void> get(ApiRequest request, ResourceTarget target, Function<CachedObject, Mono<Void>> response) {
         GetOptions options = GetOptions.parse(request.query());
-        StoredResource storedResource = target.served().stored();
-        long wanted = options.revision();
+        StoredResource storedResource = target.servedVersion().stored();
+        long desired = options.revision();
         if (!storedResource.isCached()) {
-            return on(request, longWork, () -> {
+            return runOn(request, longWork, () -> {
                 storedResource.cache();
-                return get(request, target, answer);
+                return get(request, target, response);
             });
         }
         WatchCache cache = storedResource.cache();
         if (options.exact()) {
-            return on(request, blocking, () -> {
-                await(request, cache, wanted);
-                return answer.apply(found(target, at(cache, target, wanted)));
+            return runOn(request, blockingScheduler, () -> {
+                await(request, cache, desired);
+                return response.apply(requireFound(target, at(cache, target, desired)));
             });
         }
-        if (wanted > cache.revision() || target.served().waits()) {
-            return on(request, blocking, () -> {
-                await(request, cache, wanted);
-                return answer.apply(found(target, cache.get(target.key())));
+        if (desired > cache.revision() || target.servedVersion().waits()) {
+            return runOn(request, blockingScheduler, () -> {
+                await(request, cache, desired);
+                return response.apply(requireFound(target, cache.get(target.key())));
             });
         }
-        CachedObject found = found(target, cache.get(target.key()));
-        boolean ready = found.size() <= SMALL
-                || (rendersStored(target.served())
+        CachedObject cached = requireFound(target, cache.get(target.key()));
+        boolean ready = cached.size() <= MAX_INLINE_BYTES
+                || (rendersStored(target.servedVersion())
                         && request.negotiation().resource().asStored());
-        return ready ? answer.apply(found) : on(request, shortWork, () -> answer.apply(found));
+        return ready ? response.apply(cached) : runOn(request, shortWork, () -> response.apply(cached));
     }
 
     /** Returns the object at a revision. */
@@ -115,7 +115,7 @@ final class ReadEndpoint {
         }
     }
 
-    private static CachedObject found(ResourceTarget target, @Nullable CachedObject object) {
+    private static CachedObject requireFound(ResourceTarget target, @Nullable CachedObject object) {
         if (object == null) {
             throw ApiException.notFound(target.groupResource(), target.name());
         }
@@ -123,79 +123,80 @@ final class ReadEndpoint {
     }
 
     /** Returns whether the subresource is read and written as the object itself, unlike a pod's log. */
-    private static boolean isPartOf(ServedVersion served, String name) {
-        Subresource subresource = served.definition().subresource(name);
+    private static boolean isPartOf(ServedVersion servedVersion, String name) {
+        Subresource subresource = servedVersion.definition().subresource(name);
         return subresource != null
-                && subresource.kind().equals(served.definition().kind())
+                && subresource.kind().equals(servedVersion.definition().kind())
                 && subresource.verbs().contains("update");
     }
 
-    Mono<Void> list(ApiRequest request, ServedVersion served) {
-        requireVerb(served, "list");
-        NegotiatedFormat form = request.negotiation().resource();
+    Mono<Void> list(ApiRequest request, ServedVersion servedVersion) {
+        requireVerb(servedVersion, "list");
+        NegotiatedFormat format = request.negotiation().resource();
         ListOptions options = ListOptions.parse(request.query(), false);
         SelectionPredicate selection =
-                SelectionPredicate.of(served, request.info().namespace(), options);
+                SelectionPredicate.of(servedVersion, request.info().namespace(), options);
         Plan plan = Plan.of(options);
-        boolean asKept = form.asStored() && rendersStored(served);
+        boolean asStored = format.asStored() && rendersStored(servedVersion);
         Scheduler work = longWork;
-        if (served.stored().isCached()) {
-            WatchCache cache = served.stored().cache();
-            int size = cache.size(selection.under());
-            if (plan.fromMemory(cache) && !served.waits()) {
-                if (asKept && size <= FEW) {
-                    return send(request, served, form, selection, plan, plan.read(cache, selection));
+        if (servedVersion.stored().isCached()) {
+            WatchCache cache = servedVersion.stored().cache();
+            int size = cache.size(selection.keyPrefix());
+            if (plan.fromMemory(cache) && !servedVersion.waits()) {
+                if (asStored && size <= MAX_INLINE_OBJECTS) {
+                    return send(request, servedVersion, format, selection, plan, plan.read(cache, selection));
                 }
-                work = asKept || size <= MANY ? shortWork : longWork;
+                work = asStored || size <= LARGE_LIST_THRESHOLD ? shortWork : longWork;
             }
         }
-        return on(request, work, () -> {
-            WatchCache cache = served.stored().cache();
-            if (plan.revision <= cache.revision() && !served.waits()) {
-                return send(request, served, form, selection, plan, plan.read(cache, selection));
+        return runOn(request, work, () -> {
+            WatchCache cache = servedVersion.stored().cache();
+            if (plan.revision <= cache.revision() && !servedVersion.waits()) {
+                return send(request, servedVersion, format, selection, plan, plan.read(cache, selection));
             }
-            return on(request, blocking, () -> {
+            return runOn(request, blockingScheduler, () -> {
                 await(request, cache, plan.revision);
-                return send(request, served, form, selection, plan, plan.read(cache, selection));
+                return send(request, servedVersion, format, selection, plan, plan.read(cache, selection));
             });
         });
     }
 
     /** Returns whether objects are served as their stored bytes. */
-    private static boolean rendersStored(ServedVersion served) {
-        return served.codec().view().rendersStored();
+    private static boolean rendersStored(ServedVersion servedVersion) {
+        return servedVersion.codec().view().rendersStored();
     }
 
-    private Mono<Void> object(ApiRequest request, ServedVersion served, NegotiatedFormat form, CachedObject found) {
-        byte[] json = served.bytes(found);
-        if (form.asStored()) {
+    private Mono<Void> object(
+            ApiRequest request, ServedVersion servedVersion, NegotiatedFormat format, CachedObject cached) {
+        byte[] json = servedVersion.bytes(cached);
+        if (format.asStored()) {
             return Responses.json(request, 200, json);
         }
-        return Responses.tree(request, 200, transforms.object(request, served, json, form), form);
+        return Responses.tree(request, 200, transforms.object(request, servedVersion, json, format), format);
     }
 
     private Mono<Void> send(
             ApiRequest request,
-            ServedVersion served,
-            NegotiatedFormat form,
+            ServedVersion servedVersion,
+            NegotiatedFormat format,
             SelectionPredicate selection,
             Plan plan,
             Snapshot page) {
         ListMeta meta = plan.meta(page, selection);
-        if (request.trail().wantsAnswer()) {
+        if (request.trail().wantsResponse()) {
             request.trail()
-                    .answered(new AuditBody(
-                            page.objects().size() * OBJECT,
-                            () -> transforms.list(request, served, meta, page.objects(), form)));
+                    .recordResponse(new AuditBody(
+                            page.objects().size() * OBJECT_OVERHEAD_BYTES,
+                            () -> transforms.list(request, servedVersion, meta, page.objects(), format)));
         }
-        if (form.asStored()) {
-            ListBody body = ListBody.of(served, meta, page.objects());
-            return Responses.pieces(request, form.contentType(), body.length(), body.pieces());
+        if (format.asStored()) {
+            ListBody body = ListBody.of(servedVersion, meta, page.objects());
+            return Responses.writeChunks(request, format.contentType(), body.length(), body.chunks());
         }
-        return transforms.send(request, served, meta, page.objects(), form);
+        return transforms.send(request, servedVersion, meta, page.objects(), format);
     }
 
-    private static Mono<Void> on(ApiRequest request, Scheduler threads, Supplier<Mono<Void>> work) {
+    private static Mono<Void> runOn(ApiRequest request, Scheduler threads, Supplier<Mono<Void>> work) {
         return Mono.defer(() -> {
                     request.deadline().check();
                     return work.get();
@@ -203,15 +204,15 @@ final class ReadEndpoint {
                 .subscribeOn(threads);
     }
 
-    static void requireVerb(ServedVersion served, String verb) {
-        if (!served.definition().allows(verb)) {
+    static void requireVerb(ServedVersion servedVersion, String verb) {
+        if (!servedVersion.definition().allows(verb)) {
             throw Statuses.noSuchMethod();
         }
     }
 
     /** Waits for the cache to reach a revision, with upstream's timeout. */
     static void await(ApiRequest request, WatchCache cache, long revision) {
-        if (!cache.await(revision, request.deadline().left(PATIENCE))) {
+        if (!cache.await(revision, request.deadline().left(TIMEOUT))) {
             request.deadline().check();
             throw new ApiException(
                     Reason.TIMEOUT,
@@ -267,12 +268,12 @@ final class ReadEndpoint {
         }
 
         Snapshot read(WatchCache cache, SelectionPredicate selection) {
-            String after = from == null ? null : selection.under() + from.after();
+            String after = from == null ? null : selection.keyPrefix() + from.after();
             if (!exact) {
-                return cache.list(selection.under(), after, limit, selection);
+                return cache.list(selection.keyPrefix(), after, limit, selection);
             }
             try {
-                return cache.listAt(selection.under(), after, limit, revision, selection);
+                return cache.listAt(selection.keyPrefix(), after, limit, revision, selection);
             } catch (CompactedException e) {
                 throw from == null
                         ? ApiException.expired("The resourceVersion for the provided list is too old.")
@@ -299,11 +300,11 @@ final class ReadEndpoint {
         ListMeta meta(Snapshot page, SelectionPredicate selection) {
             String next = "";
             Long remaining = null;
-            if (page.more() && !selection.atMostOne()) {
+            if (page.more() && !selection.matchesSingle()) {
                 String last = page.objects().getLast().key();
                 next = new ContinueToken(
                                 page.revision(),
-                                last.substring(selection.under().length()))
+                                last.substring(selection.keyPrefix().length()))
                         .text();
                 remaining = selection.selects() ? null : page.remaining();
             }

@@ -49,37 +49,40 @@ public final class RequestAuditing {
     }
 
     /** Records the body of a write, to be parsed when its audit event is written. */
-    static void sent(ApiRequest request, ServedVersion served, byte[] body) {
-        if (!request.trail().wantsRequest() || body.length == 0) {
+    static void recordBody(ApiRequest request, ServedVersion servedVersion, byte[] body) {
+        if (!request.trail().needsRequestBody() || body.length == 0) {
             return;
         }
         String type = WriteRequests.mediaType(request).toLowerCase(Locale.ROOT);
-        KindCodec codec = type.equals(Protobuf.MEDIA_TYPE) ? codec(request, served) : null;
-        if (request.trail().wantsRequestObject()
+        KindCodec codec = type.equals(Protobuf.MEDIA_TYPE) ? codec(request, servedVersion) : null;
+        if (request.trail().logsRequestObject()
                 && (request.method().equals("POST") || request.method().equals("PUT"))) {
             Body sent = new Body(
                     body,
                     codec != null ? Body.Format.PROTOBUF : type.endsWith("yaml") ? Body.Format.YAML : Body.Format.JSON);
             Subresource subresource =
-                    served.definition().subresource(request.info().subresource());
-            request.trail().sent(new AuditBody(body.length, () -> defaulted(served, subresource, sent)));
+                    servedVersion.definition().subresource(request.info().subresource());
+            request.trail()
+                    .recordRequestBody(
+                            new AuditBody(body.length, () -> withDefaults(servedVersion, subresource, sent)));
         } else {
-            request.trail().sent(new AuditBody(body.length, () -> tree(type, codec, body)));
+            request.trail().recordRequestBody(new AuditBody(body.length, () -> tree(type, codec, body)));
         }
     }
 
     /** Returns the object as kube-apiserver logs it: decoded and defaulted, but not yet changed by admission. */
-    private static @Nullable JsonNode defaulted(ServedVersion served, @Nullable Subresource subresource, Body sent) {
+    private static @Nullable JsonNode withDefaults(
+            ServedVersion servedVersion, @Nullable Subresource subresource, Body sent) {
         try {
             Body body = sent.format() == Body.Format.JSON ? new Body(Unicode.json(sent.bytes()), sent.format()) : sent;
             if (subresource != null
-                    && !subresource.kind().equals(served.definition().kind())) {
+                    && !subresource.kind().equals(servedVersion.definition().kind())) {
                 KindCodec codec = KindCodec.of(subresource.kind());
                 return codec == null ? null : body.read(codec).object();
             }
-            VersionCodec codec = served.codec();
+            VersionCodec codec = servedVersion.codec();
             ObjectNode object = codec.servedToWorking(codec.decode(body).object());
-            served.strategy().defaults(object);
+            servedVersion.strategy().defaults(object);
             return codec.workingToServed(object);
         } catch (ApiException unreadable) {
             // the response reports the error
@@ -99,11 +102,11 @@ public final class RequestAuditing {
         }
     }
 
-    private static @Nullable KindCodec codec(ApiRequest request, ServedVersion served) {
+    private static @Nullable KindCodec codec(ApiRequest request, ServedVersion servedVersion) {
         if (request.method().equals("DELETE")) {
             return KindCodec.of(new GroupVersionKind("", "v1", "DeleteOptions"));
         }
-        Subresource part = served.definition().subresource(request.info().subresource());
-        return KindCodec.of(part == null ? served.definition().kind() : part.kind());
+        Subresource part = servedVersion.definition().subresource(request.info().subresource());
+        return KindCodec.of(part == null ? servedVersion.definition().kind() : part.kind());
     }
 }

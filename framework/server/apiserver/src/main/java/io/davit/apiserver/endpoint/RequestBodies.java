@@ -25,10 +25,10 @@ public final class RequestBodies {
     /** kube-apiserver's maximum body size. */
     static final int MAX = 3 * 1024 * 1024;
 
-    private static final int USUAL = 64 * 1024;
+    private static final int MAX_INITIAL_CAPACITY = 64 * 1024;
 
     /** The read timeout for requests without a deadline. */
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final Duration READ_TIMEOUT = Duration.ofMinutes(10);
 
     private RequestBodies() {}
 
@@ -48,7 +48,8 @@ public final class RequestBodies {
                 .collect(() -> new Body((int) announced), Body::add)
                 .doOnTerminate(() -> awaited.set(false))
                 .map(Body::bytes)
-                .timeout(request.deadline().left(LONGEST), Mono.error(Deadline::exceeded), clock((Connection) netty));
+                .timeout(request.deadline().left(READ_TIMEOUT), Mono.error(Deadline::timeoutError), clock((Connection)
+                        netty));
     }
 
     /** Schedules timeouts on the event loop, which avoids a separate timer thread. */
@@ -66,7 +67,7 @@ public final class RequestBodies {
          * @param announced the content length, or -1 if unknown. Large buffers are only allocated as data arrives.
          */
         Body(int announced) {
-            this.bytes = new byte[Math.clamp(announced, 0, USUAL)];
+            this.bytes = new byte[Math.clamp(announced, 0, MAX_INITIAL_CAPACITY)];
         }
 
         void add(ByteBuf part) {

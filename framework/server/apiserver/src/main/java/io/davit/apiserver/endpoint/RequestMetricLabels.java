@@ -19,29 +19,29 @@ public final class RequestMetricLabels {
      * Counts a rejected request under the resource that it requested. All requests for unserved resources share one
      * label set.
      */
-    public void refused(ApiRequest request) {
+    public void rejected(ApiRequest request) {
         RequestInfo info = request.info();
         if (DocumentEndpoint.OTHER_PATHS.contains(info.path())) {
             request.measurement().begin(RequestMeters.ofPath(info.path()));
             return;
         }
-        ServedVersion served = info.resourceRequest() ? catalog.find(info.groupVersionResource()) : null;
+        ServedVersion servedVersion = info.resourceRequest() ? catalog.find(info.groupVersionResource()) : null;
         request.measurement()
                 .begin(
-                        served == null || !hasPart(served, info.subresource())
+                        servedVersion == null || !hasPart(servedVersion, info.subresource())
                                 ? RequestMeters.ofUnserved(verb(request))
-                                : meters(request, served));
+                                : meters(request, servedVersion));
     }
 
-    private static boolean hasPart(ServedVersion served, String subresource) {
-        return subresource.isEmpty() || served.definition().subresource(subresource) != null;
+    private static boolean hasPart(ServedVersion servedVersion, String subresource) {
+        return subresource.isEmpty() || servedVersion.definition().subresource(subresource) != null;
     }
 
-    static RequestMeters meters(ApiRequest request, ServedVersion served) {
+    static RequestMeters meters(ApiRequest request, ServedVersion servedVersion) {
         RequestInfo info = request.info();
         boolean dryRun = !info.readOnly() && !request.query().first("dryRun").isEmpty();
         String verb = ConnectEndpoint.NAMES.contains(info.subresource()) ? "CONNECT" : verb(request);
-        return RequestMeters.of(verb, info, served, dryRun);
+        return RequestMeters.of(verb, info, servedVersion, dryRun);
     }
 
     /** Returns the verb used in metrics. */

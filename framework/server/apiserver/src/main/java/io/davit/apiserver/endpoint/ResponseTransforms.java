@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ResponseTransforms {
 
     /** Larger JSON and YAML lists are streamed as they are encoded, without a {@code Content-Length}. */
-    private static final int MANY = 1_000;
+    private static final int STREAMING_THRESHOLD = 1_000;
 
     private static final int PARTS_AHEAD = 4;
     private static final Scheduler LONG_WORK = Schedulers.fromExecutor(Workers.LONG);
@@ -45,70 +45,71 @@ final class ResponseTransforms {
     }
 
     /** Transforms an object that is in the served version. */
-    JsonNode object(ApiRequest request, ServedVersion served, byte[] json, NegotiatedFormat form) {
-        if (form.transform() instanceof Transform.None) {
+    JsonNode object(ApiRequest request, ServedVersion servedVersion, byte[] json, NegotiatedFormat format) {
+        if (format.transform() instanceof Transform.None) {
             return Json.parse(json);
         }
-        ObjectNode shown = Json.parseObject(json);
+        ObjectNode rendered = Json.parseObject(json);
         // the printer columns of a custom resource belong to the requested version
-        ObjectNode printed = served.definition().custom()
-                ? shown
-                : served.codec().workingToStored(served.codec().servedToWorking(Json.parseObject(json)));
-        return transformer(request, served, form.transform()).object(new ObjectVersions(shown, printed));
+        ObjectNode printed = servedVersion.definition().custom()
+                ? rendered
+                : servedVersion.codec().workingToStored(servedVersion.codec().servedToWorking(Json.parseObject(json)));
+        return transformer(request, servedVersion, format.transform()).object(new ObjectVersions(rendered, printed));
     }
 
     /** Sends a list. Objects are converted one at a time, because all their trees together may not fit in memory. */
     Mono<Void> send(
             ApiRequest request,
-            ServedVersion served,
+            ServedVersion servedVersion,
             ListMeta meta,
             List<CachedObject> objects,
-            NegotiatedFormat form) {
+            NegotiatedFormat format) {
         ChunkedBody body = new ChunkedBody();
-        boolean plain = form.transform() instanceof Transform.None;
-        Transformer transformer = transformer(request, served, form.transform());
+        boolean plain = format.transform() instanceof Transform.None;
+        Transformer transformer = transformer(request, servedVersion, format.transform());
         if (!transformer.isStreamable(objects)) {
-            body.add(ResponseSerializer.bytes(list(request, served, meta, objects, form), form));
+            body.add(ResponseSerializer.bytes(list(request, servedVersion, meta, objects, format), format));
         } else {
-            ObjectNode frame = plain ? frame(served.definition(), meta) : transformer.frame(metadata(meta, false));
-            if (form.encoding() == Encoding.PROTOBUF) {
+            ObjectNode frame =
+                    plain ? frame(servedVersion.definition(), meta) : transformer.frame(metadata(meta, false));
+            if (format.encoding() == Encoding.PROTOBUF) {
                 GroupVersionKind kind = plain
-                        ? served.definition().kind()
+                        ? servedVersion.definition().kind()
                         : GroupVersion.parse(version(frame)).kind("PartialObjectMetadata");
                 frame.remove("items");
-                ServedObjects items = served.bytes(objects);
-                return protobuf(request, form, new ProtobufList(frame, kind, items, items::length));
+                ServedObjects items = servedVersion.bytes(objects);
+                return protobuf(request, format, new ProtobufList(frame, kind, items, items::length));
             }
-            ChunkedListEncoder list =
-                    new ChunkedListEncoder(frame, objects.size(), elements(served, objects, transformer, form), form);
-            if (objects.size() > MANY) {
-                return stream(request, form, list);
+            ChunkedListEncoder list = new ChunkedListEncoder(
+                    frame, objects.size(), elements(servedVersion, objects, transformer, format), format);
+            if (objects.size() > STREAMING_THRESHOLD) {
+                return stream(request, format, list);
             }
             IntStream.range(0, list.parts()).mapToObj(list::part).forEach(body::add);
         }
-        return Responses.pieces(request, form.contentType(), body.length(), body.send());
+        return Responses.writeChunks(request, format.contentType(), body.length(), body.send());
     }
 
     /** Takes two passes over the parts, because their total length is written first. */
-    private static Mono<Void> protobuf(ApiRequest request, NegotiatedFormat form, ProtobufList list) {
+    private static Mono<Void> protobuf(ApiRequest request, NegotiatedFormat format, ProtobufList list) {
         Flux<byte[]> parts =
                 list.isEncoded() ? Flux.range(0, list.parts()).map(list::part) : ahead(list.parts(), list::part);
         return parts.reduce(0L, (sum, part) -> sum + part.length).flatMap(itemBytes -> {
             byte[] head = list.head(itemBytes);
             byte[] tail = list.tail();
-            return Responses.pieces(
+            return Responses.writeChunks(
                     request,
-                    form.contentType(),
+                    format.contentType(),
                     head.length + itemBytes + tail.length,
                     parts.startWith(head).concatWithValues(tail));
         });
     }
 
-    private static Mono<Void> stream(ApiRequest request, NegotiatedFormat form, ChunkedListEncoder list) {
+    private static Mono<Void> stream(ApiRequest request, NegotiatedFormat format, ChunkedListEncoder list) {
         AtomicLong length = new AtomicLong();
-        Flux<byte[]> made = ahead(list.parts(), list::part)
+        Flux<byte[]> created = ahead(list.parts(), list::part)
                 .doOnNext(part -> request.measurement().size(length.addAndGet(part.length)));
-        return Responses.stream(request, form.contentType(), made);
+        return Responses.stream(request, format.contentType(), created);
     }
 
     /** Encodes the next chunks in parallel while the client reads the current one. */
@@ -123,13 +124,13 @@ final class ResponseTransforms {
     }
 
     private static IntFunction<ObjectNode> elements(
-            ServedVersion served, List<CachedObject> objects, Transformer transformer, NegotiatedFormat form) {
-        boolean copies = transformer.showsOnlyMetadata() && form.encoding() == Encoding.JSON && !form.pretty();
-        List<byte[]> shown = served.bytes(objects);
+            ServedVersion servedVersion, List<CachedObject> objects, Transformer transformer, NegotiatedFormat format) {
+        boolean copies = transformer.showsOnlyMetadata() && format.encoding() == Encoding.JSON && !format.pretty();
+        List<byte[]> rendered = servedVersion.bytes(objects);
         return index -> transformer.element(
                 copies
-                        ? ObjectVersions.ofMetadata(served, objects.get(index), shown.get(index))
-                        : ObjectVersions.of(served, objects.get(index), shown.get(index)));
+                        ? ObjectVersions.ofMetadata(servedVersion, objects.get(index), rendered.get(index))
+                        : ObjectVersions.of(servedVersion, objects.get(index), rendered.get(index)));
     }
 
     /** Returns an untransformed list without its items. */
@@ -144,17 +145,18 @@ final class ResponseTransforms {
 
     JsonNode list(
             ApiRequest request,
-            ServedVersion served,
+            ServedVersion servedVersion,
             ListMeta meta,
             List<CachedObject> objects,
-            NegotiatedFormat form) {
-        ResourceDefinition definition = served.definition();
-        if (!(form.transform() instanceof Transform.None)) {
-            return transformer(request, served, form.transform()).list(metadata(meta, false), viewed(served, objects));
+            NegotiatedFormat format) {
+        ResourceDefinition definition = servedVersion.definition();
+        if (!(format.transform() instanceof Transform.None)) {
+            return transformer(request, servedVersion, format.transform())
+                    .list(metadata(meta, false), toVersions(servedVersion, objects));
         }
         ObjectNode list = frame(definition, meta);
         ArrayNode items = list.withArrayProperty("items");
-        for (byte[] json : served.bytes(objects)) {
+        for (byte[] json : servedVersion.bytes(objects)) {
             ObjectNode item = Json.parseObject(json);
             if (!definition.custom()) {
                 item.remove("kind");
@@ -166,16 +168,16 @@ final class ResponseTransforms {
     }
 
     /** Returns the transformer for the events of a watch. */
-    Transformer transformer(ApiRequest request, ServedVersion served, Transform transform) {
-        ResourceDefinition definition = served.definition();
+    Transformer transformer(ApiRequest request, ServedVersion servedVersion, Transform transform) {
+        ResourceDefinition definition = servedVersion.definition();
         return Transformer.of(transform, request.query(), definition.kind().kind(), definition.table(), clock);
     }
 
-    private static List<ObjectVersions> viewed(ServedVersion served, List<CachedObject> objects) {
-        List<byte[]> all = served.bytes(objects);
+    private static List<ObjectVersions> toVersions(ServedVersion servedVersion, List<CachedObject> objects) {
+        List<byte[]> all = servedVersion.bytes(objects);
         List<ObjectVersions> viewed = new ArrayList<>(objects.size());
         for (int i = 0; i < objects.size(); i++) {
-            viewed.add(ObjectVersions.of(served, objects.get(i), all.get(i)));
+            viewed.add(ObjectVersions.of(servedVersion, objects.get(i), all.get(i)));
         }
         return viewed;
     }

@@ -31,21 +31,21 @@ import tools.jackson.databind.JsonNode;
 public final class Responses {
 
     /** Bodies up to this size are written in one piece. */
-    private static final int AT_ONCE = 128 * 1024;
+    private static final int MAX_SINGLE_WRITE_BYTES = 128 * 1024;
 
     private Responses() {}
 
     /** Writes a JSON tree in the negotiated format. */
-    static Mono<Void> tree(ApiRequest request, int code, JsonNode tree, NegotiatedFormat form) {
-        byte[] body = ResponseSerializer.bytes(tree, form);
-        request.trail().answered(tree, body.length);
-        return bytes(request, code, form.contentType(), body);
+    static Mono<Void> tree(ApiRequest request, int code, JsonNode tree, NegotiatedFormat format) {
+        byte[] body = ResponseSerializer.bytes(tree, format);
+        request.trail().recordResponse(tree, body.length);
+        return bytes(request, code, format.contentType(), body);
     }
 
     /** Writes compact JSON unchanged, followed by a newline. */
     static Mono<Void> json(ApiRequest request, int code, byte[] json) {
-        if (request.trail().wantsAnswer()) {
-            request.trail().answered(new AuditBody(json.length, () -> Json.parse(json)));
+        if (request.trail().wantsResponse()) {
+            request.trail().recordResponse(new AuditBody(json.length, () -> Json.parse(json)));
         }
         return bytes(request, code, "application/json", ResponseSerializer.line(json));
     }
@@ -57,20 +57,20 @@ public final class Responses {
         if (request.method().equals("HEAD")) {
             return response.setComplete();
         }
-        return body.length > AT_ONCE || response instanceof LocalResponse
-                ? paced(request, response, code, Mono.just(body))
-                : whole(response, code, body);
+        return body.length > MAX_SINGLE_WRITE_BYTES || response instanceof LocalResponse
+                ? writeWithBackpressure(request, response, code, Mono.just(body))
+                : writeAll(response, code, body);
     }
 
-    private static Mono<Void> paced(
-            ApiRequest request, ServerHttpResponse response, int code, Publisher<byte[]> pieces) {
+    private static Mono<Void> writeWithBackpressure(
+            ApiRequest request, ServerHttpResponse response, int code, Publisher<byte[]> chunks) {
         return response instanceof LocalResponse local
-                ? local.send(pieces)
-                : BackpressuredBody.send(request, netty(response, code), pieces);
+                ? local.send(chunks)
+                : BackpressuredBody.send(request, netty(response, code), chunks);
     }
 
     /* Handed to Reactor Netty as it is: Spring would take it for a stream, and put a dozen operators around it. */
-    private static Mono<Void> whole(ServerHttpResponse response, int code, byte[] body) {
+    private static Mono<Void> writeAll(ServerHttpResponse response, int code, byte[] body) {
         return netty(response, code).sendObject(Unpooled.wrappedBuffer(body)).then();
     }
 
@@ -122,43 +122,45 @@ public final class Responses {
     }
 
     /** Writes a body in chunks, which are produced as fast as the client reads them. */
-    static Mono<Void> pieces(ApiRequest request, String contentType, long length, Publisher<byte[]> pieces) {
+    static Mono<Void> writeChunks(ApiRequest request, String contentType, long length, Publisher<byte[]> chunks) {
         ServerHttpResponse response = prepare(request, 200, contentType);
         response.getHeaders().setContentLength(length);
         request.measurement().size(length);
-        return request.method().equals("HEAD") ? response.setComplete() : paced(request, response, 200, pieces);
+        return request.method().equals("HEAD")
+                ? response.setComplete()
+                : writeWithBackpressure(request, response, 200, chunks);
     }
 
     /**
      * Streams a body of unknown length. The headers are flushed immediately, because clients wait for them before the
      * first chunk.
      */
-    static Mono<Void> stream(ApiRequest request, String contentType, Publisher<byte[]> pieces) {
-        return paced(request, prepare(request, 200, contentType), 200, pieces);
+    static Mono<Void> stream(ApiRequest request, String contentType, Publisher<byte[]> chunks) {
+        return writeWithBackpressure(request, prepare(request, 200, contentType), 200, chunks);
     }
 
     /** Writes an error in the format that the request accepts. */
-    public static Mono<Void> refuse(ApiRequest request, ApiException refusal) {
-        NegotiatedFormat form = request.negotiation().error();
-        if (refusal.details().retryAfterSeconds() > 0) {
+    public static Mono<Void> reject(ApiRequest request, ApiException rejection) {
+        NegotiatedFormat format = request.negotiation().error();
+        if (rejection.details().retryAfterSeconds() > 0) {
             request.exchange()
                     .getResponse()
                     .getHeaders()
                     .set(
                             HttpHeaders.RETRY_AFTER,
-                            Integer.toString(refusal.details().retryAfterSeconds()));
+                            Integer.toString(rejection.details().retryAfterSeconds()));
         }
-        return tree(request, refusal.code(), Statuses.of(refusal), form);
+        return tree(request, rejection.code(), Statuses.of(rejection), format);
     }
 
     /** Writes an error for a request that could not be parsed. */
-    public static Mono<Void> refuse(ServerWebExchange exchange, ApiException refusal) {
-        NegotiatedFormat form = new Negotiation("", "", Query.EMPTY).error();
+    public static Mono<Void> reject(ServerWebExchange exchange, ApiException rejection) {
+        NegotiatedFormat format = new Negotiation("", "", Query.EMPTY).error();
         ServerHttpResponse response = exchange.getResponse();
-        response.setStatusCode(HttpStatusCode.valueOf(refusal.code()));
-        response.getHeaders().set(HttpHeaders.CONTENT_TYPE, form.contentType());
+        response.setStatusCode(HttpStatusCode.valueOf(rejection.code()));
+        response.getHeaders().set(HttpHeaders.CONTENT_TYPE, format.contentType());
         return response.writeWith(
-                Mono.just(response.bufferFactory().wrap(ResponseSerializer.bytes(Statuses.of(refusal), form))));
+                Mono.just(response.bufferFactory().wrap(ResponseSerializer.bytes(Statuses.of(rejection), format))));
     }
 
     /** Sets the status code and headers, including warnings. */

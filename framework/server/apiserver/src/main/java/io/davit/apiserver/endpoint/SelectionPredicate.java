@@ -20,48 +20,49 @@ import java.util.function.Predicate;
  */
 public final class SelectionPredicate implements Predicate<CachedObject> {
 
-    private final ServedVersion served;
+    private final ServedVersion servedVersion;
     private final String namespace;
-    private final String under;
+    private final String keyPrefix;
     private final LabelSelector labels;
     private final FieldSelector fields;
 
-    private SelectionPredicate(ServedVersion served, String namespace, LabelSelector labels, FieldSelector fields) {
-        this.served = served;
+    private SelectionPredicate(
+            ServedVersion servedVersion, String namespace, LabelSelector labels, FieldSelector fields) {
+        this.servedVersion = servedVersion;
         this.namespace = namespace;
-        this.under = served.stored().under(namespace);
+        this.keyPrefix = servedVersion.stored().keyPrefix(namespace);
         this.labels = labels;
         this.fields = fields;
     }
 
     /** Parses the selectors. An invalid label or unsupported field is a bad request. */
-    public static SelectionPredicate of(ServedVersion served, String namespace, ListOptions options) {
+    public static SelectionPredicate of(ServedVersion servedVersion, String namespace, ListOptions options) {
         LabelSelector labels = LabelSelector.parse(options.labelSelector());
         FieldSelector fields = FieldSelector.parse(options.fieldSelector());
-        SelectionPredicate selection = new SelectionPredicate(served, namespace, labels, fields);
+        SelectionPredicate selection = new SelectionPredicate(servedVersion, namespace, labels, fields);
         fields.terms().forEach(term -> selection.check(term.field()));
         return selection;
     }
 
     /** Narrows the selection to one name. A field selector for a different name is a bad request. */
-    SelectionPredicate named(String name) {
+    SelectionPredicate withName(String name) {
         if (fields.terms().stream().anyMatch(term -> term.field().equals("metadata.name") && !term.matches(name))) {
             throw ApiException.badRequest("fieldSelector metadata.name doesn't match requested name");
         }
         List<Term> terms = new ArrayList<>(fields.terms());
         terms.add(new Term("metadata.name", true, name));
-        return new SelectionPredicate(served, namespace, labels, FieldSelector.of(terms));
+        return new SelectionPredicate(servedVersion, namespace, labels, FieldSelector.of(terms));
     }
 
     /** Returns whether the selection identifies a single key, in which case the list is not paginated. */
-    boolean atMostOne() {
-        return (!served.stored().namespaced() || !namespace.isEmpty())
+    boolean matchesSingle() {
+        return (!servedVersion.stored().namespaced() || !namespace.isEmpty())
                 && fields.terms().stream().anyMatch(term -> term.field().equals("metadata.name") && term.equal());
     }
 
     /** Returns the key prefix of the selected objects. */
-    public String under() {
-        return under;
+    public String keyPrefix() {
+        return keyPrefix;
     }
 
     public boolean selects() {
@@ -77,20 +78,21 @@ public final class SelectionPredicate implements Predicate<CachedObject> {
     private boolean matchesFields(CachedObject object) {
         return fields.matches(field -> switch (field) {
             case "metadata.name" -> object.name();
-            case "metadata.namespace" -> served.stored().namespaceOf(object.key());
-            default -> served.selectable(object).getOrDefault(field, "");
+            case "metadata.namespace" -> servedVersion.stored().namespaceOf(object.key());
+            default -> servedVersion.selectable(object).getOrDefault(field, "");
         });
     }
 
     private void check(String field) {
-        ResourceDefinition definition = served.definition();
-        boolean ownRules = definition.custom() || !served.fields().all().isEmpty();
+        ResourceDefinition definition = servedVersion.definition();
+        boolean hasCustomFields =
+                definition.custom() || !servedVersion.fields().all().isEmpty();
         boolean namespace =
-                field.equals("metadata.namespace") && (served.stored().namespaced() || !ownRules);
-        if (field.equals("metadata.name") || namespace || served.fields().include(field)) {
+                field.equals("metadata.namespace") && (servedVersion.stored().namespaced() || !hasCustomFields);
+        if (field.equals("metadata.name") || namespace || servedVersion.fields().include(field)) {
             return;
         }
-        if (!ownRules) {
+        if (!hasCustomFields) {
             throw ApiException.badRequest(Json.quote(field)
                     + " is not a known field selector: only \"metadata.name\", \"metadata.namespace\"");
         }

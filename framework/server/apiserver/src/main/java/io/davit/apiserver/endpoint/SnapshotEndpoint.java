@@ -23,14 +23,14 @@ final class SnapshotEndpoint {
     static final String PATH = "/davit/snapshot";
 
     private static final String ADMINISTRATORS = "system:masters";
-    private static final int CHUNK = 64 * 1024;
+    private static final int CHUNK_SIZE = 64 * 1024;
 
     private final Store store;
-    private final Executor blocking;
+    private final Executor executor;
 
-    SnapshotEndpoint(Store store, Executor blocking) {
+    SnapshotEndpoint(Store store, Executor executor) {
         this.store = store;
-        this.blocking = blocking;
+        this.executor = executor;
     }
 
     /**
@@ -46,7 +46,7 @@ final class SnapshotEndpoint {
         }
         ServerHttpResponse response = Responses.prepare(request, 200, "application/zip");
         Publisher<DataBuffer> copy =
-                DataBufferUtils.outputStreamPublisher(this::write, response.bufferFactory(), blocking, CHUNK);
+                DataBufferUtils.outputStreamPublisher(this::write, response.bufferFactory(), executor, CHUNK_SIZE);
         return response.writeWith(copy);
     }
 

@@ -46,16 +46,16 @@ final class SubresourceEndpoint {
     }
 
     /** Serves a GET of an object's scale. */
-    Mono<Void> get(ApiRequest request, ResourceTarget target, CachedObject found) {
-        return scale(request, 200, registry.scales().of(target, found));
+    Mono<Void> get(ApiRequest request, ResourceTarget target, CachedObject cached) {
+        return scale(request, 200, registry.scales().of(target, cached));
     }
 
     /** PUT or PATCH of a scale. */
     Mono<Void> write(ApiRequest request, ResourceTarget target, byte[] body) {
-        return scale(request, 200, written(request, target, body).json());
+        return scale(request, 200, performWrite(request, target, body).json());
     }
 
-    private WriteResult written(ApiRequest request, ResourceTarget target, byte[] body) {
+    private WriteResult performWrite(ApiRequest request, ResourceTarget target, byte[] body) {
         if (!request.method().equals("PATCH")) {
             return registry.scales().replace(target, WriteRequests.body(request, target, body), updateOptions(request));
         }
@@ -63,7 +63,7 @@ final class SubresourceEndpoint {
             PatchOptions query = PatchOptions.parse(request.query(), true);
             return registry.scales().apply(target, AppliedBody.read(body), query.force(), patchOptions(request, query));
         }
-        Patch patch = Patch.parseForScale(WriteRequests.mediaType(request), body, target.served());
+        Patch patch = Patch.parseForScale(WriteRequests.mediaType(request), body, target.servedVersion());
         return registry.scales()
                 .patch(target, patch, patchOptions(request, PatchOptions.parse(request.query(), false)));
     }
@@ -75,16 +75,19 @@ final class SubresourceEndpoint {
                 WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         switch (target.subresource()) {
             case "token" -> {
-                NegotiatedFormat form = request.negotiation().plain();
+                NegotiatedFormat format = request.negotiation().untransformed();
                 return Responses.tree(
-                        request, 201, tokens.create(target, WriteRequests.body(request, target, body), options), form);
+                        request,
+                        201,
+                        tokens.create(target, WriteRequests.body(request, target, body), options),
+                        format);
             }
             case "binding" ->
                 registry.binding().bind(target, target, WriteRequests.body(request, target, body), options);
             case "eviction" -> registry.eviction().evict(target, WriteRequests.body(request, target, body), options);
             default -> throw Statuses.noSuchPath();
         }
-        return created(request);
+        return respondCreated(request);
     }
 
     /** Serves a POST of a Binding to the namespace's {@code bindings} collection. */
@@ -93,23 +96,23 @@ final class SubresourceEndpoint {
         WriteOptions options =
                 WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         registry.binding().bind(bindings, pods, WriteRequests.body(request, pods, body), options);
-        return created(request);
+        return respondCreated(request);
     }
 
-    private static Mono<Void> created(ApiRequest request) {
+    private static Mono<Void> respondCreated(ApiRequest request) {
         ObjectNode status = Statuses.success(null).put("code", 201);
         return Responses.tree(request, 201, status, request.negotiation().resource());
     }
 
     private Mono<Void> scale(ApiRequest request, int code, byte[] json) {
-        NegotiatedFormat form = request.negotiation().resource();
+        NegotiatedFormat format = request.negotiation().resource();
         JsonNode scale = Json.parse(json);
-        if (!(form.transform() instanceof Transform.None)) {
+        if (!(format.transform() instanceof Transform.None)) {
             Transformer transformer =
-                    Transformer.of(form.transform(), request.query(), "Scale", TablePrinters.scale(), clock);
+                    Transformer.of(format.transform(), request.query(), "Scale", TablePrinters.scale(), clock);
             scale = transformer.object(new ObjectVersions(Json.parseObject(json), Json.parseObject(json)));
         }
-        return Responses.bytes(request, code, form.contentType(), ResponseSerializer.bytes(scale, form));
+        return Responses.bytes(request, code, format.contentType(), ResponseSerializer.bytes(scale, format));
     }
 
     private static WriteOptions patchOptions(ApiRequest request, PatchOptions query) {

@@ -10,9 +10,9 @@ import java.util.Set;
 final class WarningHeaders {
 
     /** The maximum total length of the warnings, and the length to which each is truncated if that is exceeded. */
-    private static final int MOST = 4096;
+    private static final int MAX_TOTAL_LENGTH = 4096;
 
-    private static final int MOST_EACH = 256;
+    private static final int MAX_EACH = 256;
 
     private WarningHeaders() {}
 
@@ -24,18 +24,18 @@ final class WarningHeaders {
         Set<String> texts = new LinkedHashSet<>(List.copyOf(warnings));
         texts.remove("");
         long all = texts.stream().mapToLong(WarningHeaders::length).sum();
-        if (all <= MOST) {
+        if (all <= MAX_TOTAL_LENGTH) {
             return texts.stream().map(WarningHeaders::header).toList();
         }
         List<String> headers = new ArrayList<>();
-        long told = 0;
+        long totalLength = 0;
         for (String text : texts) {
-            if (told >= MOST) {
+            if (totalLength >= MAX_TOTAL_LENGTH) {
                 break;
             }
-            String cut = length(text) <= MOST_EACH ? text : text.substring(0, text.offsetByCodePoints(0, MOST_EACH));
+            String cut = length(text) <= MAX_EACH ? text : text.substring(0, text.offsetByCodePoints(0, MAX_EACH));
             headers.add(header(cut));
-            told += length(cut);
+            totalLength += length(cut);
         }
         return headers;
     }

@@ -38,7 +38,7 @@ final class WatchEndpoint {
     private final ResponseTransforms transforms;
 
     /** Emits when all watches are to end. */
-    private final Sinks.Empty<Void> ending = Sinks.empty();
+    private final Sinks.Empty<Void> shutdownSignal = Sinks.empty();
 
     private final Store store;
 
@@ -47,7 +47,8 @@ final class WatchEndpoint {
 
     WatchEndpoint(Store store, Clock clock) {
         this.store = store;
-        this.interruption = store.isShared() ? ending.asMono().or(disconnection(store)) : ending.asMono();
+        this.interruption =
+                store.isShared() ? shutdownSignal.asMono().or(disconnection(store)) : shutdownSignal.asMono();
         this.transforms = new ResponseTransforms(clock);
     }
 
@@ -62,13 +63,13 @@ final class WatchEndpoint {
     }
 
     /** Ends open watches as if they had timed out, so that clients see a complete body. New watches end immediately. */
-    void end() {
-        ending.tryEmitEmpty();
+    void endWatches() {
+        shutdownSignal.tryEmitEmpty();
     }
 
-    Mono<Void> watch(ApiRequest request, ServedVersion served) {
-        if (!served.definition().allows("watch")) {
-            throw ApiException.methodNotSupported(served.groupResource(), "watch");
+    Mono<Void> watch(ApiRequest request, ServedVersion servedVersion) {
+        if (!servedVersion.definition().allows("watch")) {
+            throw ApiException.methodNotSupported(servedVersion.groupResource(), "watch");
         }
         if (store.isDisconnected()) {
             Responses.goAway(request);
@@ -77,53 +78,55 @@ final class WatchEndpoint {
                     "this server cannot watch for changes: etcd is unreachable or has no leader",
                     Details.NONE.withRetryAfter(1));
         }
-        NegotiatedFormat form = request.negotiation().watch();
+        NegotiatedFormat format = request.negotiation().watch();
         ListOptions options = ListOptions.parse(request.query(), true);
         SelectionPredicate selection =
-                SelectionPredicate.of(served, request.info().namespace(), options);
-        String named =
-                request.info().parts().size() > 1 ? request.info().parts().get(1) : "";
-        if (!named.isEmpty()) {
-            selection = selection.named(named);
+                SelectionPredicate.of(servedVersion, request.info().namespace(), options);
+        String name = request.info().parts().size() > 1 ? request.info().parts().get(1) : "";
+        if (!name.isEmpty()) {
+            selection = selection.withName(name);
         }
         long revision = options.watchRevision(
-                served.groupResource().group(), served.groupResource().resource());
-        if (form.transform() instanceof Transform.MetadataList) {
+                servedVersion.groupResource().group(),
+                servedVersion.groupResource().resource());
+        if (format.transform() instanceof Transform.MetadataList) {
             // An event cannot be a list. Upstream ends the stream at the first event; this server ends it immediately.
-            return Responses.bytes(request, 200, form.watchContentType(), new byte[0]);
+            return Responses.bytes(request, 200, format.watchContentType(), new byte[0]);
         }
         WatchStream stream = new WatchStream(
-                        served,
-                        selection.under(),
+                        servedVersion,
+                        selection.keyPrefix(),
                         selection,
-                        frames(request, served, form),
-                        start(served, options, revision),
+                        frames(request, servedVersion, format),
+                        start(servedVersion, options, revision),
                         options.allowWatchBookmarks(),
                         timeout(options))
-                .whenBegun(request.seat()::free);
-        return stream.prepare().then(Mono.defer(() -> answer(request, form, stream)));
+                .onInitialized(request.seat()::free);
+        return stream.prepare().then(Mono.defer(() -> respond(request, format, stream)));
     }
 
-    private Mono<Void> answer(ApiRequest request, NegotiatedFormat form, WatchStream stream) {
+    private Mono<Void> respond(ApiRequest request, NegotiatedFormat format, WatchStream stream) {
         if (request.header("Upgrade").equalsIgnoreCase("websocket")) {
-            return socket(request, form, stream);
+            return socket(request, format, stream);
         }
-        request.trail().started(HttpStatus.OK.value());
+        request.trail().onResponseStarted(HttpStatus.OK.value());
         return Responses.stream(
                 request,
-                form.watchContentType(),
+                format.watchContentType(),
                 stream.batches(Responses.eventLoop(request)).takeUntilOther(interruption));
     }
 
-    private WatchEncoder frames(ApiRequest request, ServedVersion served, NegotiatedFormat form) {
-        return form.encoding() == Encoding.JSON && form.transform() instanceof Transform.None
-                ? WatchEncoder.json(served)
+    private WatchEncoder frames(ApiRequest request, ServedVersion servedVersion, NegotiatedFormat format) {
+        return format.encoding() == Encoding.JSON && format.transform() instanceof Transform.None
+                ? WatchEncoder.json(servedVersion)
                 : new TransformingWatchEncoder(
-                        served, form.encoding(), transforms.transformer(request, served, form.transform()));
+                        servedVersion,
+                        format.encoding(),
+                        transforms.transformer(request, servedVersion, format.transform()));
     }
 
     /** Determines the starting point of the watch. */
-    private static WatchStream.Start start(ServedVersion served, ListOptions options, long revision) {
+    private static WatchStream.Start start(ServedVersion servedVersion, ListOptions options, long revision) {
         Boolean initial = options.sendInitialEvents();
         if (initial != null && initial) {
             return new WatchStream.Start(true, 0, revision, options.allowWatchBookmarks());
@@ -131,14 +134,14 @@ final class WatchEndpoint {
         if (initial == null && revision == 0) {
             return new WatchStream.Start(true, 0, 0, options.allowWatchBookmarks());
         }
-        long after = revision == 0 ? served.stored().store().revision() : revision;
+        long after = revision == 0 ? servedVersion.stored().store().revision() : revision;
         return new WatchStream.Start(false, after, 0, false);
     }
 
     private static Duration timeout(ListOptions options) {
-        Long asked = options.timeoutSeconds();
-        if (asked != null && asked != 0) {
-            return Duration.ofSeconds(Math.clamp(asked, 0, Integer.MAX_VALUE));
+        Long requested = options.timeoutSeconds();
+        if (requested != null && requested != 0) {
+            return Duration.ofSeconds(Math.clamp(requested, 0, Integer.MAX_VALUE));
         }
         return MIN_TIMEOUT.plusMillis(ThreadLocalRandom.current().nextLong(MIN_TIMEOUT.toMillis()));
     }
@@ -149,12 +152,12 @@ final class WatchEndpoint {
     }
 
     /** Sends one event per WebSocket message, without a newline or length prefix. */
-    private Mono<Void> socket(ApiRequest request, NegotiatedFormat form, WatchStream stream) {
-        boolean binary = form.encoding() == Encoding.PROTOBUF;
-        RequestObservation observation = request.measurement().takeOver();
+    private Mono<Void> socket(ApiRequest request, NegotiatedFormat format, WatchStream stream) {
+        boolean binary = format.encoding() == Encoding.PROTOBUF;
+        RequestObservation observation = request.measurement().detach();
         int code = HttpStatus.SWITCHING_PROTOCOLS.value();
-        request.trail().started(code);
-        AuditContext auditContext = request.trail().takeOver();
+        request.trail().onResponseStarted(code);
+        AuditContext auditContext = request.trail().detach();
         WebSocketHandler handler = session -> {
             Flux<WebSocketMessage> sent = stream.frames()
                     .takeUntilOther(interruption)

@@ -40,43 +40,48 @@ import tools.jackson.databind.node.ObjectNode;
 final class WriteEndpoint {
 
     private final Registry registry;
-    private final Scheduler blocking;
+    private final Scheduler blockingScheduler;
     private final ResponseTransforms transforms;
     private final SubresourceEndpoint subresources;
 
     private final Reviews reviews;
 
     WriteEndpoint(
-            Registry registry, Scheduler blocking, SubresourceEndpoint subresources, Reviews reviews, Clock clock) {
+            Registry registry,
+            Scheduler blockingScheduler,
+            SubresourceEndpoint subresources,
+            Reviews reviews,
+            Clock clock) {
         this.subresources = subresources;
         this.reviews = reviews;
         this.registry = registry;
-        this.blocking = blocking;
+        this.blockingScheduler = blockingScheduler;
         this.transforms = new ResponseTransforms(clock);
     }
 
-    Mono<Void> handle(ApiRequest request, ServedVersion served) {
+    Mono<Void> handle(ApiRequest request, ServedVersion servedVersion) {
         return RequestBodies.read(request)
-                .doOnNext(body -> RequestAuditing.sent(request, served, body))
-                .publishOn(blocking)
-                .flatMap(body -> bounded(request, served, WriteRequests.isJson(request) ? Unicode.json(body) : body));
+                .doOnNext(body -> RequestAuditing.recordBody(request, servedVersion, body))
+                .publishOn(blockingScheduler)
+                .flatMap(body -> guardStackOverflow(
+                        request, servedVersion, WriteRequests.isJson(request) ? Unicode.json(body) : body));
     }
 
     /**
      * Treats a stack overflow from deeply nested input as a client error. Reactor would treat it as fatal and send no
      * response.
      */
-    private Mono<Void> bounded(ApiRequest request, ServedVersion served, byte[] body) {
+    private Mono<Void> guardStackOverflow(ApiRequest request, ServedVersion servedVersion, byte[] body) {
         try {
-            return request.measurement().span().during(() -> answer(request, served, body));
+            return request.measurement().span().during(() -> dispatch(request, servedVersion, body));
         } catch (StackOverflowError e) {
             throw ApiException.badRequest("the request is nested too deeply to be processed");
         }
     }
 
-    private Mono<Void> answer(ApiRequest request, ServedVersion served, byte[] body) {
+    private Mono<Void> dispatch(ApiRequest request, ServedVersion servedVersion, byte[] body) {
         RequestInfo info = request.info();
-        ResourceTarget target = new ResourceTarget(served, info.namespace(), info.name(), info.subresource());
+        ResourceTarget target = new ResourceTarget(servedVersion, info.namespace(), info.name(), info.subresource());
         return switch (info.verb()) {
             case "create" -> create(request, target, body);
             case "update" -> update(request, target, body);
@@ -88,33 +93,33 @@ final class WriteEndpoint {
 
     /** Serves a review. Reviews cannot be rendered as Tables. */
     private Mono<Void> review(ApiRequest request, ResourceTarget target, byte[] bytes) {
-        NegotiatedFormat form = request.negotiation().plain();
+        NegotiatedFormat format = request.negotiation().untransformed();
         CreateOptions query = CreateOptions.parse(request.query());
         WriteOptions options =
                 WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         ObjectNode review = registry.writer().read(target, WriteRequests.body(request, target, bytes), options);
-        return Responses.tree(request, 201, reviews.answer(review, request.caller(), target.namespace()), form);
+        return Responses.tree(request, 201, reviews.evaluate(review, request.caller(), target.namespace()), format);
     }
 
     private Mono<Void> create(ApiRequest request, ResourceTarget target, byte[] bytes) {
-        NegotiatedFormat form = request.negotiation().resource();
+        NegotiatedFormat format = request.negotiation().resource();
         if (!target.subresource().isEmpty()) {
             return subresources.create(request, target, bytes);
         }
-        ReadEndpoint.requireVerb(target.served(), "create");
-        if (target.served().definition().plural().equals("bindings")) {
+        ReadEndpoint.requireVerb(target.servedVersion(), "create");
+        if (target.servedVersion().definition().plural().equals("bindings")) {
             return subresources.bind(request, target, pods(target), bytes);
         }
-        if (Reviews.are(target.served().definition())) {
+        if (Reviews.are(target.servedVersion().definition())) {
             return review(request, target, bytes);
         }
         CreateOptions query = CreateOptions.parse(request.query());
         WriteOptions options =
                 WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
-        return written(
+        return respond(
                 request,
                 target,
-                form,
+                format,
                 registry.writer().create(target, WriteRequests.body(request, target, bytes), options));
     }
 
@@ -128,7 +133,7 @@ final class WriteEndpoint {
     }
 
     private Mono<Void> update(ApiRequest request, ResourceTarget target, byte[] bytes) {
-        NegotiatedFormat form = request.negotiation().resource();
+        NegotiatedFormat format = request.negotiation().resource();
         requireWrite(target, "update");
         if (target.subresource().equals("scale")) {
             return subresources.write(request, target, bytes);
@@ -137,49 +142,49 @@ final class WriteEndpoint {
         WriteOptions options =
                 WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         var objectUpdater = ObjectUpdaters.replace(target, WriteRequests.body(request, target, bytes), options);
-        return written(
+        return respond(
                 request,
                 target,
-                form,
+                format,
                 registry.writer().update(target, objectUpdater, Precondition.NONE, true, options));
     }
 
     private Mono<Void> patch(ApiRequest request, ResourceTarget target, byte[] bytes) {
-        NegotiatedFormat form = request.negotiation().resource();
+        NegotiatedFormat format = request.negotiation().resource();
         requireWrite(target, "patch");
         if (target.subresource().equals("scale")) {
             return subresources.write(request, target, bytes);
         }
         String type = WriteRequests.mediaType(request);
         if (type.equals(MediaTypes.APPLY)) {
-            return apply(request, target, form, bytes);
+            return apply(request, target, format, bytes);
         }
         // an unknown patch type is reported before invalid options
-        Patch patch = Patch.parse(type, bytes, target.served());
+        Patch patch = Patch.parse(type, bytes, target.servedVersion());
         PatchOptions query = PatchOptions.parse(request.query(), false);
         WriteOptions options =
                 WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         var objectUpdater = ObjectUpdaters.patch(target, patch, options);
-        return written(
+        return respond(
                 request,
                 target,
-                form,
+                format,
                 registry.writer().update(target, objectUpdater, Precondition.NONE, false, options));
     }
 
-    private Mono<Void> apply(ApiRequest request, ResourceTarget target, NegotiatedFormat form, byte[] bytes) {
+    private Mono<Void> apply(ApiRequest request, ResourceTarget target, NegotiatedFormat format, byte[] bytes) {
         PatchOptions query = PatchOptions.parse(request.query(), true);
         WriteOptions options =
                 WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
-        return written(
+        return respond(
                 request,
                 target,
-                form,
+                format,
                 registry.writer().apply(target, AppliedBody.read(bytes), query.force(), options));
     }
 
     private Mono<Void> delete(ApiRequest request, ResourceTarget target, byte[] bytes) {
-        NegotiatedFormat form = request.negotiation().resource();
+        NegotiatedFormat format = request.negotiation().resource();
         requireWrite(target, "delete");
         DeleteOptions query = WriteRequests.deleteOptions(request, bytes);
         DeleteResult deleteResult = query.ignoreReadError()
@@ -188,15 +193,15 @@ final class WriteEndpoint {
         byte[] json = deleteResult.json();
         if (json != null) {
             // upstream returns 202 for a pending deletion only with the legacy orphanDependents=false
-            boolean accepted = !deleteResult.gone() && Boolean.FALSE.equals(query.orphanDependents());
-            return object(request, target.served(), form, accepted ? 202 : 200, json);
+            boolean accepted = !deleteResult.removed() && Boolean.FALSE.equals(query.orphanDependents());
+            return object(request, target.servedVersion(), format, accepted ? 202 : 200, json);
         }
         Details details = Details.of(
                         deleteResult.name(),
                         target.groupResource().group(),
                         target.groupResource().resource())
                 .withUid(deleteResult.uid());
-        return Responses.tree(request, 200, Statuses.success(details), form);
+        return Responses.tree(request, 200, Statuses.success(details), format);
     }
 
     /** Deletes an unreadable object. This needs a separate permission, because the lost content is unknown. */
@@ -216,46 +221,49 @@ final class WriteEndpoint {
     }
 
     private Mono<Void> deleteCollection(ApiRequest request, ResourceTarget target, byte[] bytes) {
-        ServedVersion served = target.served();
-        if (!served.definition().allows("deletecollection")
-                || (served.definition().namespaced() && target.namespace().isEmpty())) {
+        ServedVersion servedVersion = target.servedVersion();
+        if (!servedVersion.definition().allows("deletecollection")
+                || (servedVersion.definition().namespaced()
+                        && target.namespace().isEmpty())) {
             throw Statuses.noSuchMethod();
         }
-        NegotiatedFormat form = request.negotiation().resource();
+        NegotiatedFormat format = request.negotiation().resource();
         ListOptions list = ListOptions.parse(request.query(), false);
-        SelectionPredicate selection = SelectionPredicate.of(served, target.namespace(), list);
+        SelectionPredicate selection = SelectionPredicate.of(servedVersion, target.namespace(), list);
         DeleteOptions query = WriteRequests.deleteOptions(request, bytes).forCollection();
         // with a limit or a continue token, only one page is deleted
         ReadEndpoint.Plan plan = ReadEndpoint.Plan.ofDeletion(list);
-        ReadEndpoint.await(request, served.stored().cache(), plan.revision());
-        Snapshot found = plan.read(served.stored().cache(), selection);
-        registry.deleter().deleteAll(target, found.objects(), deletion(query), options(request, query));
-        ListMeta meta = plan.meta(found, selection);
-        if (form.asStored() && !request.trail().wantsAnswer()) {
-            ListBody body = ListBody.of(served, meta, found.objects());
-            return Responses.pieces(request, form.contentType(), body.length(), body.pieces());
+        ReadEndpoint.await(request, servedVersion.stored().cache(), plan.revision());
+        Snapshot snapshot = plan.read(servedVersion.stored().cache(), selection);
+        registry.deleter().deleteAll(target, snapshot.objects(), deletion(query), options(request, query));
+        ListMeta meta = plan.meta(snapshot, selection);
+        if (format.asStored() && !request.trail().wantsResponse()) {
+            ListBody body = ListBody.of(servedVersion, meta, snapshot.objects());
+            return Responses.writeChunks(request, format.contentType(), body.length(), body.chunks());
         }
-        return Responses.tree(request, 200, transforms.list(request, served, meta, found.objects(), form), form);
+        return Responses.tree(
+                request, 200, transforms.list(request, servedVersion, meta, snapshot.objects(), format), format);
     }
 
-    private Mono<Void> written(
-            ApiRequest request, ResourceTarget target, NegotiatedFormat form, WriteResult writeResult) {
-        return object(request, target.served(), form, writeResult.created() ? 201 : 200, writeResult.json());
+    private Mono<Void> respond(
+            ApiRequest request, ResourceTarget target, NegotiatedFormat format, WriteResult writeResult) {
+        return object(request, target.servedVersion(), format, writeResult.created() ? 201 : 200, writeResult.json());
     }
 
-    private Mono<Void> object(ApiRequest request, ServedVersion served, NegotiatedFormat form, int code, byte[] json) {
-        if (form.asStored()) {
+    private Mono<Void> object(
+            ApiRequest request, ServedVersion servedVersion, NegotiatedFormat format, int code, byte[] json) {
+        if (format.asStored()) {
             return Responses.json(request, code, json);
         }
-        return Responses.tree(request, code, transforms.object(request, served, json, form), form);
+        return Responses.tree(request, code, transforms.object(request, servedVersion, json, format), format);
     }
 
     private static void requireWrite(ResourceTarget target, String verb) {
         if (target.subresource().isEmpty()) {
-            ReadEndpoint.requireVerb(target.served(), verb);
+            ReadEndpoint.requireVerb(target.servedVersion(), verb);
             return;
         }
-        var subresource = target.served().definition().subresource(target.subresource());
+        var subresource = target.servedVersion().definition().subresource(target.subresource());
         if (subresource == null) {
             throw Statuses.noSuchPath();
         }
@@ -286,7 +294,7 @@ final class WriteEndpoint {
                 FieldValidation.IGNORE,
                 "",
                 request.caller(),
-                query.shown(),
+                query.toJson(),
                 request.warnings()::add,
                 request.trail()::annotate,
                 request.deadline());

@@ -46,17 +46,17 @@ final class WriteRequests {
     }
 
     static Body body(ApiRequest request, ResourceTarget target, byte[] bytes) {
-        return new Body(bytes, format(request, target.served()));
+        return new Body(bytes, format(request, target.servedVersion()));
     }
 
     /** Returns the body's format. Custom resources do not support protobuf. */
-    static Body.Format format(ApiRequest request, ServedVersion served) {
+    static Body.Format format(ApiRequest request, ServedVersion servedVersion) {
         Encoding encoding = MediaTypes.body(request.header("Content-Type"));
         return switch (encoding) {
             case JSON -> Body.Format.JSON;
             case YAML -> Body.Format.YAML;
             case PROTOBUF -> {
-                if (served.definition().custom()) {
+                if (servedVersion.definition().custom()) {
                     throw MediaTypes.unsupported(MediaTypes.CUSTOM_BODIES);
                 }
                 yield Body.Format.PROTOBUF;
@@ -97,14 +97,14 @@ final class WriteRequests {
                 validation,
                 fieldManager.isEmpty() ? agent(request) : fieldManager,
                 request.caller(),
-                sent(request),
+                rawOptions(request),
                 request.warnings()::add,
                 request.trail()::annotate,
                 request.deadline());
     }
 
     /** Returns the options as sent, for admission policies. */
-    private static ObjectNode sent(ApiRequest request) {
+    private static ObjectNode rawOptions(ApiRequest request) {
         ObjectNode sent = Json.object();
         List<String> dryRun = request.query().all("dryRun");
         if (!dryRun.isEmpty()) {

@@ -44,11 +44,11 @@ public final class DataDirectory implements AutoCloseable {
      * @param option the flag or property that specified it, for error messages
      * @throws UnusableFileException if it is in use, or is not a Davit data directory
      */
-    public static DataDirectory open(Path given, String option) {
-        Path path = given.toAbsolutePath().normalize();
+    public static DataDirectory open(Path requested, String option) {
+        Path path = requested.toAbsolutePath().normalize();
         try {
             Files.createDirectories(path);
-            refuseForeign(path, option);
+            rejectForeign(path, option);
             return new DataDirectory(path, lock(path, option));
         } catch (IOException e) {
             throw new UnusableFileException("cannot use the data directory " + path + ": " + describe(e), e);
@@ -76,7 +76,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void refuseForeign(Path path, String option) throws IOException {
+    private static void rejectForeign(Path path, String option) throws IOException {
         try (Stream<Path> content = Files.list(path)) {
             List<String> names =
                     content.map(file -> file.getFileName().toString()).sorted().toList();

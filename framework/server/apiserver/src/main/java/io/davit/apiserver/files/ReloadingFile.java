@@ -13,24 +13,24 @@ import org.slf4j.LoggerFactory;
 public final class ReloadingFile<T> implements AutoCloseable {
 
     /** The default polling interval. */
-    public static final Duration USUAL = Duration.ofSeconds(5);
+    public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(ReloadingFile.class);
 
     private final String name;
     private final Supplier<String> file;
     private final Function<String, T> reader;
-    private final Thread following;
+    private final Thread poller;
     private volatile Content<T> current;
 
-    private record Content<T>(String text, T meaning) {}
+    private record Content<T>(String text, T value) {}
 
-    private ReloadingFile(String name, Supplier<String> file, Function<String, T> reader, Duration every) {
+    private ReloadingFile(String name, Supplier<String> file, Function<String, T> reader, Duration interval) {
         this.name = name;
         this.file = file;
         this.reader = reader;
         this.current = read(file.get());
-        this.following = Thread.ofVirtual().name("follow " + name).unstarted(() -> follow(every));
+        this.poller = Thread.ofVirtual().name("follow " + name).unstarted(() -> poll(interval));
     }
 
     /**
@@ -41,32 +41,32 @@ public final class ReloadingFile<T> implements AutoCloseable {
      * @param reader parses the text; a failure of the initial load propagates to the caller
      */
     public static <T> ReloadingFile<T> start(
-            String name, Supplier<String> file, Function<String, T> reader, Duration every) {
-        ReloadingFile<T> followed = new ReloadingFile<>(name, file, reader, every);
-        followed.following.start();
-        return followed;
+            String name, Supplier<String> file, Function<String, T> reader, Duration interval) {
+        ReloadingFile<T> reloading = new ReloadingFile<>(name, file, reader, interval);
+        reloading.poller.start();
+        return reloading;
     }
 
     /** Returns the current content. */
     public T now() {
-        return current.meaning;
+        return current.value;
     }
 
     @Override
     public void close() {
-        following.interrupt();
+        poller.interrupt();
     }
 
     private Content<T> read(String text) {
         return new Content<>(text, reader.apply(text));
     }
 
-    private void follow(Duration every) {
-        String refused = "";
+    private void poll(Duration interval) {
+        String rejected = "";
         try {
             while (true) {
-                Thread.sleep(every);
-                refused = renew(refused);
+                Thread.sleep(interval);
+                rejected = renew(rejected);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -74,18 +74,18 @@ public final class ReloadingFile<T> implements AutoCloseable {
     }
 
     /** Reloads the file. Rejected content is not retried until it changes. */
-    private String renew(String refused) {
+    private String renew(String rejected) {
         String text = "";
         try {
             text = file.get();
-            if (!text.equals(current.text) && !text.equals(refused)) {
+            if (!text.equals(current.text) && !text.equals(rejected)) {
                 current = read(text);
                 LOG.info("reloaded the {}", name);
             }
-            return text.equals(current.text) ? "" : refused;
+            return text.equals(current.text) ? "" : rejected;
         } catch (RuntimeException e) {
             String problem = text.isEmpty() ? String.valueOf(e.getMessage()) : text;
-            if (!problem.equals(refused)) {
+            if (!problem.equals(rejected)) {
                 LOG.warn("failed to reload the {}, keeping the previous one: {}", name, e.getMessage());
             }
             return problem;

@@ -45,26 +45,26 @@ public final class TokenFile {
             if (line.isBlank() || (number == 1 && line.matches("\"?sep=.\"?"))) {
                 continue;
             }
-            String where = "line " + number + " of the token file " + file;
-            List<String> columns = columns(where, line);
+            String location = "line " + number + " of the token file " + file;
+            List<String> columns = columns(location, line);
             if (columns.stream().allMatch(String::isEmpty)) {
                 continue;
             }
             if (columns.size() < 3) {
-                throw new UnusableFileException(
-                        where + " must have at least 3 columns (token, user name, user uid), found " + columns.size());
+                throw new UnusableFileException(location
+                        + " must have at least 3 columns (token, user name, user uid), found " + columns.size());
             }
             if (columns.getFirst().isEmpty()) {
-                throw new UnusableFileException(where + " has an empty token");
+                throw new UnusableFileException(location + " has an empty token");
             }
             if (columns.get(1).isEmpty()) {
-                throw new UnusableFileException(where + " has an empty user name");
+                throw new UnusableFileException(location + " has an empty user name");
             }
             if (COLUMN_NAMES.matcher(columns.get(0) + "," + columns.get(1)).matches()) {
-                throw new UnusableFileException(where + " is a header row: remove it");
+                throw new UnusableFileException(location + " is a header row: remove it");
             }
             if (!seen.add(columns.getFirst())) {
-                throw new UnusableFileException(where + " repeats the token of an earlier line");
+                throw new UnusableFileException(location + " repeats the token of an earlier line");
             }
             tokens.add(token(columns));
         }
@@ -84,7 +84,7 @@ public final class TokenFile {
     }
 
     /** Splits a CSV line (RFC 4180). A quoted column may contain separators and doubled quotes. */
-    private static List<String> columns(String where, String line) {
+    private static List<String> columns(String location, String line) {
         char separator = separator(line);
         List<String> columns = new ArrayList<>();
         int at = 0;
@@ -92,7 +92,7 @@ public final class TokenFile {
             int start = afterBlanks(line, at, separator);
             if (start < line.length() && line.charAt(start) == '"') {
                 StringBuilder column = new StringBuilder();
-                at = quoted(where, line, start + 1, separator, column);
+                at = quote(location, line, start + 1, separator, column);
                 columns.add(column.toString());
             } else {
                 int next = line.indexOf(separator, at);
@@ -100,7 +100,7 @@ public final class TokenFile {
                 String column = line.substring(at, end).strip();
                 if (column.indexOf('"') >= 0) {
                     throw new UnusableFileException(
-                            where + " has a double quote inside a column that does not begin with one");
+                            location + " has a double quote inside a column that does not begin with one");
                 }
                 columns.add(column);
                 at = end + 1;
@@ -111,9 +111,9 @@ public final class TokenFile {
 
     /** Detects the separator: a comma, unless only semicolons or tabs yield enough columns. */
     private static char separator(String line) {
-        String bare = line.replaceAll("\"[^\"]*\"", "");
+        String stripped = line.replaceAll("\"[^\"]*\"", "");
         for (char separator : new char[] {',', ';', '\t'}) {
-            if (bare.chars().filter(letter -> letter == separator).count() >= 2) {
+            if (stripped.chars().filter(letter -> letter == separator).count() >= 2) {
                 return separator;
             }
         }
@@ -121,7 +121,7 @@ public final class TokenFile {
     }
 
     /** Reads to the closing quote; returns where the next column begins. */
-    private static int quoted(String where, String line, int start, char separator, StringBuilder column) {
+    private static int quote(String location, String line, int start, char separator, StringBuilder column) {
         int at = start;
         while (at < line.length()) {
             char letter = line.charAt(at);
@@ -135,10 +135,10 @@ public final class TokenFile {
             } else if (next == line.length() || line.charAt(next) == separator) {
                 return next + 1;
             } else {
-                throw new UnusableFileException(where + " has text after a closing double quote");
+                throw new UnusableFileException(location + " has text after a closing double quote");
             }
         }
-        throw new UnusableFileException(where + " has a double quote that is not closed");
+        throw new UnusableFileException(location + " has a double quote that is not closed");
     }
 
     private static int afterBlanks(String line, int start, char separator) {

@@ -17,28 +17,28 @@ import reactor.core.publisher.MonoSink;
 public final class Flow {
 
     /** The maximum time in a queue: a quarter of the default request timeout. */
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final FlowSchema schema;
     private final PriorityLevel level;
     private final String levelUid;
     private final boolean exempt;
-    private final FlowMeters cells;
-    private final Runnable whenFull;
+    private final FlowMeters meters;
+    private final Runnable onQueueFull;
 
     /**
-     * @param whenFull called when no seat is free, before the request is queued
+     * @param onQueueFull called when no seat is free, before the request is queued
      */
-    Flow(FlowSchema schema, PriorityLevel level, Runnable whenFull) {
+    Flow(FlowSchema schema, PriorityLevel level, Runnable onQueueFull) {
         this.schema = schema;
         this.level = level;
         this.levelUid = level.spec().uid();
         this.exempt = level.spec().exempt();
-        this.cells = new FlowMeters(level.spec().name(), schema.name());
-        this.whenFull = whenFull;
+        this.meters = new FlowMeters(level.spec().name(), schema.name());
+        this.onQueueFull = onQueueFull;
     }
 
-    boolean takes(Caller caller, RequestInfo request) {
+    boolean matches(Caller caller, RequestInfo request) {
         return schema.matches(caller, request);
     }
 
@@ -60,12 +60,12 @@ public final class Flow {
      *
      * @param width the number of seats that the request occupies
      */
-    public @Nullable Seat take(int width) {
+    public @Nullable Seat tryAcquire(int width) {
         if (exempt) {
-            cells.dispatched.increment();
+            meters.dispatched.increment();
             return Seat.NONE;
         }
-        return level.take(cells, width);
+        return level.tryAcquire(meters, width);
     }
 
     /**
@@ -74,7 +74,7 @@ public final class Flow {
      * @return the seat, or a {@code TooManyRequests} error if the request is rejected
      */
     public Mono<Seat> await(Caller caller, RequestInfo request, int width, EventLoop loop) {
-        whenFull.run();
+        onQueueFull.run();
         String flow = schema.flow(caller, request);
         return Mono.create(sink -> join(flow, width, loop, sink));
     }
@@ -82,26 +82,26 @@ public final class Flow {
     private void join(String flow, int width, EventLoop loop, MonoSink<Seat> sink) {
         if (level.spec().queues() == 0) {
             // the limit of a saturated level may have just been raised
-            Seat seat = level.take(cells, width);
+            Seat seat = level.tryAcquire(meters, width);
             if (seat == null) {
-                refuse(sink, "concurrency-limit");
+                reject(sink, "concurrency-limit");
             } else {
                 sink.success(seat);
             }
             return;
         }
-        QueuedRequest queuedRequest = level.join(schema.name(), flow, cells, width, loop, sink);
+        QueuedRequest queuedRequest = level.join(schema.name(), flow, meters, width, loop, sink);
         if (queuedRequest == null) {
-            refuse(sink, "queue-full");
+            reject(sink, "queue-full");
             return;
         }
         Future<?> end = loop.schedule(
                 () -> {
                     if (level.leave(queuedRequest)) {
-                        refuse(sink, "time-out");
+                        reject(sink, "time-out");
                     }
                 },
-                PATIENCE.toMillis(),
+                TIMEOUT.toMillis(),
                 TimeUnit.MILLISECONDS);
         sink.onCancel(() -> {
             Seat seat = level.leave(queuedRequest) ? null : queuedRequest.seat;
@@ -112,8 +112,8 @@ public final class Flow {
         sink.onDispose(() -> end.cancel(false));
     }
 
-    private void refuse(MonoSink<Seat> sink, String reason) {
-        cells.rejected(reason);
+    private void reject(MonoSink<Seat> sink, String reason) {
+        meters.recordRejection(reason);
         sink.error(new ApiException(
                 Reason.TOO_MANY_REQUESTS,
                 "Too many requests, please try again later.",

@@ -30,24 +30,24 @@ public final class FlowController implements AutoCloseable {
     /** The minimum interval between borrowing adjustments. */
     private static final Duration PERIOD = Duration.ofSeconds(10);
 
-    private static final int OBJECTS_PER_PLACE = 100;
-    private static final int WIDEST = 10;
+    private static final int OBJECTS_PER_SEAT = 100;
+    private static final int MAX_SEATS = 10;
 
     private final Catalog catalog;
     private final int seats;
     private final Duration timeout;
     private final ServedVersion schemas;
     private final ServedVersion levels;
-    private final Map<String, PriorityLevel> known = new HashMap<>();
+    private final Map<String, PriorityLevel> levelsByName = new HashMap<>();
     private volatile Image image = new Image(-1, -1, List.of(), List.of(), List.of());
-    private volatile long divided = System.nanoTime();
+    private volatile long lastRedistribution = System.nanoTime();
 
     /** The configuration that was derived from the objects at the given change counts. */
     private record Image(
             long schemaChanges,
             long levelChanges,
             List<Flow> flows,
-            List<PriorityLevel> limited,
+            List<PriorityLevel> limitedLevels,
             List<SeatLimits> shares) {}
 
     /**
@@ -58,12 +58,12 @@ public final class FlowController implements AutoCloseable {
         this.catalog = catalog;
         this.seats = seats;
         this.timeout = timeout;
-        this.schemas = served("flowschemas");
-        this.levels = served("prioritylevelconfigurations");
+        this.schemas = servedVersion("flowschemas");
+        this.levels = servedVersion("prioritylevelconfigurations");
         image();
     }
 
-    private ServedVersion served(String resource) {
+    private ServedVersion servedVersion(String resource) {
         return Objects.requireNonNull(catalog.find(new GroupVersionResource(GROUP, "v1", resource)));
     }
 
@@ -76,7 +76,7 @@ public final class FlowController implements AutoCloseable {
     public Flow of(Caller caller, RequestInfo request) {
         List<Flow> flows = image().flows();
         for (Flow flow : flows) {
-            if (flow.takes(caller, request)) {
+            if (flow.matches(caller, request)) {
                 return flow;
             }
         }
@@ -88,24 +88,24 @@ public final class FlowController implements AutoCloseable {
         if (!request.verb().equals("list") || !request.name().isEmpty()) {
             return 1;
         }
-        ServedVersion served = catalog.find(request.groupVersionResource());
-        if (served == null || !served.stored().isCached()) {
+        ServedVersion servedVersion = catalog.find(request.groupVersionResource());
+        if (servedVersion == null || !servedVersion.stored().isCached()) {
             return 1;
         }
-        int objects = served.stored().cache().size(served.stored().under(request.namespace()));
-        return Math.clamp(Math.ceilDiv(objects, OBJECTS_PER_PLACE), 1, WIDEST);
+        int objects = servedVersion.stored().cache().size(servedVersion.stored().keyPrefix(request.namespace()));
+        return Math.clamp(Math.ceilDiv(objects, OBJECTS_PER_SEAT), 1, MAX_SEATS);
     }
 
     private Image image() {
-        Image present = image;
-        return present.schemaChanges() == cache(schemas).changes()
-                        && present.levelChanges() == cache(levels).changes()
-                ? present
+        Image existing = image;
+        return existing.schemaChanges() == cache(schemas).changes()
+                        && existing.levelChanges() == cache(levels).changes()
+                ? existing
                 : read();
     }
 
-    private static WatchCache cache(ServedVersion served) {
-        return served.stored().cache();
+    private static WatchCache cache(ServedVersion servedVersion) {
+        return servedVersion.stored().cache();
     }
 
     private synchronized Image read() {
@@ -116,70 +116,73 @@ public final class FlowController implements AutoCloseable {
         objects(levels).stream()
                 .map(each -> PriorityLevelSpec.of(each.tree()))
                 .forEach(each -> specs.put(each.name(), each));
-        known.keySet().retainAll(specs.keySet());
-        specs.forEach((name, spec) ->
-                known.computeIfAbsent(name, any -> new PriorityLevel(spec)).spec(spec));
+        levelsByName.keySet().retainAll(specs.keySet());
+        specs.forEach((name, spec) -> levelsByName
+                .computeIfAbsent(name, any -> new PriorityLevel(spec))
+                .spec(spec));
 
         List<Flow> flows = new ArrayList<>(objects(schemas).stream()
                 .map(each -> FlowSchema.of(each.tree()))
                 .sorted(FlowSchema.ORDER)
-                .filter(schema -> known.containsKey(schema.level()))
+                .filter(schema -> levelsByName.containsKey(schema.level()))
                 .map(this::flow)
                 .toList());
         flows.add(flow(new FlowSchema("catch-all", "", PriorityLevelSpec.CATCH_ALL.name(), 0, "ByUser", List.of())));
 
         long all = specs.values().stream().mapToLong(PriorityLevelSpec::shares).sum();
-        List<PriorityLevel> limited =
-                known.values().stream().filter(each -> !each.spec().exempt()).toList();
-        List<SeatLimits> shares = limited.stream()
+        List<PriorityLevel> limitedLevels = levelsByName.values().stream()
+                .filter(each -> !each.spec().exempt())
+                .toList();
+        List<SeatLimits> shares = limitedLevels.stream()
                 .map(each -> SeatLimits.of(each.spec(), seats, all))
                 .toList();
-        image = new Image(schemaChanges, levelChanges, List.copyOf(flows), limited, shares);
-        show(limited, shares);
+        image = new Image(schemaChanges, levelChanges, List.copyOf(flows), limitedLevels, shares);
+        show(limitedLevels, shares);
         for (int i = 0; i < shares.size(); i++) {
-            limited.get(i).seats(shares.get(i).nominal());
+            limitedLevels.get(i).seats(shares.get(i).nominal());
         }
         return image;
     }
 
     private Flow flow(FlowSchema schema) {
-        return new Flow(schema, Objects.requireNonNull(known.get(schema.level())), this::divideAgain);
+        return new Flow(schema, Objects.requireNonNull(levelsByName.get(schema.level())), this::redistributeSeats);
     }
 
-    private static List<CachedObject> objects(ServedVersion served) {
-        return cache(served).list(served.stored().prefix()).objects();
+    private static List<CachedObject> objects(ServedVersion servedVersion) {
+        return cache(servedVersion).list(servedVersion.stored().prefix()).objects();
     }
 
     /** Redistributes the seats. Runs only when a request finds no free seat. */
-    private void divideAgain() {
-        if (System.nanoTime() - divided >= PERIOD.toNanos()) {
+    private void redistributeSeats() {
+        if (System.nanoTime() - lastRedistribution >= PERIOD.toNanos()) {
             divide();
         }
     }
 
     private synchronized void divide() {
-        divided = System.nanoTime();
-        List<PriorityLevel> limited = image.limited();
-        int[] peaks = limited.stream().mapToInt(PriorityLevel::peak).toArray();
-        double[] needs = limited.stream().mapToDouble(PriorityLevel::need).toArray();
+        lastRedistribution = System.nanoTime();
+        List<PriorityLevel> limitedLevels = image.limitedLevels();
+        int[] peaks = limitedLevels.stream().mapToInt(PriorityLevel::peak).toArray();
+        double[] needs =
+                limitedLevels.stream().mapToDouble(PriorityLevel::seatDemand).toArray();
         int[] now = SeatLimits.divide(image.shares(), peaks, needs);
         for (int i = 0; i < now.length; i++) {
-            limited.get(i).seats(now[i]);
+            limitedLevels.get(i).seats(now[i]);
         }
     }
 
     /** Removes this server's seats from the metrics, which all servers in the JVM share. */
     @Override
     public synchronized void close() {
-        known.values().forEach(level -> level.seats(0));
+        levelsByName.values().forEach(level -> level.seats(0));
     }
 
-    private static void show(List<PriorityLevel> limited, List<SeatLimits> shares) {
+    private static void show(List<PriorityLevel> limitedLevels, List<SeatLimits> shares) {
         for (int i = 0; i < shares.size(); i++) {
-            String name = limited.get(i).spec().name();
+            String name = limitedLevels.get(i).spec().name();
             show(FlowMetrics.NOMINAL_SEATS, name, shares.get(i).nominal());
-            show(FlowMetrics.LEAST_SEATS, name, shares.get(i).least());
-            show(FlowMetrics.MOST_SEATS, name, shares.get(i).most());
+            show(FlowMetrics.MIN_SEATS, name, shares.get(i).min());
+            show(FlowMetrics.MAX_SEATS, name, shares.get(i).max());
         }
     }
 

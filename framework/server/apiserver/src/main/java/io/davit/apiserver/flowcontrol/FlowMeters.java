@@ -9,40 +9,40 @@ final class FlowMeters {
 
     final LongAdder dispatched;
     final LongAdder waiting;
-    final Distribution waited;
+    final Distribution waitDuration;
     final Distribution waitedInVain;
 
     private final String level;
     private final String schema;
     private final LongAdder executing;
     private final LongAdder seats;
-    private final Distribution executed;
+    private final Distribution executionDuration;
 
     FlowMeters(String level, String schema) {
         this.level = level;
         this.schema = schema;
         this.dispatched = FlowMetrics.DISPATCHED.with(level, schema);
         this.waiting = FlowMetrics.WAITING.with(level, schema);
-        this.waited = FlowMetrics.WAITED.with(level, schema, "true");
+        this.waitDuration = FlowMetrics.WAITED.with(level, schema, "true");
         this.waitedInVain = FlowMetrics.WAITED.with(level, schema, "false");
         this.executing = FlowMetrics.EXECUTING.with(level, schema);
         this.seats = FlowMetrics.EXECUTING_SEATS.with(level, schema);
-        this.executed = FlowMetrics.EXECUTED.with(level, schema, "regular");
+        this.executionDuration = FlowMetrics.EXECUTED.with(level, schema, "regular");
     }
 
-    void begin(int width) {
+    void recordStart(int width) {
         dispatched.increment();
         executing.increment();
         seats.add(width);
     }
 
-    void end(int width, long nanos) {
+    void recordFinish(int width, long nanos) {
         executing.decrement();
         seats.add(-width);
-        executed.add(nanos);
+        executionDuration.add(nanos);
     }
 
-    void rejected(String reason) {
+    void recordRejection(String reason) {
         FlowMetrics.REJECTED.with(level, schema, reason).increment();
     }
 }

@@ -14,9 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param level the name of the priority level
  * @param precedence the matching precedence; the lowest value wins
- * @param by the distinguisher method; empty if all requests form one flow
+ * @param distinguisher the distinguisher method; empty if all requests form one flow
  */
-record FlowSchema(String name, String uid, String level, int precedence, String by, List<Rule> rules) {
+record FlowSchema(String name, String uid, String level, int precedence, String distinguisher, List<Rule> rules) {
 
     static final Comparator<FlowSchema> ORDER =
             Comparator.comparingInt(FlowSchema::precedence).thenComparing(FlowSchema::name);
@@ -45,7 +45,7 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
 
     /** Returns the flow distinguisher of a request. */
     String flow(Caller caller, RequestInfo request) {
-        return switch (by) {
+        return switch (distinguisher) {
             case "ByUser" -> caller.name();
             case "ByNamespace" -> request.namespace();
             default -> "";
@@ -134,9 +134,9 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
     }
 
     /** Avoids a stream, because this runs for every request. */
-    private static <T> boolean any(List<T> all, Predicate<T> wanted) {
+    private static <T> boolean any(List<T> all, Predicate<T> desired) {
         for (T each : all) {
-            if (wanted.test(each)) {
+            if (desired.test(each)) {
                 return true;
             }
         }

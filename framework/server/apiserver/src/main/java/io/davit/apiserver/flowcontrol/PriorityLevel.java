@@ -24,24 +24,24 @@ import reactor.core.publisher.MonoSink;
 final class PriorityLevel {
 
     /** The weight of the latest request in the moving average of durations. */
-    private static final double NEWEST = 0.1;
+    private static final double SMOOTHING_FACTOR = 0.1;
 
     /** The decay factor of past demand per adjustment period. */
-    private static final double MEMORY = 0.977;
+    private static final double DEMAND_DECAY = 0.977;
 
     private final Map<Integer, Queue> queues = new HashMap<>();
-    private final TreeSet<Queue> waiting = new TreeSet<>(
-            Comparator.comparingDouble((Queue queue) -> queue.had).thenComparingInt(queue -> queue.index));
-    private final LongAdder shownSeats;
+    private final TreeSet<Queue> nonEmptyQueues = new TreeSet<>(
+            Comparator.comparingDouble((Queue queue) -> queue.virtualTime).thenComparingInt(queue -> queue.index));
+    private final LongAdder seatsGauge;
 
     private PriorityLevelSpec spec;
     private int seats;
-    private int taken;
-    private int wanted;
+    private int seatsInUse;
+    private int seatsWaiting;
     private int peak;
-    private double need;
+    private double seatDemand;
     private double now;
-    private double usual = 1e6;
+    private double averageNanos = 1e6;
 
     /** A FIFO queue of waiting requests. */
     static final class Queue {
@@ -49,7 +49,7 @@ final class PriorityLevel {
         private final int index;
         private final Deque<QueuedRequest> line = new ArrayDeque<>();
         private int running;
-        private double had;
+        private double virtualTime;
 
         private Queue(int index) {
             this.index = index;
@@ -58,7 +58,7 @@ final class PriorityLevel {
 
     PriorityLevel(PriorityLevelSpec spec) {
         this.spec = spec;
-        this.shownSeats = FlowMetrics.SEATS.with(spec.name());
+        this.seatsGauge = FlowMetrics.SEATS.with(spec.name());
     }
 
     synchronized PriorityLevelSpec spec() {
@@ -71,32 +71,32 @@ final class PriorityLevel {
 
     /** Returns a seat if the request need not wait, otherwise null. */
     @Nullable
-    Seat take(FlowMeters cells, int width) {
+    Seat tryAcquire(FlowMeters meters, int width) {
         synchronized (this) {
-            if (!waiting.isEmpty() || !fits(width)) {
+            if (!nonEmptyQueues.isEmpty() || !fits(width)) {
                 return null;
             }
             sit(width);
         }
-        return seat(cells, width, null);
+        return seat(meters, width, null);
     }
 
     private boolean fits(int width) {
         // a request that is wider than the level runs alone
-        return taken + width <= seats || (taken == 0 && seats > 0);
+        return seatsInUse + width <= seats || (seatsInUse == 0 && seats > 0);
     }
 
     private void sit(int width) {
-        taken += width;
-        peak = Math.max(peak, taken + wanted);
+        seatsInUse += width;
+        peak = Math.max(peak, seatsInUse + seatsWaiting);
     }
 
-    private Seat seat(FlowMeters cells, int width, @Nullable Queue queue) {
-        cells.begin(width);
-        long began = System.nanoTime();
+    private Seat seat(FlowMeters meters, int width, @Nullable Queue queue) {
+        meters.recordStart(width);
+        long startTime = System.nanoTime();
         return new Seat(() -> {
-            long nanos = System.nanoTime() - began;
-            cells.end(width, nanos);
+            long nanos = System.nanoTime() - startTime;
+            meters.recordFinish(width, nanos);
             free(width, nanos, queue);
         });
     }
@@ -104,22 +104,22 @@ final class PriorityLevel {
     private void free(int width, long nanos, @Nullable Queue queue) {
         List<QueuedRequest> next;
         synchronized (this) {
-            taken -= width;
+            seatsInUse -= width;
             if (queue != null) {
                 queue.running--;
-                charge(queue, (nanos - usual) * width);
+                charge(queue, (nanos - averageNanos) * width);
             }
-            usual += NEWEST * (nanos - usual);
+            averageNanos += SMOOTHING_FACTOR * (nanos - averageNanos);
             next = call();
         }
-        tell(next);
+        notifyDispatched(next);
     }
 
     private void charge(Queue queue, double time) {
-        boolean waits = waiting.remove(queue);
-        queue.had = Math.max(0, queue.had + time);
+        boolean waits = nonEmptyQueues.remove(queue);
+        queue.virtualTime = Math.max(0, queue.virtualTime + time);
         if (waits) {
-            waiting.add(queue);
+            nonEmptyQueues.add(queue);
         } else if (queue.running == 0) {
             queues.remove(queue.index);
         }
@@ -128,27 +128,27 @@ final class PriorityLevel {
     /** Dispatches queued requests to free seats. */
     private List<QueuedRequest> call() {
         List<QueuedRequest> called = new ArrayList<>();
-        while (!waiting.isEmpty() && fits(waiting.first().line.getFirst().width)) {
-            Queue queue = waiting.removeFirst();
+        while (!nonEmptyQueues.isEmpty() && fits(nonEmptyQueues.first().line.getFirst().width)) {
+            Queue queue = nonEmptyQueues.removeFirst();
             QueuedRequest queuedRequest = queue.line.removeFirst();
-            now = Math.max(now, queue.had);
-            queue.had += usual * queuedRequest.width;
+            now = Math.max(now, queue.virtualTime);
+            queue.virtualTime += averageNanos * queuedRequest.width;
             queue.running++;
             if (!queue.line.isEmpty()) {
-                waiting.add(queue);
+                nonEmptyQueues.add(queue);
             }
-            wanted -= queuedRequest.width;
+            seatsWaiting -= queuedRequest.width;
             sit(queuedRequest.width);
-            queuedRequest.seat = seat(queuedRequest.cells, queuedRequest.width, queue);
+            queuedRequest.seat = seat(queuedRequest.meters, queuedRequest.width, queue);
             called.add(queuedRequest);
         }
         return called;
     }
 
-    private static void tell(List<QueuedRequest> called) {
+    private static void notifyDispatched(List<QueuedRequest> called) {
         for (QueuedRequest queuedRequest : called) {
-            queuedRequest.cells.waiting.decrement();
-            queuedRequest.cells.waited.add(System.nanoTime() - queuedRequest.since);
+            queuedRequest.meters.waiting.decrement();
+            queuedRequest.meters.waitDuration.add(System.nanoTime() - queuedRequest.since);
             Seat seat = queuedRequest.seat;
             if (seat != null) {
                 queuedRequest.dispatch(seat);
@@ -162,7 +162,7 @@ final class PriorityLevel {
      * @param thread the executor on which the request resumes
      */
     @Nullable
-    QueuedRequest join(String schema, String flow, FlowMeters cells, int width, Executor thread, MonoSink<Seat> sink) {
+    QueuedRequest join(String schema, String flow, FlowMeters meters, int width, Executor thread, MonoSink<Seat> sink) {
         QueuedRequest queuedRequest;
         List<QueuedRequest> next;
         synchronized (this) {
@@ -178,18 +178,18 @@ final class PriorityLevel {
             }
             queues.put(shortest.index, shortest);
             if (shortest.line.isEmpty()) {
-                shortest.had = Math.max(shortest.had, now);
+                shortest.virtualTime = Math.max(shortest.virtualTime, now);
             }
-            queuedRequest = new QueuedRequest(cells, width, shortest, thread, sink);
+            queuedRequest = new QueuedRequest(meters, width, shortest, thread, sink);
             shortest.line.addLast(queuedRequest);
-            waiting.add(shortest);
-            wanted += width;
-            peak = Math.max(peak, taken + wanted);
-            cells.waiting.increment();
+            nonEmptyQueues.add(shortest);
+            seatsWaiting += width;
+            peak = Math.max(peak, seatsInUse + seatsWaiting);
+            meters.waiting.increment();
             // a seat may have been freed since the request last checked
             next = call();
         }
-        tell(next);
+        notifyDispatched(next);
         return queuedRequest;
     }
 
@@ -198,36 +198,36 @@ final class PriorityLevel {
         if (queuedRequest.seat != null || !queuedRequest.queue.line.remove(queuedRequest)) {
             return false;
         }
-        wanted -= queuedRequest.width;
+        seatsWaiting -= queuedRequest.width;
         if (queuedRequest.queue.line.isEmpty()) {
-            waiting.remove(queuedRequest.queue);
+            nonEmptyQueues.remove(queuedRequest.queue);
             charge(queuedRequest.queue, 0);
         }
-        queuedRequest.cells.waiting.decrement();
-        queuedRequest.cells.waitedInVain.add(System.nanoTime() - queuedRequest.since);
+        queuedRequest.meters.waiting.decrement();
+        queuedRequest.meters.waitedInVain.add(System.nanoTime() - queuedRequest.since);
         return true;
     }
 
     /** Returns the peak seat demand since the previous call. */
     synchronized int peak() {
-        int most = peak;
-        peak = taken + wanted;
-        need = Math.max(most, MEMORY * need + (1 - MEMORY) * most);
-        return most;
+        int max = peak;
+        peak = seatsInUse + seatsWaiting;
+        seatDemand = Math.max(max, DEMAND_DECAY * seatDemand + (1 - DEMAND_DECAY) * max);
+        return max;
     }
 
-    synchronized double need() {
-        return need;
+    synchronized double seatDemand() {
+        return seatDemand;
     }
 
     /** Sets the current concurrency limit. */
     void seats(int number) {
         List<QueuedRequest> next;
         synchronized (this) {
-            shownSeats.add((long) number - seats);
+            seatsGauge.add((long) number - seats);
             seats = number;
             next = call();
         }
-        tell(next);
+        notifyDispatched(next);
     }
 }

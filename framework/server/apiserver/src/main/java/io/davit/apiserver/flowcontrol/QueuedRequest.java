@@ -7,7 +7,7 @@ import reactor.core.publisher.MonoSink;
 /** A queued request. All state is guarded by the lock of its priority level, except for the dispatch notification. */
 final class QueuedRequest {
 
-    final FlowMeters cells;
+    final FlowMeters meters;
     final int width;
     final long since = System.nanoTime();
     final PriorityLevel.Queue queue;
@@ -21,8 +21,8 @@ final class QueuedRequest {
     /**
      * @param thread the executor on which the request resumes
      */
-    QueuedRequest(FlowMeters cells, int width, PriorityLevel.Queue queue, Executor thread, MonoSink<Seat> sink) {
-        this.cells = cells;
+    QueuedRequest(FlowMeters meters, int width, PriorityLevel.Queue queue, Executor thread, MonoSink<Seat> sink) {
+        this.meters = meters;
         this.width = width;
         this.queue = queue;
         this.thread = thread;
@@ -30,12 +30,12 @@ final class QueuedRequest {
     }
 
     /** Resumes the request on its own executor, not on the thread that freed the seat. */
-    void dispatch(Seat itsSeat) {
+    void dispatch(Seat assigned) {
         try {
-            thread.execute(() -> sink.success(itsSeat));
+            thread.execute(() -> sink.success(assigned));
         } catch (RuntimeException e) {
             // the server has stopped
-            itsSeat.free();
+            assigned.free();
         }
     }
 }

@@ -8,17 +8,17 @@ public final class Seat {
     /** The no-op seat of requests that need none. */
     public static final Seat NONE = new Seat(() -> {});
 
-    private final AtomicBoolean taken = new AtomicBoolean(true);
-    private final Runnable whenFree;
+    private final AtomicBoolean held = new AtomicBoolean(true);
+    private final Runnable onRelease;
 
-    Seat(Runnable whenFree) {
-        this.whenFree = whenFree;
+    Seat(Runnable onRelease) {
+        this.onRelease = onRelease;
     }
 
     /** Releases the seat. Only the first call has an effect. */
     public void free() {
-        if (this != NONE && taken.compareAndSet(true, false)) {
-            whenFree.run();
+        if (this != NONE && held.compareAndSet(true, false)) {
+            onRelease.run();
         }
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://kubernetes.io/docs/concepts/cluster-administration/flow-control/#seat-borrowing">Seat
  *     borrowing</a>
  */
-record SeatLimits(int nominal, int least, int most) {
+record SeatLimits(int nominal, int min, int max) {
 
     /**
      * @param all the sum of the shares of all levels
@@ -68,9 +68,9 @@ record SeatLimits(int nominal, int least, int most) {
     }
 
     private double at(double multiple, int peak, double need) {
-        int floor = Math.max(least, Math.min(nominal, peak));
+        int floor = Math.max(min, Math.min(nominal, peak));
         // a level without demand gets the leftover seats
-        double wanted = multiple * Math.max(Math.max(need, floor), 0.001);
-        return Math.clamp(wanted, floor, Math.max(floor, most));
+        double desired = multiple * Math.max(Math.max(need, floor), 0.001);
+        return Math.clamp(desired, floor, Math.max(floor, max));
     }
 }

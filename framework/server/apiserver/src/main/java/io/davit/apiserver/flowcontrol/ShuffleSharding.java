@@ -13,15 +13,15 @@ import java.util.concurrent.ThreadLocalRandom;
 final class ShuffleSharding {
 
     /** A random seed, so that clients cannot predict which flows share queues. */
-    private static final long SECRET = ThreadLocalRandom.current().nextLong();
+    private static final long SEED = ThreadLocalRandom.current().nextLong();
 
-    private static final long PRIME = 0x100000001b3L;
+    private static final long FNV_PRIME = 0x100000001b3L;
 
     private ShuffleSharding() {}
 
     /** Returns distinct queue indexes, which are stable for a given flow. */
     static int[] of(String schema, String flow, int queues, int size) {
-        long rest = mixed(hash(hash(SECRET, schema) * PRIME, flow));
+        long rest = mix(hash(hash(SEED, schema) * FNV_PRIME, flow));
         int[] hand = new int[Math.min(size, queues)];
         int[] sorted = new int[hand.length];
         for (int i = 0; i < hand.length; i++) {
@@ -41,12 +41,12 @@ final class ShuffleSharding {
     private static long hash(long start, String text) {
         long hash = start;
         for (int i = 0; i < text.length(); i++) {
-            hash = (hash ^ text.charAt(i)) * PRIME;
+            hash = (hash ^ text.charAt(i)) * FNV_PRIME;
         }
         return hash;
     }
 
-    private static long mixed(long hash) {
+    private static long mix(long hash) {
         long mixed = (hash ^ (hash >>> 30)) * 0xbf58476d1ce4e5b9L;
         mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
         return mixed ^ (mixed >>> 31);

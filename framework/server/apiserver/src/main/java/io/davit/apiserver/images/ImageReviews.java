@@ -26,50 +26,52 @@ public final class ImageReviews implements ImagePolicy {
 
     private static final Logger LOG = LoggerFactory.getLogger(ImageReviews.class);
 
-    private static final int MOST = 1024;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final int MAX_CACHE_ENTRIES = 1024;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Settings settings;
     private final ReviewClient client;
-    private final ResponseCache<String, JsonNode> known;
+    private final ResponseCache<String, JsonNode> cache;
 
     /**
      * The configuration of the backend.
      *
      * @param allowed the cache TTL of approvals; zero disables caching
-     * @param refused the cache TTL of denials
+     * @param rejected the cache TTL of denials
      * @param allowsFailures whether images are allowed when the backend is unavailable
      */
-    public record Settings(WebhookTarget target, Duration allowed, Duration refused, boolean allowsFailures) {}
+    public record Settings(WebhookTarget target, Duration allowed, Duration rejected, boolean allowsFailures) {}
 
     public ImageReviews(Settings settings, Clock clock) {
         this.settings = settings;
-        this.client = new ReviewClient(settings.target(), PATIENCE);
-        this.known = new ResponseCache<>(MOST, clock);
+        this.client = new ReviewClient(settings.target(), TIMEOUT);
+        this.cache = new ResponseCache<>(MAX_CACHE_ENTRIES, clock);
     }
 
     @Override
-    public Verdict judge(ObjectNode spec, Duration patience) {
-        String question = Json.text(spec);
-        JsonNode status = known.get(question);
+    public Verdict judge(ObjectNode spec, Duration timeout) {
+        String request = Json.text(spec);
+        JsonNode status = cache.get(request);
         if (status == null) {
             ObjectNode review = Json.object()
                     .put("apiVersion", "imagepolicy.k8s.io/v1alpha1")
                     .put("kind", "ImageReview");
             review.set("spec", spec);
             try {
-                status = client.status(review, patience);
+                status = client.status(review, timeout);
             } catch (UncheckedIOException e) {
-                return failed(String.valueOf(e.getMessage()));
+                return onFailure(String.valueOf(e.getMessage()));
             }
-            known.put(question, status, isAllowed(status) ? settings.allowed() : settings.refused());
+            cache.put(request, status, isAllowed(status) ? settings.allowed() : settings.rejected());
         }
         return verdict(status);
     }
 
-    private Verdict failed(String why) {
-        LOG.warn("image policy webhook failed allowed={} reason={}", settings.allowsFailures(), why);
-        return settings.allowsFailures() ? new Verdict("", Map.of("failed-open", "true")) : new Verdict(why, Map.of());
+    private Verdict onFailure(String reason) {
+        LOG.warn("image policy webhook failed allowed={} reason={}", settings.allowsFailures(), reason);
+        return settings.allowsFailures()
+                ? new Verdict("", Map.of("failed-open", "true"))
+                : new Verdict(reason, Map.of());
     }
 
     private static Verdict verdict(JsonNode status) {
@@ -78,10 +80,10 @@ public final class ImageReviews implements ImagePolicy {
                 .properties()
                 .forEach(each -> notes.put(each.getKey(), each.getValue().asString("")));
         String reason = status.path("reason").asString("");
-        String refusal = reason.isEmpty()
+        String rejection = reason.isEmpty()
                 ? "one or more images rejected by webhook backend"
                 : "image policy webhook backend denied one or more images: " + reason;
-        return new Verdict(isAllowed(status) ? "" : refusal, notes);
+        return new Verdict(isAllowed(status) ? "" : rejection, notes);
     }
 
     private static boolean isAllowed(JsonNode status) {

@@ -35,12 +35,12 @@ import org.slf4j.LoggerFactory;
 final class AuthenticationConfiguration implements Authenticator {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuthenticationConfiguration.class);
-    private static final long SELDOM = 10_000_000_000L;
-    private static final int MOST = 64;
+    private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
+    private static final int MAX_ISSUERS = 64;
 
     private final Map<String, JwtAuthenticator> issuers;
     private final @Nullable Predicate<String> anonymous;
-    private final AtomicLong told = new AtomicLong(System.nanoTime() - SELDOM);
+    private final AtomicLong lastLogTime = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
 
     private AuthenticationConfiguration(Map<String, JwtAuthenticator> issuers, @Nullable Predicate<String> anonymous) {
         this.issuers = issuers;
@@ -54,8 +54,8 @@ final class AuthenticationConfiguration implements Authenticator {
         FieldErrors errors = new FieldErrors();
         Section root = ConfigurationParser.read(text, "AuthenticationConfiguration", errors);
         List<Section> entries = root.sections("jwt");
-        if (entries.size() > MOST) {
-            errors.tooMany(root.at("jwt"), entries.size(), MOST);
+        if (entries.size() > MAX_ISSUERS) {
+            errors.tooMany(root.at("jwt"), entries.size(), MAX_ISSUERS);
         }
         Map<String, JwtAuthenticator> issuers = new LinkedHashMap<>();
         Set<String> documents = new HashSet<>();
@@ -72,13 +72,13 @@ final class AuthenticationConfiguration implements Authenticator {
         return new AuthenticationConfiguration(issuers, anonymous);
     }
 
-    private static void checkUnique(Issuer issuer, Collection<String> known, Set<String> documents, Section entry) {
+    private static void checkUnique(Issuer issuer, Collection<String> seen, Set<String> documents, Section entry) {
         FieldPath path = entry.at("issuer");
         if (issuer.url().equals(TokenSubresource.API_SERVER)) {
             entry.errors()
                     .invalid(path.child("url"), issuer.url(), "must differ from this server's service account issuer");
         }
-        if (!issuer.url().isEmpty() && known.contains(issuer.url())) {
+        if (!issuer.url().isEmpty() && seen.contains(issuer.url())) {
             entry.errors().duplicate(path.child("url"), issuer.url());
         }
         String discovery = entry.section("issuer").text("discoveryURL");
@@ -117,30 +117,30 @@ final class AuthenticationConfiguration implements Authenticator {
     }
 
     @Override
-    public boolean waits(Credentials shown) {
-        return ask(shown, (users, token) -> true) != null;
+    public boolean waits(Credentials credentials) {
+        return withIssuer(credentials, (users, token) -> true) != null;
     }
 
     @Override
-    public @Nullable Identity identify(Credentials shown) {
-        return ask(shown, this::identity);
+    public @Nullable Identity identify(Credentials credentials) {
+        return withIssuer(credentials, this::identity);
     }
 
-    private interface Question<T> {
+    private interface IssuerCall<T> {
         @Nullable
         T of(JwtAuthenticator users, JWSObject token);
     }
 
     /** Selects the issuer by the token's unverified claims. Returns null if the issuer is unknown. */
-    private <T> @Nullable T ask(Credentials shown, Question<T> question) {
-        if (issuers.isEmpty() || shown.token().indexOf('.') < 0) {
+    private <T> @Nullable T withIssuer(Credentials credentials, IssuerCall<T> call) {
+        if (issuers.isEmpty() || credentials.token().indexOf('.') < 0) {
             return null;
         }
         try {
-            JWSObject token = JWSObject.parse(shown.token());
+            JWSObject token = JWSObject.parse(credentials.token());
             Map<String, Object> claims = token.getPayload().toJSONObject();
             JwtAuthenticator users = claims == null ? null : issuers.get(String.valueOf(claims.get("iss")));
-            return users == null ? null : question.of(users, token);
+            return users == null ? null : call.of(users, token);
         } catch (ParseException notOne) {
             return null;
         }
@@ -150,17 +150,17 @@ final class AuthenticationConfiguration implements Authenticator {
         try {
             return Identity.of(users.user(token));
         } catch (InvalidTokenException e) {
-            tell(users.issuer().url(), e);
+            logRejection(users.issuer().url(), e);
             return null;
         }
     }
 
     /** Logs why a token was rejected, since the response does not say. Logs at most once every ten seconds. */
-    private void tell(String issuer, InvalidTokenException refused) {
-        long last = told.get();
+    private void logRejection(String issuer, InvalidTokenException rejection) {
+        long last = lastLogTime.get();
         long now = System.nanoTime();
-        if (now - last >= SELDOM && told.compareAndSet(last, now)) {
-            LOG.warn("rejected a token issuer={} reason={}", issuer, refused.getMessage());
+        if (now - last >= LOG_INTERVAL_NANOS && lastLogTime.compareAndSet(last, now)) {
+            LOG.warn("rejected a token issuer={} reason={}", issuer, rejection.getMessage());
         }
     }
 }

@@ -19,14 +19,14 @@ final class Claims {
     }
 
     /** Reads a string or a list of strings. A null, empty or missing value yields an empty list. */
-    static List<String> texts(JsonNode value, String what) {
+    static List<String> texts(JsonNode value, String description) {
         if (value.isMissingNode() || value.isNull()) {
             return List.of();
         }
         List<String> texts = new ArrayList<>();
         for (JsonNode each : value.isArray() ? value : List.of(value)) {
             if (!each.isString()) {
-                throw new InvalidTokenException(what + " is neither a string nor a list of strings");
+                throw new InvalidTokenException(description + " is neither a string nor a list of strings");
             }
             if (!each.asString().isEmpty()) {
                 texts.add(each.asString());

@@ -26,7 +26,7 @@ record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
     static Issuer read(Section section) {
         String url = section.text("url");
         String discovery = section.text("discoveryURL");
-        String authority = section.text("certificateAuthority");
+        String caData = section.text("certificateAuthority");
         List<String> audiences = section.texts("audiences");
         String policy = section.text("audienceMatchPolicy");
         String egress = section.text("egressSelectorType");
@@ -47,7 +47,7 @@ record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
             errors.notSupported(section.at("egressSelectorType"), egress, List.of("controlplane"));
         }
         checkAudiences(audiences, policy, section);
-        List<X509Certificate> trusted = authorities(authority, section);
+        List<X509Certificate> trusted = caCertificates(caData, section);
         if (!errors.isEmpty()) {
             return new Issuer(url, Set.of(), new IssuerKeys(url, URI.create("https:///"), List.of()));
         }
@@ -102,7 +102,7 @@ record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
         }
     }
 
-    private static List<X509Certificate> authorities(String pem, Section section) {
+    private static List<X509Certificate> caCertificates(String pem, Section section) {
         if (pem.isEmpty()) {
             return List.of();
         }

@@ -41,22 +41,22 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
     private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
 
     /** The cache TTL of the keys. A token with an unknown key triggers an earlier, rate-limited refresh. */
-    private static final Duration FRESH = Duration.ofMinutes(5);
+    private static final Duration CACHE_TTL = Duration.ofMinutes(5);
 
-    private static final Duration SELDOM = Duration.ofSeconds(10);
+    private static final Duration MIN_REFRESH_INTERVAL = Duration.ofSeconds(10);
 
     /** How long cached keys are used while the issuer is unavailable. */
-    private static final Duration STALE = Duration.ofHours(1);
+    private static final Duration OUTAGE_TTL = Duration.ofHours(1);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Returns a caching source of these keys. */
-    JWKSource<SecurityContext> remembered() {
+    JWKSource<SecurityContext> cachingSource() {
         return JWKSourceBuilder.create(this)
-                .cache(FRESH.toMillis(), 2 * PATIENCE.toMillis())
+                .cache(CACHE_TTL.toMillis(), 2 * TIMEOUT.toMillis())
                 .refreshAheadCache(false)
-                .rateLimited(SELDOM.toMillis())
-                .outageTolerant(STALE.toMillis())
+                .rateLimited(MIN_REFRESH_INTERVAL.toMillis())
+                .outageTolerant(OUTAGE_TTL.toMillis())
                 .build();
     }
 
@@ -99,9 +99,9 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
     private JsonNode discover(HttpClient client) throws IOException {
         try {
             JsonNode described = Json.parse(get(client, document));
-            String named = described.path("issuer").asString("");
-            if (!named.equals(issuer)) {
-                throw new IOException(document + " names a different issuer: " + Json.quote(named));
+            String declaredIssuer = described.path("issuer").asString("");
+            if (!declaredIssuer.equals(issuer)) {
+                throw new IOException(document + " names a different issuer: " + Json.quote(declaredIssuer));
             }
             return described;
         } catch (ApiException e) {
@@ -113,7 +113,7 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
         return EnvironmentProxy.SYSTEM
                 .configure(HttpClient.newBuilder())
                 .sslContext(ClientTls.trusting(authorities, null))
-                .connectTimeout(PATIENCE)
+                .connectTimeout(TIMEOUT)
                 .followRedirects(Redirect.NORMAL)
                 .build();
     }
@@ -126,6 +126,6 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
         HttpRequest request = HttpRequest.newBuilder(from)
                 .header("Accept", "application/json")
                 .build();
-        return BoundedCall.send(client, request, PATIENCE);
+        return BoundedCall.send(client, request, TIMEOUT);
     }
 }

@@ -37,7 +37,7 @@ final class JwtAuthenticator {
             JWSAlgorithm.PS384,
             JWSAlgorithm.PS512);
 
-    private static final Duration CLOCK_AHEAD = Duration.ofMinutes(5);
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
     private static final Pattern EMAIL =
             Pattern.compile("claims\\s*(\\.\\s*\\??\\s*email(?![A-Za-z0-9_])|\\[\\s*\\??\\s*['\"]email['\"]\\s*])");
     private static final Pattern VERIFIED = Pattern.compile(
@@ -62,7 +62,7 @@ final class JwtAuthenticator {
         this.userRules = userRules;
         this.clock = clock;
         signatures.setJWSKeySelector(
-                new JWSVerificationKeySelector<>(ALGORITHMS, issuer.keys().remembered()));
+                new JWSVerificationKeySelector<>(ALGORITHMS, issuer.keys().cachingSource()));
         signatures.setJWSTypeVerifier((type, context) -> {
             // issuers use different types for ID and access tokens; the audience identifies the recipient
         });
@@ -106,17 +106,17 @@ final class JwtAuthenticator {
 
     /** Returns the token's user. May block while fetching the issuer's keys. */
     Caller user(JWSObject token) {
-        ObjectNode claims = verified(token);
+        ObjectNode claims = verify(token);
         check(claims);
         Budget budget = Budget.perObject();
         claimRules.forEach(each -> each.check(claims, budget));
         Caller user = mapping.user(claims, budget);
-        ObjectNode shown = userInfo(user);
-        userRules.forEach(each -> each.check(shown, budget));
+        ObjectNode userInfo = userInfo(user);
+        userRules.forEach(each -> each.check(userInfo, budget));
         return user;
     }
 
-    private ObjectNode verified(JWSObject token) {
+    private ObjectNode verify(JWSObject token) {
         try {
             return Json.parseObject(signatures.process(token, null).toBytes());
         } catch (BadJOSEException e) {
@@ -139,14 +139,14 @@ final class JwtAuthenticator {
         if (!now.isBefore(time(claims, "exp", Instant.EPOCH))) {
             throw new InvalidTokenException("the token has expired or has no expiration time");
         }
-        if (now.plus(CLOCK_AHEAD).isBefore(time(claims, "nbf", Instant.EPOCH))) {
+        if (now.plus(CLOCK_SKEW).isBefore(time(claims, "nbf", Instant.EPOCH))) {
             throw new InvalidTokenException("the token is not valid yet");
         }
     }
 
-    private static Instant time(JsonNode claims, String name, Instant otherwise) {
+    private static Instant time(JsonNode claims, String name, Instant fallback) {
         JsonNode time = claims.path(name);
-        return time.isNumber() ? Instant.ofEpochSecond((long) time.asDouble()) : otherwise;
+        return time.isNumber() ? Instant.ofEpochSecond((long) time.asDouble()) : fallback;
     }
 
     private static ObjectNode userInfo(Caller user) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReloadingJwtAuthenticator implements Authenticator, AutoCloseable {
 
     /** The cache TTL of authenticated tokens, as in kube-apiserver. */
-    private static final Duration REMEMBERED = Duration.ofSeconds(10);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(10);
 
     private final ReloadingFile<Current> file;
 
@@ -33,11 +33,11 @@ public final class ReloadingJwtAuthenticator implements Authenticator, AutoClose
      * @param file supplies the text, or throws with a descriptive message
      * @throws ConfigurationException listing all errors, if the configuration is invalid
      */
-    public static ReloadingJwtAuthenticator follow(Supplier<String> file, Clock clock) {
-        return follow(file, clock, ReloadingFile.USUAL);
+    public static ReloadingJwtAuthenticator watch(Supplier<String> file, Clock clock) {
+        return watch(file, clock, ReloadingFile.DEFAULT_INTERVAL);
     }
 
-    static ReloadingJwtAuthenticator follow(Supplier<String> file, Clock clock, Duration every) {
+    static ReloadingJwtAuthenticator watch(Supplier<String> file, Clock clock, Duration every) {
         return new ReloadingJwtAuthenticator(
                 ReloadingFile.start("authentication configuration", file, text -> read(text, clock), every));
     }
@@ -59,13 +59,13 @@ public final class ReloadingJwtAuthenticator implements Authenticator, AutoClose
     }
 
     @Override
-    public boolean waits(Credentials shown) {
-        return file.now().users.waits(shown);
+    public boolean waits(Credentials credentials) {
+        return file.now().users.waits(credentials);
     }
 
     @Override
-    public @Nullable Identity identify(Credentials shown) {
-        return file.now().users.identify(shown);
+    public @Nullable Identity identify(Credentials credentials) {
+        return file.now().users.identify(credentials);
     }
 
     @Override
@@ -76,6 +76,6 @@ public final class ReloadingJwtAuthenticator implements Authenticator, AutoClose
     private static Current read(String text, Clock clock) {
         AuthenticationConfiguration configuration = AuthenticationConfiguration.parse(text, clock);
         return new Current(
-                configuration, new CachingTokenAuthenticator(configuration, REMEMBERED, Duration.ZERO, clock));
+                configuration, new CachingTokenAuthenticator(configuration, CACHE_TTL, Duration.ZERO, clock));
     }
 }

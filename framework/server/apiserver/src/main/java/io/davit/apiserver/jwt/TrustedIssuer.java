@@ -25,17 +25,17 @@ public final class TrustedIssuer {
     /**
      * Returns an issuer that no server is configured with. Its users are named by their {@code sub} claim.
      *
-     * @param authorities the CA certificates in PEM format; empty for the system trust store
+     * @param caData the CA certificates in PEM format; empty for the system trust store
      * @throws ConfigurationException if an argument is invalid
      */
-    public static TrustedIssuer of(String url, String audience, String authorities, Clock clock) {
+    public static TrustedIssuer of(String url, String audience, String caData, Clock clock) {
         ObjectNode root = Json.object()
                 .put("apiVersion", "apiserver.config.k8s.io/v1")
                 .put("kind", "AuthenticationConfiguration");
         ObjectNode entry = root.putArray("jwt").addObject();
         entry.putObject("issuer")
                 .put("url", url)
-                .put("certificateAuthority", authorities)
+                .put("certificateAuthority", caData)
                 .putArray("audiences")
                 .add(audience);
         entry.withObject("/claimMappings/username").put("claim", "sub").put("prefix", "");

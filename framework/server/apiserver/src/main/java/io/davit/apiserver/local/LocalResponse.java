@@ -13,12 +13,12 @@ import reactor.core.publisher.Mono;
 /** Delivers the response to a client in the same process. The body is produced on demand. */
 public final class LocalResponse extends AbstractServerHttpResponse {
 
-    private final CompletableFuture<LocalResult> answer;
+    private final CompletableFuture<LocalResult> response;
 
-    /** @param answer completed as soon as the status and the headers are known */
-    public LocalResponse(CompletableFuture<LocalResult> answer) {
+    /** @param response completed as soon as the status and the headers are known */
+    public LocalResponse(CompletableFuture<LocalResult> response) {
         super(DefaultDataBufferFactory.sharedInstance);
-        this.answer = answer;
+        this.response = response;
     }
 
     /** Sends the status and headers immediately. Completes when the client has consumed or cancelled the body. */
@@ -32,7 +32,7 @@ public final class LocalResponse extends AbstractServerHttpResponse {
                             .doOnError(end::error)
                             .doOnComplete(end::success)
                             .doOnCancel(end::success));
-            if (!answer.complete(head)) {
+            if (!response.complete(head)) {
                 end.success();
             }
         });
@@ -41,7 +41,7 @@ public final class LocalResponse extends AbstractServerHttpResponse {
     /** Returns whether the response has started or the client has stopped waiting. */
     @Override
     public boolean isCommitted() {
-        return answer.isDone();
+        return response.isDone();
     }
 
     @Override

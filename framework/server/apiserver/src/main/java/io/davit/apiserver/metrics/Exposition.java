@@ -43,30 +43,30 @@ public final class Exposition {
 
     /** Returns the registry in which other components of the process register metrics for {@code /metrics}. */
     public synchronized PrometheusRegistry registry() {
-        PrometheusRegistry known = registry;
-        if (known == null) {
-            known = new PrometheusRegistry();
-            known.register(new ServerMetricsCollector(Metrics.ALL));
-            known.register(new ServerMetricsCollector(AuditMetrics.ALL));
-            known.register(new ServerMetricsCollector(FlowMetrics.ALL));
-            known.register(new StoredObjectsCollector(catalog));
-            ProcessMetrics.builder().register(known);
-            JvmMemoryMetrics.builder().register(known);
-            JvmThreadsMetrics.builder().register(known);
-            JvmGarbageCollectorMetrics.builder().register(known);
-            registry = known;
+        PrometheusRegistry cached = registry;
+        if (cached == null) {
+            cached = new PrometheusRegistry();
+            cached.register(new ServerMetricsCollector(Metrics.ALL));
+            cached.register(new ServerMetricsCollector(AuditMetrics.ALL));
+            cached.register(new ServerMetricsCollector(FlowMetrics.ALL));
+            cached.register(new StoredObjectsCollector(catalog));
+            ProcessMetrics.builder().register(cached);
+            JvmMemoryMetrics.builder().register(cached);
+            JvmThreadsMetrics.builder().register(cached);
+            JvmGarbageCollectorMetrics.builder().register(cached);
+            registry = cached;
         }
-        return known;
+        return cached;
     }
 
     /** Renders the current values. */
     public DocumentResponse document(String path, String accept) {
         ExpositionFormatWriter writer = ExpositionFormats.init().findWriter(accept);
         EscapingScheme escaping = EscapingScheme.fromAcceptHeader(accept);
-        PrometheusRegistry shown = path.equals(HEALTH) ? results() : registry();
+        PrometheusRegistry registry = path.equals(HEALTH) ? results() : registry();
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         try {
-            writer.write(body, shown.scrape(), escaping);
+            writer.write(body, registry.scrape(), escaping);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -23,7 +23,7 @@ final class HealthCheckCollector implements Collector {
         health.results()
                 .forEach(result -> all.dataPoint(GaugeDataPointSnapshot.builder()
                         .labels(Labels.of("name", result.check(), "type", result.endpoint()))
-                        .value(result.well() ? 1 : 0)
+                        .value(result.healthy() ? 1 : 0)
                         .build()));
         return all.build();
     }

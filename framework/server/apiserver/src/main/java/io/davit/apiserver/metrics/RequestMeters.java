@@ -21,10 +21,10 @@ import org.springframework.http.HttpStatusCode;
  */
 public final class RequestMeters {
 
-    private static final int MOST = 10_000;
+    private static final int MAX_SERIES = 10_000;
     private static final Set<String> LONG_RUNNING = Set.of("WATCH", "CONNECT");
     private static final GroupVersionResource NONE = new GroupVersionResource("", "", "");
-    private static final Map<Kind, RequestMeters> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<Kind, RequestMeters> CACHE = new ConcurrentHashMap<>();
 
     private final Kind kind;
     private final Distribution duration;
@@ -83,8 +83,8 @@ public final class RequestMeters {
      *
      * @param verb as returned by {@link #verb}
      */
-    public static RequestMeters of(String verb, RequestInfo request, ServedVersion served, boolean dryRun) {
-        return of(Kind.of(verb, request, served.definition().resource(), dryRun ? "All" : ""));
+    public static RequestMeters of(String verb, RequestInfo request, ServedVersion servedVersion, boolean dryRun) {
+        return of(Kind.of(verb, request, servedVersion.definition().resource(), dryRun ? "All" : ""));
     }
 
     /** Returns the meters for a non-resource path, regardless of the method. The set of paths must be small. */
@@ -98,11 +98,11 @@ public final class RequestMeters {
     }
 
     private static RequestMeters of(Kind kind) {
-        RequestMeters known = KNOWN.get(kind);
-        if (known != null) {
-            return known;
+        RequestMeters cached = CACHE.get(kind);
+        if (cached != null) {
+            return cached;
         }
-        return KNOWN.size() < MOST ? KNOWN.computeIfAbsent(kind, RequestMeters::new) : new RequestMeters(kind);
+        return CACHE.size() < MAX_SERIES ? CACHE.computeIfAbsent(kind, RequestMeters::new) : new RequestMeters(kind);
     }
 
     /** Returns the verb used in kube-apiserver's metrics, which is usually the HTTP method. */
@@ -127,11 +127,11 @@ public final class RequestMeters {
         return request.namespace().isEmpty() ? "cluster" : "namespace";
     }
 
-    void begin() {
+    void recordStart() {
         open.increment();
     }
 
-    void end(@Nullable HttpStatusCode code, long nanos, long size) {
+    void recordFinish(@Nullable HttpStatusCode code, long nanos, long size) {
         open.decrement();
         if (code == null) {
             return;
@@ -153,7 +153,7 @@ public final class RequestMeters {
     }
 
     /** Counts a request that was rejected or terminated by a server limit. */
-    public static void terminated(String verb, RequestInfo request, String code) {
+    public static void recordTermination(String verb, RequestInfo request, String code) {
         Metrics.TERMINATED_REQUESTS
                 .with(Kind.of(verb, request, request.groupVersionResource(), "").labels(code))
                 .increment();

@@ -7,7 +7,7 @@ import org.springframework.http.HttpStatusCode;
 /** Measures one request, from parsing until the response completes. */
 public final class RequestObservation {
 
-    private final long began;
+    private final long startTime;
     private @Nullable RequestMeters meters;
     private long size;
     private Span span = Span.NONE;
@@ -16,20 +16,20 @@ public final class RequestObservation {
         this(System.nanoTime(), null);
     }
 
-    private RequestObservation(long began, @Nullable RequestMeters meters) {
-        this.began = began;
+    private RequestObservation(long startTime, @Nullable RequestMeters meters) {
+        this.startTime = startTime;
         this.meters = meters;
     }
 
     /** Selects the meters for the request. A request is not counted until this is called. */
-    public void begin(RequestMeters alike) {
-        meters = alike;
-        alike.begin();
+    public void begin(RequestMeters requestMeters) {
+        meters = requestMeters;
+        requestMeters.recordStart();
     }
 
     /** Attaches the request's trace span. */
-    public void trace(Span its) {
-        span = its;
+    public void trace(Span requestSpan) {
+        span = requestSpan;
     }
 
     public Span span() {
@@ -45,8 +45,8 @@ public final class RequestObservation {
      * Transfers ownership for work that outlives the response, such as a WebSocket. The new owner must end the
      * measurement.
      */
-    public RequestObservation takeOver() {
-        RequestObservation rest = new RequestObservation(began, meters);
+    public RequestObservation detach() {
+        RequestObservation rest = new RequestObservation(startTime, meters);
         rest.span = span;
         meters = null;
         span = Span.NONE;
@@ -59,10 +59,10 @@ public final class RequestObservation {
     public void end(@Nullable HttpStatusCode code) {
         span.end(code == null ? 0 : code.value());
         span = Span.NONE;
-        RequestMeters alike = meters;
-        if (alike != null) {
+        RequestMeters requestMeters = meters;
+        if (requestMeters != null) {
             meters = null;
-            alike.end(code, System.nanoTime() - began, size);
+            requestMeters.recordFinish(code, System.nanoTime() - startTime, size);
         }
     }
 }

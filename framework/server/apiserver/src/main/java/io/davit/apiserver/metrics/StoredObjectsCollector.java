@@ -33,7 +33,7 @@ final class StoredObjectsCollector implements MultiCollector {
         GaugeSnapshot.Builder byName =
                 GaugeSnapshot.builder().name("apiserver_storage_objects").help(HELP);
         Stream<StoredResource> resources = catalog.all().stream()
-                .filter(served -> served.definition().allows("list"))
+                .filter(servedVersion -> servedVersion.definition().allows("list"))
                 .map(ServedVersion::stored)
                 .distinct();
         resources.forEach(stored -> {

@@ -39,8 +39,8 @@ record AcceptClause(String type, String subtype, double quality, Map<String, Str
         String[] parts = text.split(";", -1);
         String[] names = pair(parts[0], "/");
         String type = names[0].strip();
-        boolean everything = type.equals("*") && names[1].isEmpty();
-        if (names.length > 2 || !everything && names[1].isEmpty()) {
+        boolean isWildcard = type.equals("*") && names[1].isEmpty();
+        if (names.length > 2 || !isWildcard && names[1].isEmpty()) {
             return;
         }
         double quality = 1;
@@ -56,7 +56,7 @@ record AcceptClause(String type, String subtype, double quality, Map<String, Str
                 parameters.put(parameter[0].strip(), parameter[1].strip());
             }
         }
-        clauses.add(new AcceptClause(type, everything ? "*" : names[1].strip(), quality, parameters));
+        clauses.add(new AcceptClause(type, isWildcard ? "*" : names[1].strip(), quality, parameters));
     }
 
     /** Splits the text into a pair. One trailing separator is ignored; further text yields more parts. */
@@ -71,11 +71,11 @@ record AcceptClause(String type, String subtype, double quality, Map<String, Str
 
     /** Parses a 32-bit float as Go does. An invalid number has the lowest quality. */
     private static double quality(String text) {
-        boolean javasAlone = text.isEmpty()
+        boolean isJavaOnlySyntax = text.isEmpty()
                 || text.strip().length() < text.length()
                 || "fFdD".indexOf(text.charAt(text.length() - 1)) >= 0;
         try {
-            double quality = javasAlone ? 0 : Float.parseFloat(text);
+            double quality = isJavaOnlySyntax ? 0 : Float.parseFloat(text);
             return Double.isNaN(quality) ? 0 : quality;
         } catch (NumberFormatException e) {
             return 0;

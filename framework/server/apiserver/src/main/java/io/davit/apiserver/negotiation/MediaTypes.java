@@ -55,7 +55,7 @@ public final class MediaTypes {
         if (contentType.isEmpty()) {
             return Encoding.JSON;
         }
-        String type = bare(contentType);
+        String type = withoutParameters(contentType);
         for (Encoding encoding : Encoding.values()) {
             if (encoding.mediaType().equals(type)) {
                 return encoding;
@@ -91,7 +91,7 @@ public final class MediaTypes {
     }
 
     /** The type without its parameters, in lower case; empty when the header is malformed. */
-    private static String bare(String contentType) {
+    private static String withoutParameters(String contentType) {
         String[] parts = contentType.split(";", -1);
         Set<String> names = new HashSet<>();
         for (String parameter : Arrays.asList(parts).subList(1, parts.length)) {

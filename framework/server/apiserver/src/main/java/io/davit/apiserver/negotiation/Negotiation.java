@@ -39,37 +39,37 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
 
     /** Negotiates the format of an object or list: any encoding, and the {@code meta.k8s.io} transformations. */
     public NegotiatedFormat resource() {
-        NegotiatedFormat chosen = choose(Form.RESOURCE);
-        if (chosen == null) {
+        NegotiatedFormat selected = choose(Form.RESOURCE);
+        if (selected == null) {
             throw notAcceptable();
         }
-        return chosen;
+        return selected;
     }
 
     /** Negotiates the format of a watch: like {@link #resource}, but only encodings that support framing. */
     public NegotiatedFormat watch() {
-        NegotiatedFormat chosen = resource();
-        if (!chosen.encoding().streams()) {
+        NegotiatedFormat selected = resource();
+        if (!selected.encoding().streams()) {
             throw new ApiException(
                     Reason.NOT_ACCEPTABLE,
                     NONE_ACCEPTED + "application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch");
         }
-        return chosen;
+        return selected;
     }
 
     /** Negotiates the format of a document without transformations, such as discovery. */
-    public NegotiatedFormat plain() {
-        NegotiatedFormat chosen = choose(Form.PLAIN);
-        if (chosen == null) {
+    public NegotiatedFormat untransformed() {
+        NegotiatedFormat selected = choose(Form.PLAIN);
+        if (selected == null) {
             throw notAcceptable();
         }
-        return chosen;
+        return selected;
     }
 
     /** Negotiates the format of an error: the requested one if it has no transformation, otherwise indented JSON. */
     public NegotiatedFormat error() {
-        NegotiatedFormat chosen = choose(Form.PLAIN);
-        return chosen == null ? new NegotiatedFormat(Encoding.JSON, Transform.NONE, true) : chosen;
+        NegotiatedFormat selected = choose(Form.PLAIN);
+        return selected == null ? new NegotiatedFormat(Encoding.JSON, Transform.NONE, true) : selected;
     }
 
     /** Negotiates the format of aggregated discovery. Returns null if the client accepts no supported version. */
@@ -127,15 +127,15 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
                 || !stream.isEmpty() && !(encoding.streams() && stream.equals("watch"))) {
             return null;
         }
-        boolean asks = kind != null || !group.isEmpty() || !version.isEmpty();
+        boolean requestsTransform = kind != null || !group.isEmpty() || !version.isEmpty();
         return switch (form) {
-            case PLAIN -> asks ? null : Transform.NONE;
+            case PLAIN -> requestsTransform ? null : Transform.NONE;
             case DISCOVERY ->
                 "APIGroupDiscoveryList".equals(kind) && group.equals("apidiscovery.k8s.io") && version.equals("v2")
                         ? Transform.NONE
                         : null;
             case RESOURCE -> {
-                if (asks) {
+                if (requestsTransform) {
                     yield meta(kind, group, version, encoding);
                 }
                 yield encoding == Encoding.PROTOBUF && !protobuf ? null : Transform.NONE;
@@ -156,9 +156,9 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
     }
 
     private boolean isPretty() {
-        String asked = query.first("pretty");
-        if (!asked.isEmpty()) {
-            return List.of("1", "t", "T", "true", "TRUE", "True").contains(asked);
+        String requested = query.first("pretty");
+        if (!requested.isEmpty()) {
+            return List.of("1", "t", "T", "true", "TRUE", "True").contains(requested);
         }
         for (String agent : PEOPLES_AGENTS) {
             if (userAgent.startsWith(agent)) {

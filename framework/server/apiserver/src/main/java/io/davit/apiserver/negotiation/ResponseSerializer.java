@@ -19,7 +19,7 @@ import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 /** Serializes documents in the negotiated format. */
 public final class ResponseSerializer {
 
-    private static final ObjectWriter PRETTY = Json.mapper().writer().with(indented());
+    private static final ObjectWriter PRETTY = Json.mapper().writer().with(prettyPrinter());
 
     private static final YAMLMapper YAML = YAMLMapper.builder(YAMLFactory.builder()
                     .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER)
@@ -35,11 +35,11 @@ public final class ResponseSerializer {
      * Serializes a document as compact JSON with a trailing newline, two-space indented JSON without one, YAML with
      * sorted keys, or enveloped protobuf.
      */
-    public static byte[] bytes(JsonNode document, NegotiatedFormat form) {
-        return switch (form.encoding()) {
-            case JSON -> form.pretty() ? PRETTY.writeValueAsBytes(document) : line(Json.bytes(document));
+    public static byte[] bytes(JsonNode document, NegotiatedFormat format) {
+        return switch (format.encoding()) {
+            case JSON -> format.pretty() ? PRETTY.writeValueAsBytes(document) : line(Json.bytes(document));
             case YAML -> YAML.writeValueAsBytes(sorted(document));
-            case PROTOBUF -> Protobuf.encode(versioned(document));
+            case PROTOBUF -> Protobuf.encode(withApiVersion(document));
         };
     }
 
@@ -51,7 +51,7 @@ public final class ResponseSerializer {
     }
 
     /** Adds the apiVersion that some discovery documents omit, because the protobuf envelope requires it. */
-    private static JsonNode versioned(JsonNode document) {
+    private static JsonNode withApiVersion(JsonNode document) {
         return document instanceof ObjectNode object && !object.has("apiVersion")
                 ? object.deepCopy().put("apiVersion", "v1")
                 : document;
@@ -73,7 +73,7 @@ public final class ResponseSerializer {
         return node;
     }
 
-    private static PrettyPrinter indented() {
+    private static PrettyPrinter prettyPrinter() {
         DefaultIndenter twoBlanks = new DefaultIndenter("  ", "\n");
         return new DefaultPrettyPrinter(Separators.createDefaultInstance()
                         .withObjectNameValueSpacing(Separators.Spacing.AFTER)

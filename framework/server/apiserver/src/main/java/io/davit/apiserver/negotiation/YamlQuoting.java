@@ -12,7 +12,7 @@ final class YamlQuoting extends StringQuotingChecker {
 
     private static final long serialVersionUID = 1L;
 
-    private static final Set<String> WORDS = Set.of(
+    private static final Set<String> RESERVED_WORDS = Set.of(
             "", "~", "null", "Null", "NULL", "y", "Y", "yes", "Yes", "YES", "n", "N", "no", "No", "NO", "true", "True",
             "TRUE", "false", "False", "FALSE", "on", "On", "ON", "off", "Off", "OFF", "<<", ".nan", ".NaN", ".NAN",
             ".inf", ".Inf", ".INF", "+.inf", "+.Inf", "+.INF", "-.inf", "-.Inf", "-.INF");
@@ -26,25 +26,25 @@ final class YamlQuoting extends StringQuotingChecker {
 
     @Override
     public boolean needToQuoteName(String name) {
-        return isSomethingElse(name);
+        return parsesAsNonString(name);
     }
 
     @Override
     public boolean needToQuoteValue(String value) {
-        return isSomethingElse(value);
+        return parsesAsNonString(value);
     }
 
-    private static boolean isSomethingElse(String text) {
-        if (WORDS.contains(text)) {
+    private static boolean parsesAsNonString(String text) {
+        if (RESERVED_WORDS.contains(text)) {
             return true;
         }
         char first = text.charAt(0);
         if (first != '.' && first != '+' && first != '-' && (first < '0' || first > '9')) {
             return false;
         }
-        String bare = text.replace("_", "");
-        return INTEGER.matcher(bare).matches()
-                || FLOAT.matcher(bare).matches()
+        String stripped = text.replace("_", "");
+        return INTEGER.matcher(stripped).matches()
+                || FLOAT.matcher(stripped).matches()
                 || BASE_60.matcher(text).matches()
                 || TIME.matcher(text).matches();
     }

@@ -22,7 +22,7 @@ public record NodeAddress(String host, int port, String fingerprint) {
     private static final List<String> TYPES =
             List.of("InternalDNS", "InternalIP", "ExternalDNS", "ExternalIP", "Hostname");
 
-    private static final int USUAL_PORT = 10_250;
+    private static final int DEFAULT_PORT = 10_250;
     private static final String LOCAL = "localhost";
 
     /** Reads the address of a Node. The host is empty if it has none. */
@@ -34,7 +34,7 @@ public record NodeAddress(String host, int port, String fingerprint) {
                 .asInt(0);
         String fingerprint =
                 node.path("metadata").path("annotations").path(CERTIFICATE).asString("");
-        return new NodeAddress(host(status.path("addresses")), port == 0 ? USUAL_PORT : port, fingerprint);
+        return new NodeAddress(host(status.path("addresses")), port == 0 ? DEFAULT_PORT : port, fingerprint);
     }
 
     private static String host(JsonNode addresses) {

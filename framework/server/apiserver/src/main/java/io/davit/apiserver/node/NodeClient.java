@@ -52,7 +52,7 @@ public final class NodeClient implements AutoCloseable {
      *
      * @param body streamed with backpressure
      */
-    public record Answer(int code, String contentType, Flux<byte[]> body) {}
+    public record NodeResponse(int code, String contentType, Flux<byte[]> body) {}
 
     /**
      * Sends a GET.
@@ -60,14 +60,14 @@ public final class NodeClient implements AutoCloseable {
      * @param target path and query
      * @param reader must consume or cancel the response
      */
-    public Mono<Void> get(NodeAddress node, String target, Function<Answer, Publisher<Void>> reader) {
-        return HttpClients.on(connections)
+    public Mono<Void> get(NodeAddress node, String target, Function<NodeResponse, Publisher<Void>> reader) {
+        return HttpClients.withPool(connections)
                 .secure(spec -> spec.sslContext(tls(node)))
                 .remoteAddress(node::socket)
                 .headers(headers -> headers.set(HttpHeaderNames.HOST, node.authority()))
                 .get()
                 .uri(target)
-                .response((response, content) -> reader.apply(new Answer(
+                .response((response, content) -> reader.apply(new NodeResponse(
                         response.status().code(),
                         response.responseHeaders().get(HttpHeaderNames.CONTENT_TYPE, "text/plain"),
                         content.asByteArray())))
@@ -79,7 +79,7 @@ public final class NodeClient implements AutoCloseable {
      * Proxies a connection upgrade to a node. Emits the node's response if it rejects the upgrade; otherwise completes
      * empty, and nothing more may be written to the client.
      */
-    public Mono<Tunnel.Refusal> upgrade(NodeAddress node, HttpRequest request, Channel client) {
+    public Mono<Tunnel.Rejection> upgrade(NodeAddress node, HttpRequest request, Channel client) {
         request.headers().set(HttpHeaderNames.HOST, node.authority());
         return Tunnel.open(node.socket(), allocator -> handler(node, allocator), request, client)
                 .onErrorMap(failure -> unreachable("Upgrade", node, request.uri(), failure));
@@ -122,12 +122,12 @@ public final class NodeClient implements AutoCloseable {
     }
 
     private synchronized Credential user() {
-        Credential known = user;
-        if (known == null) {
-            known = keyring.client(USER, List.of(Keyring.ADMINISTRATORS));
-            user = known;
+        Credential cached = user;
+        if (cached == null) {
+            cached = keyring.client(USER, List.of(Keyring.ADMINISTRATORS));
+            user = cached;
         }
-        return known;
+        return cached;
     }
 
     private synchronized void forget() {

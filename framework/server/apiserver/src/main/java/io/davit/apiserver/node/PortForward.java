@@ -39,18 +39,18 @@ import java.util.concurrent.TimeUnit;
 final class PortForward extends ChannelDuplexHandler {
 
     private static final String PROTOCOL = "v4.channel.k8s.io";
-    private static final int LARGEST_FRAME = 4 << 20;
-    private static final int LONGEST_REFUSAL = 64 * 1024;
-    private static final int PATIENCE_SECONDS = 10;
+    private static final int MAX_FRAME_BYTES = 4 << 20;
+    private static final int LONGEST_REJECTION = 64 * 1024;
+    private static final int TIMEOUT_SECONDS = 10;
 
     private static final byte DATA = 0;
     private static final byte ERROR = 1;
 
     private final WebSocketClientHandshaker handshaker;
     private final EmbeddedChannel socket =
-            new EmbeddedChannel(new HttpClientCodec(), new HttpObjectAggregator(LONGEST_REFUSAL));
+            new EmbeddedChannel(new HttpClientCodec(), new HttpObjectAggregator(LONGEST_REJECTION));
     private boolean open;
-    private boolean ended;
+    private boolean finished;
     private boolean delivered;
     private int announced;
 
@@ -62,7 +62,7 @@ final class PortForward extends ChannelDuplexHandler {
                 PROTOCOL,
                 false,
                 new DefaultHttpHeaders(),
-                LARGEST_FRAME);
+                MAX_FRAME_BYTES);
     }
 
     @Override
@@ -77,7 +77,7 @@ final class PortForward extends ChannelDuplexHandler {
                                 fail(node, "the node is not responding");
                             }
                         },
-                        PATIENCE_SECONDS,
+                        TIMEOUT_SECONDS,
                         TimeUnit.SECONDS);
     }
 
@@ -96,10 +96,10 @@ final class PortForward extends ChannelDuplexHandler {
         socket.writeInbound(message);
         for (Object next = socket.readInbound(); next != null; next = socket.readInbound()) {
             try {
-                if (next instanceof FullHttpResponse answer) {
-                    begin(node, answer);
+                if (next instanceof FullHttpResponse response) {
+                    onHandshake(node, response);
                 } else if (next instanceof WebSocketFrame frame) {
-                    take(node, frame);
+                    onFrame(node, frame);
                 } else if (open && next instanceof ByteBuf early) {
                     // These frames arrived together with the handshake's response, before there was a decoder for them.
                     socket.writeInbound(early.retain());
@@ -110,26 +110,26 @@ final class PortForward extends ChannelDuplexHandler {
         }
     }
 
-    private void begin(ChannelHandlerContext node, FullHttpResponse answer) {
-        if (!answer.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS)) {
-            fail(node, answer.content().toString(StandardCharsets.UTF_8).strip());
+    private void onHandshake(ChannelHandlerContext node, FullHttpResponse response) {
+        if (!response.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS)) {
+            fail(node, response.content().toString(StandardCharsets.UTF_8).strip());
             return;
         }
-        handshaker.finishHandshake(socket, answer);
+        handshaker.finishHandshake(socket, response);
         socket.runPendingTasks();
-        socket.pipeline().addLast(new WebSocketFrameAggregator(LARGEST_FRAME));
+        socket.pipeline().addLast(new WebSocketFrameAggregator(MAX_FRAME_BYTES));
         open = true;
         node.fireChannelActive();
     }
 
-    private void take(ChannelHandlerContext node, WebSocketFrame frame) {
+    private void onFrame(ChannelHandlerContext node, WebSocketFrame frame) {
         switch (frame) {
             case PingWebSocketFrame ping -> {
                 socket.writeOutbound(new PongWebSocketFrame(ping.content().retain()));
                 flush(node, node.newPromise());
             }
             case CloseWebSocketFrame ignored -> node.close();
-            case BinaryWebSocketFrame data -> take(node, data.content());
+            case BinaryWebSocketFrame data -> onFrame(node, data.content());
             default -> {
                 // the protocol has no other streams
             }
@@ -137,7 +137,7 @@ final class PortForward extends ChannelDuplexHandler {
     }
 
     /** The first message of each stream is the number of the port. */
-    private void take(ChannelHandlerContext node, ByteBuf content) {
+    private void onFrame(ChannelHandlerContext node, ByteBuf content) {
         byte stream = content.readByte();
         if (announced < 2) {
             announced++;
@@ -149,17 +149,17 @@ final class PortForward extends ChannelDuplexHandler {
         }
     }
 
-    private void fail(ChannelHandlerContext node, String why) {
-        if (!ended) {
-            ended = true;
-            node.fireExceptionCaught(new IOException(why));
+    private void fail(ChannelHandlerContext node, String reason) {
+        if (!finished) {
+            finished = true;
+            node.fireExceptionCaught(new IOException(reason));
             node.close();
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext node, Throwable cause) {
-        ended = true;
+        finished = true;
         node.fireExceptionCaught(cause);
     }
 

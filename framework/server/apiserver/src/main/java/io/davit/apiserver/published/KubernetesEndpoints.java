@@ -64,10 +64,10 @@ public final class KubernetesEndpoints {
         ArrayNode subsets = object.putArray("subsets");
         servers.stream()
                 .collect(Collectors.groupingBy(Address::port, TreeMap::new, Collectors.toList()))
-                .forEach((port, some) -> {
+                .forEach((port, group) -> {
                     ObjectNode subset = subsets.addObject();
                     ArrayNode addresses = subset.putArray("addresses");
-                    ips(some).forEach(ip -> addresses.addObject().put("ip", ip));
+                    ips(group).forEach(ip -> addresses.addObject().put("ip", ip));
                     port(subset, port);
                 });
         return object;
@@ -75,29 +75,29 @@ public final class KubernetesEndpoints {
 
     /** Writes one EndpointSlice per port and address type. Usually all servers share one. */
     private static void slices(Registry registry, Collection<Address> servers) {
-        Map<String, List<Address>> alike = servers.stream()
+        Map<String, List<Address>> groups = servers.stream()
                 .collect(Collectors.groupingBy(
                         each -> each.type() + " " + each.port(), TreeMap::new, Collectors.toList()));
-        Map<String, List<Address>> named = new TreeMap<>();
-        alike.values()
-                .forEach(some -> named.put(
-                        named.isEmpty()
+        Map<String, List<Address>> byName = new TreeMap<>();
+        groups.values()
+                .forEach(group -> byName.put(
+                        byName.isEmpty()
                                 ? NAME
-                                : NAME + "-" + some.getFirst().type().toLowerCase(Locale.ROOT) + "-"
-                                        + some.getFirst().port(),
-                        some));
-        for (String old : present(registry)) {
-            if (!named.containsKey(old)) {
+                                : NAME + "-" + group.getFirst().type().toLowerCase(Locale.ROOT) + "-"
+                                        + group.getFirst().port(),
+                        group));
+        for (String old : existingSlices(registry)) {
+            if (!byName.containsKey(old)) {
                 new PublishedObject(registry, SLICES, "default", old).delete();
             }
         }
-        named.forEach((name, some) ->
-                new PublishedObject(registry, SLICES, "default", name).write(object -> slice(object, some)));
+        byName.forEach((name, group) ->
+                new PublishedObject(registry, SLICES, "default", name).write(object -> slice(object, group)));
     }
 
-    private static List<String> present(Registry registry) {
+    private static List<String> existingSlices(Registry registry) {
         StoredResource slices = registry.catalog().require(SLICES).stored();
-        return slices.cache().list(slices.under("default")).objects().stream()
+        return slices.cache().list(slices.keyPrefix("default")).objects().stream()
                 .map(CachedObject::name)
                 .filter(name -> name.equals(NAME) || name.startsWith(NAME + "-ipv"))
                 .toList();

@@ -34,7 +34,7 @@ public final class LegacyTokenTracker {
     private final Clock clock;
 
     /** The last recorded date, by the Secret's namespace and name. */
-    private final Map<String, LocalDate> noted = new ConcurrentHashMap<>();
+    private final Map<String, LocalDate> lastUsed = new ConcurrentHashMap<>();
 
     public LegacyTokenTracker(Registry registry, Clock clock) {
         this.registry = registry;
@@ -42,7 +42,7 @@ public final class LegacyTokenTracker {
     }
 
     /** Records in a ConfigMap when tracking began. */
-    public void begin() {
+    public void startTracking() {
         try {
             new PublishedObject(registry, MAPS, "kube-system", TRACKING).write(map -> {
                 ObjectNode data = map.withObjectProperty("data");
@@ -54,9 +54,9 @@ public final class LegacyTokenTracker {
     }
 
     /** Records a use asynchronously, at most once a day per Secret. */
-    public void note(String namespace, String secret) {
+    public void recordUse(String namespace, String secret) {
         LocalDate today = today();
-        if (!today.equals(noted.put(namespace + "/" + secret, today))) {
+        if (!today.equals(lastUsed.put(namespace + "/" + secret, today))) {
             Thread.ofVirtual().name("legacy-token-tracker").start(() -> write(namespace, secret));
         }
     }

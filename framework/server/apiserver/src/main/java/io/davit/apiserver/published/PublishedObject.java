@@ -27,31 +27,31 @@ public final class PublishedObject {
 
     public PublishedObject(Registry registry, GroupVersionResource resource, String namespace, String name) {
         this.registry = registry;
-        ServedVersion served =
+        ServedVersion servedVersion =
                 Objects.requireNonNull(registry.catalog().find(resource), () -> resource + " is not served");
-        this.target = ResourceTarget.of(served, namespace, name);
+        this.target = ResourceTarget.of(servedVersion, namespace, name);
     }
 
     /** Creates or updates the object. Skips the write if nothing changes. */
     public void write(UnaryOperator<ObjectNode> content) {
-        CachedObject present = target.served().stored().cache().get(target.key());
-        if (present == null ? !create(content) : !isCurrent(present, content)) {
+        CachedObject existing = target.servedVersion().stored().cache().get(target.key());
+        if (existing == null ? !create(content) : !isCurrent(existing, content)) {
             change(content);
         }
     }
 
     /** Even a no-op write passes admission, which would make startup wait for all policies to compile. */
-    private boolean isCurrent(CachedObject present, UnaryOperator<ObjectNode> content) {
-        ObjectNode tree = present.tree();
-        return !target.served().stored().store().isShared() && Json.same(content.apply(tree.deepCopy()), tree);
+    private boolean isCurrent(CachedObject existing, UnaryOperator<ObjectNode> content) {
+        ObjectNode tree = existing.tree();
+        return !target.servedVersion().stored().store().isShared() && Json.same(content.apply(tree.deepCopy()), tree);
     }
 
     /** Returns false if another server on the same store created it first. */
     private boolean create(UnaryOperator<ObjectNode> content) {
-        ObjectNode made = Json.object();
-        made.putObject("metadata").put("name", target.name());
+        ObjectNode created = Json.object();
+        created.putObject("metadata").put("name", target.name());
         try {
-            registry.writer().create(target, Body.of(content.apply(made)), WriteOptions.system(MANAGER));
+            registry.writer().create(target, Body.of(content.apply(created)), WriteOptions.system(MANAGER));
             return true;
         } catch (ApiException e) {
             if (e.reason() != Reason.ALREADY_EXISTS) {
@@ -67,14 +67,14 @@ public final class PublishedObject {
         registry.writer()
                 .update(
                         target,
-                        present -> Decoded.clean(content.apply(present.deepCopy())),
+                        existing -> Decoded.clean(content.apply(existing.deepCopy())),
                         Precondition.NONE,
                         false,
                         WriteOptions.system(MANAGER));
     }
 
     public void delete() {
-        if (target.served().stored().cache().get(target.key()) == null) {
+        if (target.servedVersion().stored().cache().get(target.key()) == null) {
             return;
         }
         try {

@@ -24,7 +24,7 @@ public final class ConsistentReads {
     /** Completes for requests that arrive while a call to the store is in flight. */
     private @Nullable CompletableFuture<Void> next;
 
-    private boolean asking;
+    private boolean syncing;
 
     public ConsistentReads(Registry registry) {
         this.registry = registry;
@@ -43,32 +43,32 @@ public final class ConsistentReads {
     }
 
     /** Completes when this server has caught up, or exceptionally if it cannot. */
-    public synchronized CompletableFuture<Void> caughtUp() {
+    public synchronized CompletableFuture<Void> whenCaughtUp() {
         if (next == null) {
             next = new CompletableFuture<>();
         }
-        if (!asking) {
-            asking = true;
-            Thread.ofVirtual().name("catch-up").start(this::ask);
+        if (!syncing) {
+            syncing = true;
+            Thread.ofVirtual().name("catch-up").start(this::sync);
         }
         return next;
     }
 
-    private void ask() {
-        for (CompletableFuture<Void> turn = take(); turn != null; turn = take()) {
+    private void sync() {
+        for (CompletableFuture<Void> batch = takeNextBatch(); batch != null; batch = takeNextBatch()) {
             try {
                 registry.catchUp();
-                turn.complete(null);
+                batch.complete(null);
             } catch (RuntimeException | Error e) { // waiting requests must learn of any failure
-                turn.completeExceptionally(e);
+                batch.completeExceptionally(e);
             }
         }
     }
 
-    private synchronized @Nullable CompletableFuture<Void> take() {
-        CompletableFuture<Void> turn = next;
+    private synchronized @Nullable CompletableFuture<Void> takeNextBatch() {
+        CompletableFuture<Void> batch = next;
         next = null;
-        asking = turn != null;
-        return turn;
+        syncing = batch != null;
+        return batch;
     }
 }

@@ -44,19 +44,19 @@ public final class ServerLease implements AutoCloseable {
     private static final String ADDRESS = "davit.io/address";
     private static final String ACCOUNT_KEY = "davit.io/account-key";
 
-    private static final Duration EVERY = Duration.ofSeconds(5);
-    private static final Duration LASTS = Duration.ofSeconds(15);
+    private static final Duration RENEW_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration LEASE_DURATION = Duration.ofSeconds(15);
 
     private final Registry registry;
     private final String address;
     private final AccountKeys accountKeys;
     private final Clock clock;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final String name;
     private final Thread thread = Thread.ofVirtual().name("server-lease").unstarted(this::run);
 
     /** The observed Leases by key. Expiry is measured on the local clock, from when a renewal was observed. */
-    private Map<String, Seen> seen = new HashMap<>();
+    private Map<String, Seen> observed = new HashMap<>();
 
     private record Seen(long revision, long since) {}
 
@@ -64,12 +64,12 @@ public final class ServerLease implements AutoCloseable {
      * @param address the advertised address; its IP is empty if there is none
      * @param accountKeys the token signing keys, which the other servers must also have
      */
-    ServerLease(Registry registry, Address address, AccountKeys accountKeys, Clock clock, LongSupplier nanos) {
+    ServerLease(Registry registry, Address address, AccountKeys accountKeys, Clock clock, LongSupplier nanoTime) {
         this.registry = registry;
         this.accountKeys = accountKeys;
         this.address = address.ip().isEmpty() ? "" : address.ip() + " " + address.port();
         this.clock = clock;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
         this.name = "apiserver-" + UUID.randomUUID().toString().replace("-", "");
     }
 
@@ -102,12 +102,12 @@ public final class ServerLease implements AutoCloseable {
 
     private static boolean isHeld(CachedObject lease, Instant now) {
         String renewed = lease.tree().path("spec").path("renewTime").asString("");
-        return !renewed.isEmpty() && Instant.parse(renewed).plus(LASTS).isAfter(now);
+        return !renewed.isEmpty() && Instant.parse(renewed).plus(LEASE_DURATION).isAfter(now);
     }
 
     private static Stream<CachedObject> all(Registry registry) {
         StoredResource leases = registry.catalog().require(LEASES).stored();
-        return leases.cache().list(leases.under(NAMESPACE)).objects().stream()
+        return leases.cache().list(leases.keyPrefix(NAMESPACE)).objects().stream()
                 .filter(lease -> lease.labels().containsKey(IDENTITY));
     }
 
@@ -120,8 +120,8 @@ public final class ServerLease implements AutoCloseable {
     public void close() {
         thread.interrupt();
         try {
-            thread.join(EVERY.toMillis());
-            own().delete();
+            thread.join(RENEW_INTERVAL.toMillis());
+            ownLease().delete();
             publish();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -136,7 +136,7 @@ public final class ServerLease implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                Thread.sleep(EVERY);
+                Thread.sleep(RENEW_INTERVAL);
                 tryToRenew();
             }
         } catch (InterruptedException e) {
@@ -154,21 +154,21 @@ public final class ServerLease implements AutoCloseable {
 
     /** Renews this server's Lease and deletes expired ones. */
     synchronized void renew() {
-        own().write(this::renewed);
+        ownLease().write(this::withRenewTime);
         Map<String, Seen> now = new HashMap<>();
         all(registry).forEach(lease -> {
-            Seen before = seen.get(lease.key());
+            Seen before = observed.get(lease.key());
             Seen state = before != null && before.revision == lease.revision()
                     ? before
-                    : new Seen(lease.revision(), nanos.getAsLong());
-            if (nanos.getAsLong() - state.since < LASTS.toNanos()) {
+                    : new Seen(lease.revision(), nanoTime.getAsLong());
+            if (nanoTime.getAsLong() - state.since < LEASE_DURATION.toNanos()) {
                 now.put(lease.key(), state);
             } else {
                 // a Lease that was renewed concurrently is kept
                 registry.catalog().require(LEASES).stored().store().compareAndSet(lease.key(), lease.revision(), null);
             }
         });
-        seen = now;
+        observed = now;
         publish();
     }
 
@@ -197,7 +197,7 @@ public final class ServerLease implements AutoCloseable {
         }
     }
 
-    private ObjectNode renewed(ObjectNode lease) {
+    private ObjectNode withRenewTime(ObjectNode lease) {
         Meta meta = Meta.of(lease);
         meta.label(IDENTITY, "kube-apiserver");
         ObjectNode annotations = meta.node().withObjectProperty("annotations");
@@ -207,12 +207,12 @@ public final class ServerLease implements AutoCloseable {
         }
         lease.withObjectProperty("spec")
                 .put("holderIdentity", name)
-                .put("leaseDurationSeconds", LASTS.toSeconds())
+                .put("leaseDurationSeconds", LEASE_DURATION.toSeconds())
                 .put("renewTime", Timestamp.micros(clock.instant()));
         return lease;
     }
 
-    private PublishedObject own() {
+    private PublishedObject ownLease() {
         return new PublishedObject(registry, LEASES, NAMESPACE, name);
     }
 }

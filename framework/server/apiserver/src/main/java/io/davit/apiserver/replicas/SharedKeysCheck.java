@@ -51,8 +51,8 @@ public final class SharedKeysCheck {
     /** Compares public keys, because a renewed certificate keeps its key. */
     private static boolean isOf(X509Certificate ours, String theirs) {
         try {
-            List<X509Certificate> known = Pem.certificates(theirs.getBytes(StandardCharsets.US_ASCII));
-            return known.stream().anyMatch(each -> each.getPublicKey().equals(ours.getPublicKey()));
+            List<X509Certificate> published = Pem.certificates(theirs.getBytes(StandardCharsets.US_ASCII));
+            return published.stream().anyMatch(each -> each.getPublicKey().equals(ours.getPublicKey()));
         } catch (GeneralSecurityException unreadable) {
             return true; // it will be overwritten
         }

@@ -12,7 +12,7 @@ public record CreateOptions(boolean dryRun, String fieldManager, FieldValidation
         OptionsValidation.checkFieldManager(query.first("fieldManager"), errors);
         OptionsValidation.checkDryRun(query.all("dryRun"), errors);
         OptionsValidation.checkFieldValidation(query.first("fieldValidation"), errors);
-        OptionsValidation.refuse("CreateOptions", errors);
+        OptionsValidation.reject("CreateOptions", errors);
         return new CreateOptions(
                 query.has("dryRun"), query.first("fieldManager"), FieldValidation.of(query.first("fieldValidation")));
     }

@@ -38,7 +38,7 @@ public record DeleteOptions(
     private static final String KIND = "DeleteOptions";
     private static final KindCodec CODEC =
             Objects.requireNonNull(KindCodec.of(new GroupVersionKind("meta.k8s.io", "v1", KIND)));
-    private static final Pattern WHOLE_BODY =
+    private static final Pattern BODY_ERROR_PREFIX =
             Pattern.compile("^\\S+ in version \"[^\"]*\" cannot be handled as a \\S+: ");
 
     /** Reads and validates the options of a request without a body. */
@@ -47,7 +47,7 @@ public record DeleteOptions(
         String policy = query.has("propagationPolicy") ? query.first("propagationPolicy") : null;
         String uid = query.first("uid");
         String version = query.first("resourceVersion");
-        return validated(
+        return validate(
                 query.all("dryRun"),
                 grace,
                 policy,
@@ -59,9 +59,9 @@ public record DeleteOptions(
 
     /** Reads and validates the options in a body. The query is ignored. */
     public static DeleteOptions parse(JsonNode body) {
-        ObjectNode options = decoded(body);
+        ObjectNode options = decode(body);
         JsonNode preconditions = options.path("preconditions");
-        return validated(
+        return validate(
                 options.path("dryRun")
                         .valueStream()
                         .map(each -> each.asString(""))
@@ -78,7 +78,7 @@ public record DeleteOptions(
                 options.path(IGNORE_READ_ERROR).asBoolean(false));
     }
 
-    private static ObjectNode decoded(JsonNode body) {
+    private static ObjectNode decode(JsonNode body) {
         String kind = body.path("kind").asString("");
         if (!kind.isEmpty() && !kind.equals(KIND)) {
             String version = body.path("apiVersion").asString("");
@@ -94,7 +94,7 @@ public record DeleteOptions(
         try {
             return CODEC.decode(read).object();
         } catch (ApiException e) {
-            throw ApiException.badRequest(WHOLE_BODY.matcher(e.message()).replaceFirst(""));
+            throw ApiException.badRequest(BODY_ERROR_PREFIX.matcher(e.message()).replaceFirst(""));
         }
     }
 
@@ -102,7 +102,7 @@ public record DeleteOptions(
         return object.hasNonNull(field) ? object.path(field).asString("") : null;
     }
 
-    private static DeleteOptions validated(
+    private static DeleteOptions validate(
             List<String> dryRun,
             @Nullable Long grace,
             @Nullable String policy,
@@ -117,7 +117,7 @@ public record DeleteOptions(
             errors.invalid(FieldPath.of(IGNORE_READ_ERROR), true, "cannot be set together with other options");
         }
         OptionsValidation.checkDryRun(dryRun, errors);
-        OptionsValidation.refuse(KIND, errors);
+        OptionsValidation.reject(KIND, errors);
         return new DeleteOptions(!dryRun.isEmpty(), grace, policy, orphan, uid, resourceVersion, ignoreReadError);
     }
 
@@ -130,18 +130,18 @@ public record DeleteOptions(
                     true,
                     "is not allowed with DELETECOLLECTION, try again after removing the option");
         }
-        OptionsValidation.refuse(KIND, errors);
+        OptionsValidation.reject(KIND, errors);
         return this;
     }
 
     /** Returns the options as a JSON object. */
-    public ObjectNode shown() {
-        ObjectNode shown = Json.object();
+    public ObjectNode toJson() {
+        ObjectNode json = Json.object();
         if (gracePeriodSeconds != null) {
-            shown.put("gracePeriodSeconds", gracePeriodSeconds);
+            json.put("gracePeriodSeconds", gracePeriodSeconds);
         }
         if (uid != null || resourceVersion != null) {
-            ObjectNode preconditions = shown.putObject("preconditions");
+            ObjectNode preconditions = json.putObject("preconditions");
             if (uid != null) {
                 preconditions.put("uid", uid);
             }
@@ -150,14 +150,14 @@ public record DeleteOptions(
             }
         }
         if (orphanDependents != null) {
-            shown.put("orphanDependents", orphanDependents);
+            json.put("orphanDependents", orphanDependents);
         }
         if (propagationPolicy != null) {
-            shown.put("propagationPolicy", propagationPolicy);
+            json.put("propagationPolicy", propagationPolicy);
         }
         if (dryRun) {
-            shown.putArray("dryRun").add("All");
+            json.putArray("dryRun").add("All");
         }
-        return shown;
+        return json;
     }
 }

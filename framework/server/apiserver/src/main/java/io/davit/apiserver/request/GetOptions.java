@@ -40,6 +40,6 @@ public record GetOptions(String resourceVersion, String resourceVersionMatch) {
             throw ApiException.badRequest("invalid resource version: resourceVersion: Invalid value: "
                     + Json.quote(resourceVersion) + ": " + problem);
         }
-        return GoNumber.clamped(resourceVersion);
+        return GoNumber.parseClamped(resourceVersion);
     }
 }

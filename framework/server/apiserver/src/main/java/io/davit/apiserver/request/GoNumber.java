@@ -32,7 +32,7 @@ final class GoNumber {
     }
 
     /** Parses an unsigned decimal number, clamped to {@link Long#MAX_VALUE}. An empty string is 0. */
-    static long clamped(String digits) {
+    static long parseClamped(String digits) {
         if (digits.isEmpty()) {
             return 0;
         }

@@ -63,7 +63,7 @@ public record ListOptions(
         } else {
             options.validateList(errors);
         }
-        OptionsValidation.refuse(KIND, errors);
+        OptionsValidation.reject(KIND, errors);
         return options;
     }
 
@@ -106,7 +106,7 @@ public record ListOptions(
 
     /** Clamps numbers beyond 63 bits, which no store will ever reach. */
     private long revision() {
-        return GoNumber.clamped(resourceVersion);
+        return GoNumber.parseClamped(resourceVersion);
     }
 
     private void validateList(FieldErrors errors) {

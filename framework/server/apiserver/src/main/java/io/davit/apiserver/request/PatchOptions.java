@@ -23,7 +23,7 @@ public record PatchOptions(boolean dryRun, boolean force, String fieldManager, F
         OptionsValidation.checkFieldManager(manager, errors);
         OptionsValidation.checkDryRun(query.all("dryRun"), errors);
         OptionsValidation.checkFieldValidation(query.first("fieldValidation"), errors);
-        OptionsValidation.refuse("PatchOptions", errors);
+        OptionsValidation.reject("PatchOptions", errors);
         return new PatchOptions(
                 query.has("dryRun"), query.flag("force"), manager, FieldValidation.of(query.first("fieldValidation")));
     }

@@ -10,29 +10,29 @@ import java.time.Duration;
 public final class RequestTimeout {
 
     /** The maximum duration of a write. One that takes longer is assumed to be stuck. */
-    private static final Duration LONGEST_WRITE = Duration.ofSeconds(34);
+    private static final Duration MAX_WRITE_TIMEOUT = Duration.ofSeconds(34);
 
     private RequestTimeout() {}
 
     /**
      * Returns the deadline of a request that has just arrived.
      *
-     * @param most the server's request timeout
+     * @param max the server's request timeout
      * @throws ApiException 400 if the timeout parameter is invalid
      */
-    public static Deadline of(RequestInfo info, Query query, Duration most) {
+    public static Deadline of(RequestInfo info, Query query, Duration max) {
         if (info.isLongRunning()) {
             return Deadline.NONE;
         }
         boolean one = !info.readOnly() && !info.verb().equals("deletecollection");
-        Duration longest = one && most.compareTo(LONGEST_WRITE) > 0 ? LONGEST_WRITE : most;
-        String asked = query.first("timeout");
-        if (asked.isEmpty()) {
-            return Deadline.in(longest);
+        Duration limit = one && max.compareTo(MAX_WRITE_TIMEOUT) > 0 ? MAX_WRITE_TIMEOUT : max;
+        String requested = query.first("timeout");
+        if (requested.isEmpty()) {
+            return Deadline.in(limit);
         }
         try {
-            Duration timeout = Durations.parse(asked);
-            return Deadline.in(timeout.isPositive() && timeout.compareTo(longest) < 0 ? timeout : longest);
+            Duration timeout = Durations.parse(requested);
+            return Deadline.in(timeout.isPositive() && timeout.compareTo(limit) < 0 ? timeout : limit);
         } catch (UnreadableException e) {
             throw ApiException.badRequest("invalid timeout specified in the request URL - " + e.message());
         }

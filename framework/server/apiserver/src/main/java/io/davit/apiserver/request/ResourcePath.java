@@ -56,12 +56,12 @@ public record ResourcePath(
         if (rest.getFirst().equals("namespaces")
                 && rest.size() > 2
                 && !(rest.size() == 3 && clusterSubresource.test(groupVersion, rest.get(2)))) {
-            return below(groupVersion, watch, rest.get(1), rest.subList(2, rest.size()));
+            return ofSegments(groupVersion, watch, rest.get(1), rest.subList(2, rest.size()));
         }
-        return below(groupVersion, watch, null, rest);
+        return ofSegments(groupVersion, watch, null, rest);
     }
 
-    private static ResourcePath below(
+    private static ResourcePath ofSegments(
             GroupVersion groupVersion, boolean watch, @Nullable String namespace, List<String> parts) {
         return new ResourcePath(
                 groupVersion,

@@ -18,7 +18,7 @@ public final class Routing {
     private Routing() {}
 
     /** Throws the 404 or 405 of upstream's router if no route matches, or 400 for an invalid name. */
-    public static void builtIn(String method, ResourcePath path, ResourceDefinition definition) {
+    public static void checkBuiltInRoute(String method, ResourcePath path, ResourceDefinition definition) {
         Set<String> verbs = path.watch() ? watchVerbs(path, definition) : verbs(path, definition);
         if (verbs.isEmpty()) {
             throw Statuses.noSuchPath();
@@ -71,8 +71,8 @@ public final class Routing {
             if (!definition.verbs().contains("list") && !definition.verbs().contains("create")) {
                 return Set.of();
             }
-            boolean everywhere = definition.namespaced() && !inNamespace;
-            return everywhere && !definition.allows("list") ? Set.of() : collection(definition, everywhere);
+            boolean allNamespaces = definition.namespaced() && !inNamespace;
+            return allNamespaces && !definition.allows("list") ? Set.of() : collection(definition, allNamespaces);
         }
         if (inNamespace != definition.namespaced()) {
             return Set.of();
@@ -90,17 +90,17 @@ public final class Routing {
         return verbs;
     }
 
-    private static Set<String> collection(ResourceDefinition definition, boolean everywhere) {
+    private static Set<String> collection(ResourceDefinition definition, boolean allNamespaces) {
         Set<String> verbs = new java.util.TreeSet<>(definition.verbs());
-        verbs.retainAll(everywhere ? Set.of("list") : Set.of("list", "create", "deletecollection"));
+        verbs.retainAll(allNamespaces ? Set.of("list") : Set.of("list", "create", "deletecollection"));
         return verbs;
     }
 
     private static Set<String> watchVerbs(ResourcePath path, ResourceDefinition definition) {
         boolean scopeFits =
                 path.namespace() == null ? path.name() == null || !definition.namespaced() : definition.namespaced();
-        boolean there = definition.allows("watch") && path.subresource() == null && scopeFits;
-        return there ? Set.of("list", "get") : Set.of();
+        boolean exists = definition.allows("watch") && path.subresource() == null && scopeFits;
+        return exists ? Set.of("list", "get") : Set.of();
     }
 
     private static String verb(String method, ResourcePath path) {

@@ -12,7 +12,7 @@ public record UpdateOptions(boolean dryRun, String fieldManager, FieldValidation
         OptionsValidation.checkFieldManager(query.first("fieldManager"), errors);
         OptionsValidation.checkDryRun(query.all("dryRun"), errors);
         OptionsValidation.checkFieldValidation(query.first("fieldValidation"), errors);
-        OptionsValidation.refuse("UpdateOptions", errors);
+        OptionsValidation.reject("UpdateOptions", errors);
         return new UpdateOptions(
                 query.has("dryRun"), query.first("fieldManager"), FieldValidation.of(query.first("fieldValidation")));
     }

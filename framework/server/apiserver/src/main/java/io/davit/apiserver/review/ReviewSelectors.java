@@ -23,11 +23,11 @@ final class ReviewSelectors {
 
     /** Validates the selectors in {@code resourceAttributes}. */
     static void check(JsonNode resource, FieldErrors errors) {
-        form(resource.path("fieldSelector"), RESOURCE.child("fieldSelector"), false, errors);
-        form(resource.path("labelSelector"), RESOURCE.child("labelSelector"), true, errors);
+        validateShape(resource.path("fieldSelector"), RESOURCE.child("fieldSelector"), false, errors);
+        validateShape(resource.path("labelSelector"), RESOURCE.child("labelSelector"), true, errors);
     }
 
-    private static void form(JsonNode selector, FieldPath path, boolean labels, FieldErrors errors) {
+    private static void validateShape(JsonNode selector, FieldPath path, boolean labels, FieldErrors errors) {
         if (!selector.isObject()) {
             return;
         }
@@ -69,34 +69,34 @@ final class ReviewSelectors {
             }
         }
         if (labels) {
-            Labels.key(key).forEach(wrong -> errors.invalid(path.child("key"), key, wrong));
+            Labels.key(key).forEach(invalid -> errors.invalid(path.child("key"), key, invalid));
             for (int i = 0; i < values.size(); i++) {
                 String value = values.path(i).asString("");
                 FieldPath at = path.child("values").index(i);
-                Labels.value(value).forEach(wrong -> errors.invalid(at, value, wrong));
+                Labels.value(value).forEach(invalid -> errors.invalid(at, value, invalid));
             }
         }
     }
 
     /** Returns the {@code evaluationError} for selectors that were ignored; empty if none were. */
-    static String ignored(JsonNode resource) {
-        List<String> told = new ArrayList<>();
-        tell("fieldSelector", resource.path("fieldSelector"), false, told);
-        tell("labelSelector", resource.path("labelSelector"), true, told);
-        return String.join("; ", told);
+    static String evaluationError(JsonNode resource) {
+        List<String> messages = new ArrayList<>();
+        addIfInvalid("fieldSelector", resource.path("fieldSelector"), false, messages);
+        addIfInvalid("labelSelector", resource.path("labelSelector"), true, messages);
+        return String.join("; ", messages);
     }
 
-    private static void tell(String name, JsonNode selector, boolean labels, List<String> told) {
+    private static void addIfInvalid(String name, JsonNode selector, boolean labels, List<String> messages) {
         String raw = selector.path("rawSelector").asString("");
         JsonNode requirements = selector.path("requirements");
         long understood = requirements
                 .valueStream()
                 .filter(each -> labels ? isLabelRequirement(each) : isFieldRequirement(each))
                 .count();
-        boolean wrong =
+        boolean invalid =
                 requirements.isEmpty() ? !raw.isEmpty() && !parses(raw, labels) : understood < requirements.size();
-        if (wrong) {
-            told.add("spec.resourceAttributes." + name + (understood > 0 ? " partially" : "")
+        if (invalid) {
+            messages.add("spec.resourceAttributes." + name + (understood > 0 ? " partially" : "")
                     + " ignored due to parse error");
         }
     }

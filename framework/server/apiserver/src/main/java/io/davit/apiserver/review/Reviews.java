@@ -58,7 +58,7 @@ public final class Reviews {
      * @param review the decoded and normalized request body
      * @param namespace the namespace in the path, or empty
      */
-    public ObjectNode answer(ObjectNode review, Caller caller, String namespace) {
+    public ObjectNode evaluate(ObjectNode review, Caller caller, String namespace) {
         String kind = review.path("kind").asString("");
         JsonNode spec = review.path("spec");
         return switch (kind) {
@@ -82,15 +82,15 @@ public final class Reviews {
     }
 
     private ObjectNode self(ObjectNode review, Caller caller) {
-        ObjectNode answer = Json.object();
-        answer.set("kind", review.path("kind"));
-        answer.set("apiVersion", review.path("apiVersion"));
-        answer.putObject("metadata")
+        ObjectNode response = Json.object();
+        response.set("kind", review.path("kind"));
+        response.set("apiVersion", review.path("apiVersion"));
+        response.putObject("metadata")
                 .put(
                         "creationTimestamp",
                         clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
-        answer.putObject("status").set("userInfo", user(caller));
-        return answer;
+        response.putObject("status").set("userInfo", user(caller));
+        return response;
     }
 
     private ObjectNode token(JsonNode spec) {
@@ -116,27 +116,27 @@ public final class Reviews {
         if (namespace.isEmpty()) {
             throw ApiException.badRequest("no namespace on request");
         }
-        Rights rights = authorizer.rights(caller, namespace);
+        Rights permissions = authorizer.rights(caller, namespace);
         ObjectNode status = Json.object();
         ArrayNode resources = status.putArray("resourceRules");
         ArrayNode paths = status.putArray("nonResourceRules");
-        for (Rule rule : rights.rules()) {
+        for (Rule rule : permissions.rules()) {
             if (!rule.resources().isEmpty()) {
-                ObjectNode shown = resources.addObject();
-                put(shown, "verbs", rule.verbs());
-                put(shown, "apiGroups", rule.groups());
-                put(shown, "resources", rule.resources());
-                put(shown, "resourceNames", rule.names());
+                ObjectNode json = resources.addObject();
+                put(json, "verbs", rule.verbs());
+                put(json, "apiGroups", rule.groups());
+                put(json, "resources", rule.resources());
+                put(json, "resourceNames", rule.names());
             }
             if (!rule.paths().isEmpty()) {
-                ObjectNode shown = paths.addObject();
-                put(shown, "verbs", rule.verbs());
-                put(shown, "nonResourceURLs", rule.paths());
+                ObjectNode json = paths.addObject();
+                put(json, "verbs", rule.verbs());
+                put(json, "nonResourceURLs", rule.paths());
             }
         }
-        status.put("incomplete", !rights.complete());
-        if (!rights.problem().isEmpty()) {
-            status.put("evaluationError", rights.problem());
+        status.put("incomplete", !permissions.complete());
+        if (!permissions.problem().isEmpty()) {
+            status.put("evaluationError", permissions.problem());
         }
         review.set("spec", Json.object());
         return review.set("status", status);
@@ -149,8 +149,8 @@ public final class Reviews {
         }
     }
 
-    private ObjectNode allowed(JsonNode spec, Caller who) {
-        Decision decision = authorizer.decide(who, action(spec));
+    private ObjectNode allowed(JsonNode spec, Caller subject) {
+        Decision decision = authorizer.decide(subject, action(spec));
         ObjectNode status = Json.object().put("allowed", decision.allowed());
         String reason = decision.reason();
         if (!reason.isEmpty()) {
@@ -159,7 +159,7 @@ public final class Reviews {
         String problem =
                 decision instanceof Decision.Deny denied && !denied.failure().isEmpty()
                         ? denied.failure()
-                        : ReviewSelectors.ignored(spec.path("resourceAttributes"));
+                        : ReviewSelectors.evaluationError(spec.path("resourceAttributes"));
         return problem.isEmpty() ? status : status.put("evaluationError", problem);
     }
 
@@ -188,7 +188,7 @@ public final class Reviews {
     /**
      * @param namespace the namespace that a local review is restricted to; null for other reviews
      */
-    private static void check(ObjectNode review, boolean ofSomeone, @Nullable String namespace) {
+    private static void check(ObjectNode review, boolean hasSubject, @Nullable String namespace) {
         FieldErrors errors = new FieldErrors();
         JsonNode spec = review.path("spec");
         JsonNode resource = spec.path("resourceAttributes");
@@ -196,7 +196,7 @@ public final class Reviews {
         if (resource.isObject() && path.isObject()) {
             errors.invalid(
                     SPEC.child("nonResourceAttributes"),
-                    shown(path),
+                    toErrorValue(path),
                     "cannot be specified in combination with resourceAttributes");
         } else if (!resource.isObject() && !path.isObject()) {
             errors.invalid(
@@ -204,7 +204,7 @@ public final class Reviews {
                     null,
                     "exactly one of nonResourceAttributes or resourceAttributes must be specified");
         }
-        if (ofSomeone
+        if (hasSubject
                 && text(spec, "user").isEmpty()
                 && texts(spec.path("groups")).isEmpty()) {
             errors.invalid(SPEC.child("user"), "", "at least one of user or group must be specified");
@@ -227,14 +227,15 @@ public final class Reviews {
                     "must match metadata.namespace");
         }
         if (namespace != null && path.isObject()) {
-            errors.invalid(SPEC.child("nonResourceAttributes"), shown(path), "disallowed on this kind of request");
+            errors.invalid(
+                    SPEC.child("nonResourceAttributes"), toErrorValue(path), "disallowed on this kind of request");
         }
         if (!errors.isEmpty()) {
             throw ApiException.invalid(AUTHORIZATION, "", "", errors.causes());
         }
     }
 
-    private static ObjectNode shown(JsonNode path) {
+    private static ObjectNode toErrorValue(JsonNode path) {
         return Json.object().put("Path", text(path, "path")).put("Verb", text(path, "verb"));
     }
 

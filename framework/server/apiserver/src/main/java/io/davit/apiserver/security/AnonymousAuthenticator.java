@@ -22,7 +22,7 @@ public final class AnonymousAuthenticator implements Authenticator {
     }
 
     @Override
-    public @Nullable Identity identify(Credentials shown) {
-        return shown.isAnonymous() && paths.test(shown.path()) ? ANONYMOUS : null;
+    public @Nullable Identity identify(Credentials credentials) {
+        return credentials.isAnonymous() && paths.test(credentials.path()) ? ANONYMOUS : null;
     }
 }

@@ -58,20 +58,22 @@ public final class AuthenticationManagerAdapter implements Authenticator {
 
     /** Also true for cached credentials, which could expire before {@link #identify} is called. */
     @Override
-    public boolean waits(Credentials shown) {
-        return shown.token().isEmpty() ? !basic(shown).isEmpty() : bearerTokens != null;
+    public boolean waits(Credentials credentials) {
+        return credentials.token().isEmpty() ? !basic(credentials).isEmpty() : bearerTokens != null;
     }
 
     @Override
-    public @Nullable Identity identify(Credentials shown) {
-        if (!shown.token().isEmpty()) {
-            return bearerTokens == null ? null : cached("bearer " + shown.token(), bearerTokens.apply(shown.token()));
+    public @Nullable Identity identify(Credentials credentials) {
+        if (!credentials.token().isEmpty()) {
+            return bearerTokens == null
+                    ? null
+                    : cached("bearer " + credentials.token(), bearerTokens.apply(credentials.token()));
         }
-        String encoded = basic(shown);
+        String encoded = basic(credentials);
         if (encoded.isEmpty()) {
             return null;
         }
-        shown.forbidAnonymous();
+        credentials.forbidAnonymous();
         Authentication request = password(encoded);
         return request == null ? null : cached(BASIC + encoded, request);
     }
@@ -116,8 +118,8 @@ public final class AuthenticationManagerAdapter implements Authenticator {
     }
 
     /** Returns the encoded Basic credentials; empty if there are none. */
-    private static String basic(Credentials shown) {
-        String header = shown.headers().getFirst(HttpHeaders.AUTHORIZATION);
+    private static String basic(Credentials credentials) {
+        String header = credentials.headers().getFirst(HttpHeaders.AUTHORIZATION);
         return header != null && header.regionMatches(true, 0, BASIC, 0, BASIC.length())
                 ? header.substring(BASIC.length()).strip()
                 : "";

@@ -13,13 +13,13 @@ public interface Authenticator {
 
     /** Returns the identity for the credentials, or null to defer to the next authenticator. Must be thread-safe. */
     @Nullable
-    Identity identify(Credentials shown);
+    Identity identify(Credentials credentials);
 
     /**
      * Returns whether authenticating these credentials may block on disk or network I/O. If so, {@link #identify} runs
      * on a separate thread and does not delay other requests.
      */
-    default boolean waits(Credentials shown) {
+    default boolean waits(Credentials credentials) {
         return false;
     }
 }

@@ -42,8 +42,8 @@ public final class BootstrapTokenAuthenticator implements Authenticator {
     }
 
     @Override
-    public @Nullable Identity identify(Credentials shown) {
-        Matcher token = TOKEN.matcher(shown.token());
+    public @Nullable Identity identify(Credentials credentials) {
+        Matcher token = TOKEN.matcher(credentials.token());
         if (!token.matches()) {
             return null;
         }
@@ -59,7 +59,7 @@ public final class BootstrapTokenAuthenticator implements Authenticator {
                 && text(data, "token-id").equals(id)
                 && MessageDigest.isEqual(bytes(data, "token-secret"), key.getBytes(StandardCharsets.US_ASCII))
                 && text(data, "usage-bootstrap-authentication").equals("true")
-                && !hasEnded(text(data, "expiration"));
+                && !isExpired(text(data, "expiration"));
         if (!valid) {
             return null;
         }
@@ -76,7 +76,7 @@ public final class BootstrapTokenAuthenticator implements Authenticator {
     }
 
     /** An invalid expiration time counts as expired. */
-    private boolean hasEnded(String expiration) {
+    private boolean isExpired(String expiration) {
         try {
             return !expiration.isEmpty()
                     && !OffsetDateTime.parse(expiration).toInstant().isAfter(clock.instant());

@@ -38,19 +38,19 @@ final class ClientConnection {
     private final @Nullable SSLSession session;
     private final List<X509Certificate> chain;
     private final @Nullable X509Certificate certificate;
-    private final @Nullable Identity certified;
+    private final @Nullable Identity certificateIdentity;
     private final long expires;
     private String token = "";
     private String digest = "";
     private String read = "";
     private @Nullable ServiceAccountToken accountToken;
-    private final Map<List<X509Certificate>, Boolean> signed = new HashMap<>();
+    private final Map<List<X509Certificate>, Boolean> verifiedChains = new HashMap<>();
 
     private ClientConnection(@Nullable SSLSession session) {
         this.session = session;
         this.chain = chain(session);
         this.certificate = chain.isEmpty() ? null : chain.getFirst();
-        this.certified = certificate == null ? null : X509Authenticator.owner(certificate);
+        this.certificateIdentity = certificate == null ? null : X509Authenticator.owner(certificate);
         this.expires =
                 certificate == null ? 0 : certificate.getNotAfter().toInstant().toEpochMilli();
     }
@@ -69,13 +69,13 @@ final class ClientConnection {
                 connection.channel() instanceof Http2StreamChannel stream ? stream.parent() : connection.channel();
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         SSLSession session = tls == null ? null : tls.engine().getSession();
-        Attribute<ClientConnection> kept = channel.attr(KEY);
-        ClientConnection known = kept.get();
-        if (known == null || !known.isOf(session)) {
-            known = new ClientConnection(session);
-            kept.set(known);
+        Attribute<ClientConnection> retained = channel.attr(KEY);
+        ClientConnection existing = retained.get();
+        if (existing == null || !existing.isOf(session)) {
+            existing = new ClientConnection(session);
+            retained.set(existing);
         }
-        return known;
+        return existing;
     }
 
     @SuppressWarnings("ReferenceEquality") // an equal session may have a different certificate
@@ -100,23 +100,23 @@ final class ClientConnection {
 
     /** Returns the identity in the client certificate, or null. */
     @Nullable
-    Identity certified() {
-        return certified;
+    Identity certificateIdentity() {
+        return certificateIdentity;
     }
 
     /** Returns the remaining validity of the client certificate in seconds; negative if it has expired. */
-    long secondsLeft() {
+    long remainingSeconds() {
         return (expires - System.currentTimeMillis()) / 1000;
     }
 
     /** Returns whether one of the CAs signed the certificate for client authentication. */
-    synchronized boolean isSignedBy(List<X509Certificate> authorities) {
-        return !chain.isEmpty() && signed.computeIfAbsent(authorities, this::verify);
+    synchronized boolean isSignedBy(List<X509Certificate> caCertificates) {
+        return !chain.isEmpty() && verifiedChains.computeIfAbsent(caCertificates, this::verify);
     }
 
-    private boolean verify(List<X509Certificate> authorities) {
+    private boolean verify(List<X509Certificate> caCertificates) {
         try {
-            Authorities.trusting(authorities)
+            Authorities.trusting(caCertificates)
                     .checkClientTrusted(
                             chain.toArray(X509Certificate[]::new),
                             chain.getFirst().getPublicKey().getAlgorithm());
@@ -127,20 +127,20 @@ final class ClientConnection {
     }
 
     /** The digest of a token. */
-    synchronized String digest(String shown) {
-        if (!shown.equals(token)) {
-            digest = StaticTokenAuthenticator.digest(shown);
-            token = shown;
+    synchronized String digest(String presented) {
+        if (!presented.equals(token)) {
+            digest = StaticTokenAuthenticator.digest(presented);
+            token = presented;
         }
         return digest;
     }
 
     /** Returns the claims of a service account token, verifying its signature only once. */
     synchronized @Nullable ServiceAccountToken accountToken(
-            String shown, Function<String, @Nullable ServiceAccountToken> reader) {
-        if (!shown.equals(read)) {
-            accountToken = reader.apply(shown);
-            read = shown;
+            String presented, Function<String, @Nullable ServiceAccountToken> reader) {
+        if (!presented.equals(read)) {
+            accountToken = reader.apply(presented);
+            read = presented;
         }
         return accountToken;
     }

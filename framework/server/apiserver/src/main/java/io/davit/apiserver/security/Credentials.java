@@ -43,7 +43,7 @@ public final class Credentials {
                 http.getHeaders(),
                 request.info().path(),
                 bearer(request.authorization()),
-                Identity.HERE,
+                Identity.SERVER_AUDIENCES,
                 unused -> {});
     }
 

@@ -46,9 +46,9 @@ public final class FrontendFilter implements WebFilter {
                 request,
                 ServerHttpResponseDecorator.getNativeResponse(exchange.getResponse()),
                 Mono.defer(() -> authenticate(exchange)));
-        Mono<Void> answer = frontend.answer(visit);
-        if (answer != null) {
-            return answer;
+        Mono<Void> response = frontend.answer(visit);
+        if (response != null) {
+            return response;
         }
         Mono<Void> preparation = frontend.prepare(visit);
         if (preparation == null) {
@@ -58,24 +58,24 @@ public final class FrontendFilter implements WebFilter {
                 .publishOn(Schedulers.fromExecutorService(ClientConnection.eventLoop(exchange.getRequest())))
                 .thenReturn(true)
                 .onErrorResume(failure ->
-                        Responses.refuse(exchange, Statuses.refusal(failure)).then(Mono.empty()))
+                        Responses.reject(exchange, Statuses.rejection(failure)).then(Mono.empty()))
                 .flatMap(unused -> chain.filter(exchange));
     }
 
     private Mono<Visitor> authenticate(ServerWebExchange exchange) {
-        Credentials shown = Credentials.of(ApiRequest.read(exchange, timeout));
-        return Mono.fromCallable(() -> visitor(shown)).subscribeOn(SecurityFilter.WAITING);
+        Credentials credentials = Credentials.of(ApiRequest.read(exchange, timeout));
+        return Mono.fromCallable(() -> visitor(credentials)).subscribeOn(SecurityFilter.WAITING);
     }
 
-    private @Nullable Visitor visitor(Credentials shown) {
-        Identity identity = authenticators.await(shown);
+    private @Nullable Visitor visitor(Credentials credentials) {
+        Identity identity = authenticators.await(credentials);
         if (identity == null || identity.caller().groups().contains(Identity.UNAUTHENTICATED)) {
             return null;
         }
-        X509Certificate certificate = shown.certificate();
+        X509Certificate certificate = credentials.certificate();
         return new Visitor(
                 identity.caller(),
-                shown.token(),
+                credentials.token(),
                 certificate == null ? Instant.MAX : certificate.getNotAfter().toInstant());
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 public record Identity(Caller caller, List<String> audiences) {
 
     /** The audience of this server. */
-    static final List<String> HERE = List.of(TokenSubresource.API_SERVER);
+    static final List<String> SERVER_AUDIENCES = List.of(TokenSubresource.API_SERVER);
 
     static final String UNAUTHENTICATED = "system:unauthenticated";
     private static final String AUTHENTICATED = "system:authenticated";
@@ -26,14 +26,14 @@ public record Identity(Caller caller, List<String> audiences) {
 
     /** Creates an identity that is only valid for this server. */
     public static Identity of(Caller caller) {
-        return new Identity(caller, HERE);
+        return new Identity(caller, SERVER_AUDIENCES);
     }
 
     /** Returns those of the given audiences for which the credentials are valid. */
-    List<String> among(List<String> wanted) {
-        return wanted.equals(audiences)
+    List<String> matchingAudiences(List<String> requested) {
+        return requested.equals(audiences)
                 ? audiences
-                : wanted.stream().filter(audiences::contains).toList();
+                : requested.stream().filter(audiences::contains).toList();
     }
 
     private static Caller complete(Caller caller) {

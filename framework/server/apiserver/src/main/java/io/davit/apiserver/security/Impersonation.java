@@ -51,12 +51,12 @@ final class Impersonation {
     }
 
     /** Returns the impersonated user, or the authenticated user if there are no impersonation headers. */
-    Caller caller(Caller known, ServerHttpRequest request, Action action) {
-        return isAsked(request) ? wanted(known, request.getHeaders(), action) : known;
+    Caller caller(Caller requester, ServerHttpRequest request, Action action) {
+        return isRequested(request) ? impersonate(requester, request.getHeaders(), action) : requester;
     }
 
     /** Inspects Netty's headers directly if possible, because Spring copies all names to list them. */
-    private static boolean isAsked(ServerHttpRequest request) {
+    private static boolean isRequested(ServerHttpRequest request) {
         if (request instanceof LocalRequest) {
             return request.getHeaders().headerNames().stream().anyMatch(Impersonation::hasPrefix);
         }
@@ -73,17 +73,17 @@ final class Impersonation {
         return AsciiString.regionMatchesAscii(header, true, 0, PREFIX, 0, PREFIX.length());
     }
 
-    private Caller wanted(Caller known, HttpHeaders headers, Action action) {
-        Caller wanted = read(headers);
-        if (wanted.name().isEmpty()) {
-            if (wanted.uid().isEmpty()
-                    && wanted.groups().isEmpty()
-                    && wanted.extra().isEmpty()) {
-                return known;
+    private Caller impersonate(Caller requester, HttpHeaders headers, Action action) {
+        Caller target = read(headers);
+        if (target.name().isEmpty()) {
+            if (target.uid().isEmpty()
+                    && target.groups().isEmpty()
+                    && target.extra().isEmpty()) {
+                return requester;
             }
-            throw ApiException.badRequest("requested " + shown(wanted) + " without impersonating a user name");
+            throw ApiException.badRequest("requested " + format(target) + " without impersonating a user name");
         }
-        return complete(authorize(known, wanted, action));
+        return complete(authorize(requester, target, action));
     }
 
     private static Caller read(HttpHeaders headers) {
@@ -97,14 +97,14 @@ final class Impersonation {
             if (!hasPrefix(header) || values.isEmpty()) {
                 continue;
             }
-            String what = lower.substring(PREFIX.length());
-            switch (what) {
+            String description = lower.substring(PREFIX.length());
+            switch (description) {
                 case "user" -> name = values.getFirst();
                 case "uid" -> uid = values.getFirst();
                 case "group" -> groups.addAll(values);
                 default -> {
-                    if (what.startsWith(EXTRA)) {
-                        extra.computeIfAbsent(unescaped(what.substring(EXTRA.length())), key -> new ArrayList<>())
+                    if (description.startsWith(EXTRA)) {
+                        extra.computeIfAbsent(unescape(description.substring(EXTRA.length())), key -> new ArrayList<>())
                                 .addAll(values);
                     }
                 }
@@ -114,7 +114,7 @@ final class Impersonation {
     }
 
     /** Unescapes an extra key, which may contain characters that are not allowed in header names. */
-    private static String unescaped(String key) {
+    private static String unescape(String key) {
         try {
             return URLDecoder.decode(key.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException notEscaped) {
@@ -127,30 +127,30 @@ final class Impersonation {
      * impersonation (KEP-5284) allows single ones. A denial is about the constrained mode, unless none applies or the caller may
      * impersonate the user name and lacks only another attribute.
      */
-    private Caller authorize(Caller known, Caller wanted, Action action) {
-        List<Action> attributes = parts(wanted, "", "impersonate");
-        Denial reported = firstDenial(known, attributes);
+    private Caller authorize(Caller requester, Caller target, Action action) {
+        List<Action> attributes = parts(target, "", "impersonate");
+        Denial reported = firstDenial(requester, attributes);
         if (reported == null) {
-            return wanted;
+            return target;
         }
-        for (String mode : modes(known, wanted)) {
-            Denial denial = firstDenial(known, constrained(mode, wanted, action));
+        for (String mode : modes(requester, target)) {
+            Denial denial = firstDenial(requester, constrainedActions(mode, target, action));
             if (denial == null) {
-                requireUnprivileged(wanted);
-                return isNode(wanted.name()) ? Caller.of(wanted.name(), "system:nodes") : wanted;
+                requireUnprivileged(target);
+                return isNode(target.name()) ? Caller.of(target.name(), "system:nodes") : target;
             }
             if (reported.action().equals(attributes.getFirst())) {
                 reported = denial;
             }
         }
-        throw Refusal.of(known, reported.action(), reported.decision());
+        throw Refusal.of(requester, reported.action(), reported.decision());
     }
 
     private record Denial(Action action, Decision.Deny decision) {}
 
-    private @Nullable Denial firstDenial(Caller known, List<Action> actions) {
+    private @Nullable Denial firstDenial(Caller requester, List<Action> actions) {
         for (Action action : actions) {
-            if (authorizer.decide(known, action) instanceof Decision.Deny denied) {
+            if (authorizer.decide(requester, action) instanceof Decision.Deny denied) {
                 return new Denial(action, denied);
             }
         }
@@ -158,37 +158,37 @@ final class Impersonation {
     }
 
     /** The constrained modes that apply. Those for nodes and service accounts allow nothing but the user name. */
-    private static List<String> modes(Caller known, Caller wanted) {
-        if (!isNode(wanted.name()) && !isServiceAccount(wanted.name())) {
+    private static List<String> modes(Caller requester, Caller target) {
+        if (!isNode(target.name()) && !isServiceAccount(target.name())) {
             return List.of("user-info");
         }
-        if (!wanted.uid().isEmpty()
-                || !wanted.groups().isEmpty()
-                || !wanted.extra().isEmpty()) {
+        if (!target.uid().isEmpty()
+                || !target.groups().isEmpty()
+                || !target.extra().isEmpty()) {
             return List.of();
         }
-        if (isServiceAccount(wanted.name())) {
+        if (isServiceAccount(target.name())) {
             return List.of("serviceaccount");
         }
-        boolean associated = isServiceAccount(known.name())
-                && List.of(wanted.name().substring(User.NODE.length()))
-                        .equals(known.extra().get(NODE_NAME));
+        boolean associated = isServiceAccount(requester.name())
+                && List.of(target.name().substring(User.NODE.length()))
+                        .equals(requester.extra().get(NODE_NAME));
         return associated ? List.of(ASSOCIATED_NODE, "arbitrary-node") : List.of("arbitrary-node");
     }
 
-    private static List<Action> constrained(String mode, Caller wanted, Action action) {
-        List<Action> needed = new ArrayList<>();
-        needed.add(action.withVerb("impersonate-on:" + mode + ":" + action.verb()));
+    private static List<Action> constrainedActions(String mode, Caller target, Action action) {
+        List<Action> required = new ArrayList<>();
+        required.add(action.withVerb("impersonate-on:" + mode + ":" + action.verb()));
         String verb = "impersonate:" + mode;
-        needed.addAll(
+        required.addAll(
                 mode.equals(ASSOCIATED_NODE)
                         ? List.of(new Action.OnResource(verb, AUTHENTICATION, "nodes", "", "", "*"))
-                        : parts(wanted, AUTHENTICATION, verb));
-        return needed;
+                        : parts(target, AUTHENTICATION, verb));
+        return required;
     }
 
-    private static void requireUnprivileged(Caller wanted) {
-        if (wanted.groups().contains(MASTERS)) {
+    private static void requireUnprivileged(Caller target) {
+        if (target.groups().contains(MASTERS)) {
             throw ApiException.forbidden(
                     new GroupResource(AUTHENTICATION, "groups"),
                     MASTERS,
@@ -210,20 +210,20 @@ final class Impersonation {
     }
 
     /** Returns one action to authorize for each attribute of the impersonated identity. */
-    private static List<Action> parts(Caller wanted, String group, String verb) {
+    private static List<Action> parts(Caller target, String group, String verb) {
         List<Action> parts = new ArrayList<>();
-        parts.add(named(wanted.name(), group, verb));
-        if (!wanted.uid().isEmpty()) {
-            parts.add(new Action.OnResource(verb, AUTHENTICATION, "uids", "", "", wanted.uid()));
+        parts.add(userAction(target.name(), group, verb));
+        if (!target.uid().isEmpty()) {
+            parts.add(new Action.OnResource(verb, AUTHENTICATION, "uids", "", "", target.uid()));
         }
-        wanted.groups().forEach(each -> parts.add(new Action.OnResource(verb, group, "groups", "", "", each)));
-        wanted.extra()
+        target.groups().forEach(each -> parts.add(new Action.OnResource(verb, group, "groups", "", "", each)));
+        target.extra()
                 .forEach((key, values) -> values.forEach(
                         value -> parts.add(new Action.OnResource(verb, AUTHENTICATION, "userextras", key, "", value))));
         return parts;
     }
 
-    private static Action named(String name, String group, String verb) {
+    private static Action userAction(String name, String group, String verb) {
         String[] account = name.split(":", 4);
         if (isServiceAccount(name)) {
             return new Action.OnResource(verb, group, "serviceaccounts", "", account[2], account[3]);
@@ -234,29 +234,29 @@ final class Impersonation {
     }
 
     /** Adds the groups that the user name implies. */
-    private static Caller complete(Caller wanted) {
-        List<String> groups = new ArrayList<>(wanted.groups());
-        String[] account = wanted.name().split(":", 4);
-        if (groups.isEmpty() && isServiceAccount(wanted.name())) {
+    private static Caller complete(Caller target) {
+        List<String> groups = new ArrayList<>(target.groups());
+        String[] account = target.name().split(":", 4);
+        if (groups.isEmpty() && isServiceAccount(target.name())) {
             groups.addAll(Caller.serviceAccount(account[2], account[3]).groups());
         }
-        boolean anonymous = wanted.name().equals(ANONYMOUS);
+        boolean anonymous = target.name().equals(ANONYMOUS);
         if (!groups.contains(UNAUTHENTICATED) && (anonymous || !groups.contains(AUTHENTICATED))) {
             groups.add(anonymous ? UNAUTHENTICATED : AUTHENTICATED);
         }
-        return new Caller(wanted.name(), wanted.uid(), groups, wanted.extra());
+        return new Caller(target.name(), target.uid(), groups, target.extra());
     }
 
     /** Formats the user as Go does, to match upstream's error message. */
-    private static String shown(Caller wanted) {
-        String groups = wanted.groups().isEmpty() ? "(nil)" : list(wanted.groups());
-        String extra = wanted.extra().isEmpty()
+    private static String format(Caller target) {
+        String groups = target.groups().isEmpty() ? "(nil)" : list(target.groups());
+        String extra = target.extra().isEmpty()
                 ? "(nil)"
-                : new TreeMap<>(wanted.extra())
+                : new TreeMap<>(target.extra())
                         .entrySet().stream()
                                 .map(each -> Json.quote(each.getKey()) + ":[]string" + list(each.getValue()))
                                 .collect(Collectors.joining(", ", "{", "}"));
-        return "&user.DefaultInfo{Name:\"\", UID:" + Json.quote(wanted.uid()) + ", Groups:[]string" + groups
+        return "&user.DefaultInfo{Name:\"\", UID:" + Json.quote(target.uid()) + ", Groups:[]string" + groups
                 + ", Extra:map[string][]string" + extra + "}";
     }
 

@@ -23,23 +23,24 @@ public final class RequestHeaderAuthenticator implements Authenticator {
     }
 
     @Override
-    public @Nullable Identity identify(Credentials shown) {
-        String name = first(shown.headers(), proxies.userHeaders());
-        if (name.isEmpty() || !isProxy(shown)) {
+    public @Nullable Identity identify(Credentials credentials) {
+        String name = first(credentials.headers(), proxies.userHeaders());
+        if (name.isEmpty() || !isProxy(credentials)) {
             return null;
         }
         List<String> groups = new ArrayList<>();
-        proxies.groupHeaders().forEach(header -> groups.addAll(shown.headers().getOrEmpty(header)));
-        return Identity.of(
-                new Caller(name, first(shown.headers(), proxies.uidHeaders()), groups, extra(shown.headers())));
+        proxies.groupHeaders()
+                .forEach(header -> groups.addAll(credentials.headers().getOrEmpty(header)));
+        return Identity.of(new Caller(
+                name, first(credentials.headers(), proxies.uidHeaders()), groups, extra(credentials.headers())));
     }
 
-    private boolean isProxy(Credentials shown) {
-        ClientConnection connection = shown.connection();
-        X509Certificate certificate = shown.certificate();
+    private boolean isProxy(Credentials credentials) {
+        ClientConnection connection = credentials.connection();
+        X509Certificate certificate = credentials.certificate();
         return connection != null
                 && certificate != null
-                && connection.secondsLeft() >= 0
+                && connection.remainingSeconds() >= 0
                 && (proxies.names().isEmpty() || proxies.names().contains(X509Authenticator.commonName(certificate)))
                 && connection.isSignedBy(proxies.authorities());
     }

@@ -47,7 +47,7 @@ public final class SecurityFilter implements WebFilter {
     static final Scheduler WAITING = Schedulers.fromExecutor(
             task -> Thread.ofVirtual().name("authenticate").start(task));
 
-    private static final LongAdder KNOWN = Metrics.AUTHENTICATION_ATTEMPTS.with("success");
+    private static final LongAdder AUTHENTICATED = Metrics.AUTHENTICATION_ATTEMPTS.with("success");
     private static final LongAdder UNKNOWN = Metrics.AUTHENTICATION_ATTEMPTS.with("failure");
     private static final LongAdder ALLOWED = Metrics.AUTHORIZATION_ATTEMPTS.with("allowed");
     private static final LongAdder DENIED = Metrics.AUTHORIZATION_ATTEMPTS.with("no-opinion");
@@ -58,13 +58,13 @@ public final class SecurityFilter implements WebFilter {
     private final Impersonation impersonation;
     private final FlowController flows;
     private final Authorizer authorizer;
-    private final BooleanSupplier asksOthers;
+    private final BooleanSupplier callsWebhooks;
     private final RequestMetricLabels labels;
     private final Tracing tracing;
 
     /**
      * @param consistentReads delays requests until other servers' writes are visible
-     * @param asksOthers whether the authorizer may block on a webhook
+     * @param callsWebhooks whether the authorizer may block on a webhook
      */
     public SecurityFilter(
             ConsistentReads consistentReads,
@@ -72,7 +72,7 @@ public final class SecurityFilter implements WebFilter {
             Audit audit,
             FlowController flows,
             Authorizer authorizer,
-            BooleanSupplier asksOthers,
+            BooleanSupplier callsWebhooks,
             RequestMetricLabels labels,
             Tracing tracing) {
         this.consistentReads = consistentReads;
@@ -81,7 +81,7 @@ public final class SecurityFilter implements WebFilter {
         this.impersonation = new Impersonation(authorizer);
         this.flows = flows;
         this.authorizer = authorizer;
-        this.asksOthers = asksOthers;
+        this.callsWebhooks = callsWebhooks;
         this.labels = labels;
         this.tracing = tracing;
     }
@@ -92,7 +92,7 @@ public final class SecurityFilter implements WebFilter {
         try {
             request = ApiRequest.read(exchange, flows.timeout());
         } catch (ApiException e) {
-            return Responses.refuse(exchange, e);
+            return Responses.reject(exchange, e);
         }
         return consistentReads.mustCatchUp(request.info(), request.query())
                 ? catchUp(request, chain)
@@ -102,29 +102,31 @@ public final class SecurityFilter implements WebFilter {
     /** Waits for other servers' writes first, because authentication and authorization depend on them. */
     private Mono<Void> catchUp(ApiRequest request, WebFilterChain chain) {
         Scheduler eventLoop = eventLoop(request);
-        return Mono.fromFuture(consistentReads.caughtUp(), true)
+        return Mono.fromFuture(consistentReads.whenCaughtUp(), true)
                 .publishOn(eventLoop)
-                .timeout(request.deadline().left(flows.timeout()), Mono.error(Deadline::exceeded), eventLoop)
+                .timeout(request.deadline().left(flows.timeout()), Mono.error(Deadline::timeoutError), eventLoop)
                 .then(Mono.just(true))
-                .onErrorResume(failure -> Responses.refuse(request.exchange(), Statuses.refusal(failure))
+                .onErrorResume(failure -> Responses.reject(request.exchange(), Statuses.rejection(failure))
                         .then(Mono.empty()))
                 .flatMap(unused -> identify(request, chain));
     }
 
     private Mono<Void> identify(ApiRequest request, WebFilterChain chain) {
-        Credentials shown = Credentials.of(request);
-        Identity client = authenticators.ask(shown);
-        return UnionAuthenticator.LATER.equals(client) ? later(request, shown, chain) : admit(request, client, chain);
+        Credentials credentials = Credentials.of(request);
+        Identity client = authenticators.tryAuthenticate(credentials);
+        return UnionAuthenticator.WOULD_BLOCK.equals(client)
+                ? authenticateAsync(request, credentials, chain)
+                : admit(request, client, chain);
     }
 
     /** Authenticates on another thread, then resumes on the event loop. */
-    private Mono<Void> later(ApiRequest request, Credentials shown, WebFilterChain chain) {
-        return await(request, () -> Optional.ofNullable(authenticators.await(shown)))
+    private Mono<Void> authenticateAsync(ApiRequest request, Credentials credentials, WebFilterChain chain) {
+        return await(request, () -> Optional.ofNullable(authenticators.await(credentials)))
                 .flatMap(client -> admit(request, client.orElse(null), chain));
     }
 
-    private static <T> Mono<T> await(ApiRequest request, Callable<T> answer) {
-        return Mono.fromCallable(answer).subscribeOn(WAITING).publishOn(eventLoop(request));
+    private static <T> Mono<T> await(ApiRequest request, Callable<T> response) {
+        return Mono.fromCallable(response).subscribeOn(WAITING).publishOn(eventLoop(request));
     }
 
     private static Scheduler eventLoop(ApiRequest request) {
@@ -133,105 +135,105 @@ public final class SecurityFilter implements WebFilter {
     }
 
     private Mono<Void> admit(ApiRequest request, @Nullable Identity client, WebFilterChain chain) {
-        (client == null ? UNKNOWN : KNOWN).increment();
+        (client == null ? UNKNOWN : AUTHENTICATED).increment();
         if (client == null) {
-            return end(request, refuseUnknown(request));
+            return observeCompletion(request, rejectUnknown(request));
         }
         request.measurement()
-                .trace(tracing.begin(
+                .trace(tracing.startSpan(
                         request.method(),
                         request.info(),
                         request.exchange().getRequest().getHeaders(),
                         client.caller()));
         ApiRequest audited = audit(request, client.caller());
-        return end(audited, pass(audited, client.caller(), chain));
+        return observeCompletion(audited, pass(audited, client.caller(), chain));
     }
 
-    private Mono<Void> pass(ApiRequest request, Caller known, WebFilterChain chain) {
-        return decided(
+    private Mono<Void> pass(ApiRequest request, Caller authenticated, WebFilterChain chain) {
+        return afterAuthorization(
                 request,
-                known,
-                () -> impersonate(request, known),
-                by -> inTurn(by, seated -> {
-                    return decided(seated, seated.caller(), () -> authorize(seated), allowed -> {
-                        allowed.keep();
+                authenticated,
+                () -> impersonate(request, authenticated),
+                by -> withFlowControl(by, seated -> {
+                    return afterAuthorization(seated, seated.caller(), () -> authorize(seated), allowed -> {
+                        allowed.storeInExchange();
                         return chain.filter(allowed.exchange());
                     });
                 }));
     }
 
     /** Continues after authorization: immediately, or once the authorization webhooks have responded. */
-    private Mono<Void> decided(
-            ApiRequest request, Caller about, Supplier<ApiRequest> decision, Function<ApiRequest, Mono<Void>> next) {
-        if (asksOthers.getAsBoolean() && !RoleAuthorizer.isAdministrator(about)) {
+    private Mono<Void> afterAuthorization(
+            ApiRequest request, Caller caller, Supplier<ApiRequest> decision, Function<ApiRequest, Mono<Void>> next) {
+        if (callsWebhooks.getAsBoolean() && !RoleAuthorizer.isAdministrator(caller)) {
             return await(request, decision::get)
                     .map(next)
-                    .onErrorResume(ApiException.class, refusal -> Mono.just(refuse(request, refusal)))
-                    .flatMap(answer -> answer);
+                    .onErrorResume(ApiException.class, rejection -> Mono.just(reject(request, rejection)))
+                    .flatMap(response -> response);
         }
         ApiRequest allowed;
         try {
             allowed = decision.get();
         } catch (ApiException e) {
-            return refuse(request, e);
+            return reject(request, e);
         }
         return next.apply(allowed);
     }
 
-    private Mono<Void> refuseUnknown(ApiRequest request) {
-        String id = audit.refuse(
+    private Mono<Void> rejectUnknown(ApiRequest request) {
+        String id = audit.reject(
                 request.info(),
                 () -> RequestAuditing.origin(request),
                 "Authentication failed, "
                         + (request.authorization().isEmpty() ? "no credentials provided" : "attempted: bearer"));
         show(request, "Audit-Id", id);
-        return refuse(request, Statuses.unauthorized());
+        return reject(request, Statuses.unauthorized());
     }
 
-    private ApiRequest audit(ApiRequest request, Caller known) {
-        AuditContext auditContext = audit.begin(known, request.info(), () -> RequestAuditing.origin(request));
+    private ApiRequest audit(ApiRequest request, Caller authenticated) {
+        AuditContext auditContext = audit.begin(authenticated, request.info(), () -> RequestAuditing.origin(request));
         show(request, "Audit-Id", auditContext.id());
-        return request.audited(auditContext);
+        return request.withAudit(auditContext);
     }
 
-    private ApiRequest impersonate(ApiRequest request, Caller known) {
+    private ApiRequest impersonate(ApiRequest request, Caller authenticated) {
         Caller caller = impersonation.caller(
-                known, request.exchange().getRequest(), request.info().action());
-        if (!caller.equals(known)) {
-            request.trail().as(caller);
+                authenticated, request.exchange().getRequest(), request.info().action());
+        if (!caller.equals(authenticated)) {
+            request.trail().recordImpersonation(caller);
         }
-        return request.by(caller);
+        return request.withCaller(caller);
     }
 
     /** Serves the request once it has a seat: immediately, or later on the same thread. */
-    private Mono<Void> inTurn(ApiRequest request, Function<ApiRequest, Mono<Void>> answer) {
+    private Mono<Void> withFlowControl(ApiRequest request, Function<ApiRequest, Mono<Void>> response) {
         if (request.info().isLongRunning() && !request.info().verb().equals("watch")) {
-            return answer.apply(request);
+            return response.apply(request);
         }
         Flow flow = flows.of(request.caller(), request.info());
         show(request, "X-Kubernetes-PF-FlowSchema-UID", flow.schemaUid());
         show(request, "X-Kubernetes-PF-PriorityLevel-UID", flow.levelUid());
         int width = flow.isExempt() ? 0 : flows.width(request.info());
-        Seat seat = flow.take(width);
+        Seat seat = flow.tryAcquire(width);
         if (seat != null) {
-            return answer(request, seat, answer);
+            return serve(request, seat, response);
         }
         return flow.await(
                         request.caller(),
                         request.info(),
                         width,
                         ClientConnection.eventLoop(request.exchange().getRequest()))
-                .map(later -> answer(request, later, answer))
-                .onErrorResume(ApiException.class, refusal -> Mono.just(refuse(request, refusal)))
+                .map(queuedSeat -> serve(request, queuedSeat, response))
+                .onErrorResume(ApiException.class, rejection -> Mono.just(reject(request, rejection)))
                 .flatMap(next -> next);
     }
 
-    private static Mono<Void> answer(ApiRequest request, Seat seat, Function<ApiRequest, Mono<Void>> answer) {
+    private static Mono<Void> serve(ApiRequest request, Seat seat, Function<ApiRequest, Mono<Void>> response) {
         if (seat == Seat.NONE) {
-            return answer.apply(request);
+            return response.apply(request);
         }
         try {
-            return answer.apply(request.seated(seat)).doFinally(any -> seat.free());
+            return response.apply(request.withSeat(seat)).doFinally(any -> seat.free());
         } catch (RuntimeException e) {
             seat.free();
             throw e;
@@ -253,14 +255,14 @@ public final class SecurityFilter implements WebFilter {
         return request;
     }
 
-    private Mono<Void> refuse(ApiRequest request, ApiException refusal) {
-        labels.refused(request);
-        return Responses.refuse(request, refusal);
+    private Mono<Void> reject(ApiRequest request, ApiException rejection) {
+        labels.rejected(request);
+        return Responses.reject(request, rejection);
     }
 
     /** Records metrics and the audit event, whatever the outcome. */
-    private static Mono<Void> end(ApiRequest request, Mono<Void> answer) {
-        return answer.doFinally(any -> {
+    private static Mono<Void> observeCompletion(ApiRequest request, Mono<Void> response) {
+        return response.doFinally(any -> {
             HttpStatusCode code = request.exchange().getResponse().getStatusCode();
             request.measurement().end(code);
             request.trail().complete(code == null ? HttpStatus.OK.value() : code.value());

@@ -4,7 +4,7 @@ import io.davit.apiserver.account.ServiceAccountToken;
 import io.davit.apiserver.account.ServiceAccountTokenIssuer;
 import io.davit.apiserver.published.LegacyTokenTracker;
 import io.davit.registry.request.Caller;
-import io.davit.registry.subresource.TokenGrant.Named;
+import io.davit.registry.subresource.TokenGrant.BoundObject;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates service account tokens that this server signed. */
@@ -19,20 +19,21 @@ public final class ServiceAccountAuthenticator implements Authenticator {
     }
 
     @Override
-    public @Nullable Identity identify(Credentials shown) {
-        if (shown.token().isEmpty()) {
+    public @Nullable Identity identify(Credentials credentials) {
+        if (credentials.token().isEmpty()) {
             return null;
         }
-        ClientConnection connection = shown.connection();
-        ServiceAccountToken token =
-                connection == null ? tokens.read(shown.token()) : connection.accountToken(shown.token(), tokens::read);
-        Caller account = token == null ? null : tokens.caller(token, shown.audiences(), shown::reject);
+        ClientConnection connection = credentials.connection();
+        ServiceAccountToken token = connection == null
+                ? tokens.read(credentials.token())
+                : connection.accountToken(credentials.token(), tokens::read);
+        Caller account = token == null ? null : tokens.caller(token, credentials.audiences(), credentials::reject);
         if (token == null || account == null) {
             return null;
         }
-        Named secret = token.bound().get("secret");
+        BoundObject secret = token.bound().get("secret");
         if (secret != null) {
-            use.note(token.namespace(), secret.name());
+            use.recordUse(token.namespace(), secret.name());
         }
         return new Identity(account, token.audiences());
     }

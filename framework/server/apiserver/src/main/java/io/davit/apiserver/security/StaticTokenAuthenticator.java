@@ -19,12 +19,12 @@ public final class StaticTokenAuthenticator implements Authenticator {
     }
 
     @Override
-    public @Nullable Identity identify(Credentials shown) {
-        if (shown.token().isEmpty() || owners.isEmpty()) {
+    public @Nullable Identity identify(Credentials credentials) {
+        if (credentials.token().isEmpty() || owners.isEmpty()) {
             return null;
         }
-        ClientConnection connection = shown.connection();
-        return owners.get(connection == null ? digest(shown.token()) : connection.digest(shown.token()));
+        ClientConnection connection = credentials.connection();
+        return owners.get(connection == null ? digest(credentials.token()) : connection.digest(credentials.token()));
     }
 
     /** Tokens are looked up by digest to prevent timing attacks. */

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class UnionAuthenticator implements TokenReviewer, AutoCloseable {
 
     /** A sentinel for a result that requires blocking. */
-    static final Identity LATER = Identity.of(Caller.of(""));
+    static final Identity WOULD_BLOCK = Identity.of(Caller.of(""));
 
     private static final Logger LOG = LoggerFactory.getLogger(UnionAuthenticator.class);
 
@@ -25,23 +25,23 @@ public final class UnionAuthenticator implements TokenReviewer, AutoCloseable {
         this.all = List.copyOf(all);
     }
 
-    /** Authenticates without blocking. Returns null on failure, or {@link #LATER} if {@link #await} must be used. */
+    /** Authenticates without blocking. Returns null on failure, or {@link #WOULD_BLOCK} if {@link #await} must be used. */
     @Nullable
-    Identity ask(Credentials shown) {
-        return ask(shown, false);
+    Identity tryAuthenticate(Credentials credentials) {
+        return tryAuthenticate(credentials, false);
     }
 
     /** Authenticates, blocking if necessary. Returns null on failure. */
     @Nullable
-    Identity await(Credentials shown) {
-        return ask(shown, true);
+    Identity await(Credentials credentials) {
+        return tryAuthenticate(credentials, true);
     }
 
     @Override
     public @Nullable Owner owner(String token, List<String> audiences, Consumer<String> rejections) {
-        List<String> wanted = audiences.isEmpty() ? Identity.HERE : audiences;
-        Identity found = await(Credentials.token(token, wanted, rejections));
-        return found == null ? null : new Owner(found.caller(), found.among(wanted));
+        List<String> desired = audiences.isEmpty() ? Identity.SERVER_AUDIENCES : audiences;
+        Identity identity = await(Credentials.token(token, desired, rejections));
+        return identity == null ? null : new Owner(identity.caller(), identity.matchingAudiences(desired));
     }
 
     /** Stops the authenticators' background tasks. */
@@ -54,15 +54,16 @@ public final class UnionAuthenticator implements TokenReviewer, AutoCloseable {
         }
     }
 
-    private @Nullable Identity ask(Credentials shown, boolean patient) {
+    private @Nullable Identity tryAuthenticate(Credentials credentials, boolean mayBlock) {
         for (Authenticator each : all) {
             try {
-                if (!patient && each.waits(shown)) {
-                    return LATER;
+                if (!mayBlock && each.waits(credentials)) {
+                    return WOULD_BLOCK;
                 }
-                Identity found = each.identify(shown);
-                if (found != null && !found.among(shown.audiences()).isEmpty()) {
-                    return found;
+                Identity identity = each.identify(credentials);
+                if (identity != null
+                        && !identity.matchingAudiences(credentials.audiences()).isEmpty()) {
+                    return identity;
                 }
             } catch (RuntimeException e) {
                 LOG.warn(

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class WebhookTokenAuthenticator implements Authenticator, AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final String version;
     private final ReviewClient client;
@@ -33,20 +33,20 @@ public final class WebhookTokenAuthenticator implements Authenticator, AutoClose
      */
     public WebhookTokenAuthenticator(WebhookTarget target, String version) {
         this.version = "authentication.k8s.io/" + version;
-        this.client = new ReviewClient(target, PATIENCE);
+        this.client = new ReviewClient(target, TIMEOUT);
     }
 
     @Override
-    public boolean waits(Credentials shown) {
-        return !shown.token().isEmpty();
+    public boolean waits(Credentials credentials) {
+        return !credentials.token().isEmpty();
     }
 
     @Override
-    public @Nullable Identity identify(Credentials shown) {
-        if (shown.token().isEmpty()) {
+    public @Nullable Identity identify(Credentials credentials) {
+        if (credentials.token().isEmpty()) {
             return null;
         }
-        JsonNode status = client.status(review(shown));
+        JsonNode status = client.status(review(credentials));
         JsonNode user = status.path("user");
         String name = user.path("username").asString("");
         if (!status.path("authenticated").asBoolean(false) || name.isEmpty()) {
@@ -64,11 +64,11 @@ public final class WebhookTokenAuthenticator implements Authenticator, AutoClose
         client.close();
     }
 
-    private ObjectNode review(Credentials shown) {
+    private ObjectNode review(Credentials credentials) {
         ObjectNode review = Json.object().put("apiVersion", version).put("kind", "TokenReview");
-        ObjectNode spec = review.putObject("spec").put("token", shown.token());
+        ObjectNode spec = review.putObject("spec").put("token", credentials.token());
         ArrayNode audiences = spec.putArray("audiences");
-        shown.audiences().forEach(audiences::add);
+        credentials.audiences().forEach(audiences::add);
         return review;
     }
 

@@ -22,30 +22,30 @@ public final class X509Authenticator implements Authenticator {
 
     private static final Distribution EXPIRATION = Metrics.CLIENT_CERTIFICATE_EXPIRATION.with();
 
-    private final @Nullable Supplier<List<X509Certificate>> authorities;
+    private final @Nullable Supplier<List<X509Certificate>> caCertificates;
 
     /** Creates an authenticator for a server whose TLS layer only accepts certificates of client CAs. */
     public X509Authenticator() {
-        this.authorities = null;
+        this.caCertificates = null;
     }
 
     /**
-     * @param authorities the client CAs; certificates of other CAs belong to proxies
+     * @param caCertificates the client CAs; certificates of other CAs belong to proxies
      */
-    public X509Authenticator(Supplier<List<X509Certificate>> authorities) {
-        this.authorities = authorities;
+    public X509Authenticator(Supplier<List<X509Certificate>> caCertificates) {
+        this.caCertificates = caCertificates;
     }
 
     @Override
-    public @Nullable Identity identify(Credentials shown) {
-        ClientConnection connection = shown.connection();
-        Identity certified = connection == null ? null : connection.certified();
+    public @Nullable Identity identify(Credentials credentials) {
+        ClientConnection connection = credentials.connection();
+        Identity certified = connection == null ? null : connection.certificateIdentity();
         if (connection == null
                 || certified == null
-                || (authorities != null && !connection.isSignedBy(authorities.get()))) {
+                || (caCertificates != null && !connection.isSignedBy(caCertificates.get()))) {
             return null;
         }
-        long secondsLeft = connection.secondsLeft();
+        long secondsLeft = connection.remainingSeconds();
         EXPIRATION.add(secondsLeft);
         // a connection may outlive its certificate
         return secondsLeft < 0 ? null : certified;

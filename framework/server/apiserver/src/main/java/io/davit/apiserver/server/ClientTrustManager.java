@@ -23,19 +23,19 @@ import org.slf4j.LoggerFactory;
 final class ClientTrustManager extends X509ExtendedTrustManager {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientTrustManager.class);
-    private static final long WHILE = 10_000_000_000L;
+    private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
 
     private final Keyring keyring;
-    private final List<X509Certificate> others;
-    private final AtomicLong told = new AtomicLong(System.nanoTime() - WHILE);
+    private final List<X509Certificate> additionalCas;
+    private final AtomicLong lastLogTime = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
     private volatile Trusted trusted;
 
-    private record Trusted(X509Certificate authority, X509ExtendedTrustManager manager) {}
+    private record Trusted(X509Certificate ca, X509ExtendedTrustManager manager) {}
 
-    ClientTrustManager(Keyring keyring, List<X509Certificate> others) {
+    ClientTrustManager(Keyring keyring, List<X509Certificate> additionalCas) {
         this.keyring = keyring;
-        this.others = others;
-        this.trusted = trusting(keyring.authority());
+        this.additionalCas = additionalCas;
+        this.trusted = trustFor(keyring.authority());
     }
 
     @Override
@@ -55,7 +55,7 @@ final class ClientTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return authorities(keyring.authority()).toArray(X509Certificate[]::new);
+        return caCertificates(keyring.authority()).toArray(X509Certificate[]::new);
     }
 
     @Override
@@ -81,49 +81,49 @@ final class ClientTrustManager extends X509ExtendedTrustManager {
         try {
             check.with(current());
         } catch (CertificateException e) {
-            tell(chain);
+            logRejection(chain);
             throw e;
         }
     }
 
     private X509ExtendedTrustManager current() {
-        Trusted known = trusted;
-        if (!known.authority.equals(keyring.authority())) {
-            known = trusting(keyring.authority());
-            trusted = known;
+        Trusted cached = trusted;
+        if (!cached.ca.equals(keyring.authority())) {
+            cached = trustFor(keyring.authority());
+            trusted = cached;
         }
-        return known.manager;
+        return cached.manager;
     }
 
-    private void tell(X509Certificate[] chain) {
-        long last = told.get();
+    private void logRejection(X509Certificate[] chain) {
+        long last = lastLogTime.get();
         long now = System.nanoTime();
-        if (now - last >= WHILE && told.compareAndSet(last, now)) {
-            X509Certificate shown = chain[0];
+        if (now - last >= LOG_INTERVAL_NANOS && lastLogTime.compareAndSet(last, now)) {
+            X509Certificate certificate = chain[0];
             LOG.warn(
                     "rejected a client: its certificate for {} {}",
-                    shown.getSubjectX500Principal().getName(),
-                    reason(shown));
+                    certificate.getSubjectX500Principal().getName(),
+                    reason(certificate));
         }
     }
 
-    private static String reason(X509Certificate shown) {
+    private static String reason(X509Certificate certificate) {
         try {
-            shown.checkValidity();
+            certificate.checkValidity();
             return "is not signed by this server's CA. Use this server's kubeconfig";
         } catch (CertificateExpiredException e) {
-            return "expired at " + shown.getNotAfter().toInstant() + ". Use the current kubeconfig";
+            return "expired at " + certificate.getNotAfter().toInstant() + ". Use the current kubeconfig";
         } catch (CertificateNotYetValidException e) {
-            return "is not valid until " + shown.getNotBefore().toInstant()
+            return "is not valid until " + certificate.getNotBefore().toInstant()
                     + ". The clock was ahead when it was issued, or is behind now. Use the current kubeconfig";
         }
     }
 
-    private Trusted trusting(X509Certificate authority) {
-        return new Trusted(authority, Authorities.trusting(authorities(authority)));
+    private Trusted trustFor(X509Certificate ca) {
+        return new Trusted(ca, Authorities.trusting(caCertificates(ca)));
     }
 
-    private List<X509Certificate> authorities(X509Certificate authority) {
-        return Stream.concat(Stream.of(authority), others.stream()).toList();
+    private List<X509Certificate> caCertificates(X509Certificate ca) {
+        return Stream.concat(Stream.of(ca), additionalCas.stream()).toList();
     }
 }

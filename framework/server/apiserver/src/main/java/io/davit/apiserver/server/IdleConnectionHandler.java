@@ -19,21 +19,21 @@ public final class IdleConnectionHandler extends IdleStateHandler {
      * Longer than the keep-alive timeout of common clients, so that the client closes first and never writes to a
      * closing connection.
      */
-    public static final Duration USUAL = Duration.ofMinutes(10);
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
 
-    public IdleConnectionHandler(Duration longest) {
-        super(0, 0, longest.toMillis(), TimeUnit.MILLISECONDS);
+    public IdleConnectionHandler(Duration timeout) {
+        super(0, 0, timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // the close future is not needed
     protected void channelIdle(ChannelHandlerContext context, IdleStateEvent event) {
-        if (!isAnswering(context)) {
+        if (!isResponding(context)) {
             context.channel().close();
         }
     }
 
-    private static boolean isAnswering(ChannelHandlerContext context) {
+    private static boolean isResponding(ChannelHandlerContext context) {
         Http2FrameCodec http2 = context.pipeline().get(Http2FrameCodec.class);
         return http2 == null
                 ? ChannelOperations.get(context.channel()) != null

@@ -49,21 +49,21 @@ public final class LocalCalls implements AutoCloseable {
             return CompletableFuture.failedFuture(new IOException("the server has stopped"));
         }
         headers.set(ApiRequest.TARGET, target);
-        CompletableFuture<LocalResult> answer = new CompletableFuture<>();
+        CompletableFuture<LocalResult> response = new CompletableFuture<>();
         Disposable running = handler.handle(
                         new LocalRequest(HttpMethod.valueOf(method), headers, body, eventLoops.next()),
-                        new LocalResponse(answer))
-                .subscribe(null, answer::completeExceptionally, () -> {
-                    if (!answer.isDone()) {
-                        answer.completeExceptionally(new IOException("the request ended without a response"));
+                        new LocalResponse(response))
+                .subscribe(null, response::completeExceptionally, () -> {
+                    if (!response.isDone()) {
+                        response.completeExceptionally(new IOException("the request ended without a response"));
                     }
                 });
-        var unused = answer.whenComplete((result, failure) -> {
+        var unused = response.whenComplete((result, failure) -> {
             if (failure != null) {
                 running.dispose();
             }
         });
-        return answer;
+        return response;
     }
 
     @Override

@@ -15,7 +15,7 @@ import reactor.netty.http.server.compression.GzipOption;
  */
 public final class ResponseCompression {
 
-    private static final int AT_LEAST = 128 * 1024;
+    private static final int MIN_BYTES = 128 * 1024;
     private static final int LEVEL = 1;
 
     private ResponseCompression() {}
@@ -28,7 +28,7 @@ public final class ResponseCompression {
     /** OpenAPI v3 documents are cached by clients and sent uncompressed. */
     private static boolean isWorthIt(HttpServerRequest request, HttpServerResponse response) {
         HttpHeaders headers = response.responseHeaders();
-        if (headers.getInt(HttpHeaderNames.CONTENT_LENGTH, 0) <= AT_LEAST
+        if (headers.getInt(HttpHeaderNames.CONTENT_LENGTH, 0) <= MIN_BYTES
                 || request.requestHeaders().get(ApiRequest.TARGET, "").startsWith("/openapi/v3")
                 || !acceptsGzip(request)) {
             return false;

@@ -25,23 +25,23 @@ public final class Statuses {
     public static final String PAGE_NOT_FOUND = "404 page not found\n";
 
     /** The details of a transient error: retry after one second. */
-    private static final Details LATER = Details.NONE.withRetryAfter(1);
+    private static final Details RETRY_LATER = Details.NONE.withRetryAfter(1);
 
     private Statuses() {}
 
     /** Builds a failure Status. {@code details} is omitted only for {@link Details#NONE}. */
     @SuppressWarnings("ReferenceEquality") // compared by identity: NONE means absent, which differs from empty details
-    public static ObjectNode of(ApiException refusal) {
+    public static ObjectNode of(ApiException rejection) {
         ObjectNode status = status("Failure");
-        put((ObjectNode) status.path("metadata"), "continue", refusal.continueToken());
-        status.put("message", refusal.message());
-        if (!refusal.reason().word().isEmpty()) {
-            status.put("reason", refusal.reason().word());
+        put((ObjectNode) status.path("metadata"), "continue", rejection.continueToken());
+        status.put("message", rejection.message());
+        if (!rejection.reason().word().isEmpty()) {
+            status.put("reason", rejection.reason().word());
         }
-        if (refusal.details() != Details.NONE) {
-            status.set("details", details(refusal.details()));
+        if (rejection.details() != Details.NONE) {
+            status.set("details", details(rejection.details()));
         }
-        status.put("code", refusal.code());
+        status.put("code", rejection.code());
         return status;
     }
 
@@ -49,15 +49,17 @@ public final class Statuses {
      * Converts any failure to an API error. An API error is unchanged, an unreachable store is a transient error, and
      * anything else is an internal error that reveals only its message.
      */
-    public static ApiException refusal(Throwable failure) {
-        if (failure instanceof ApiException refusal) {
-            return refusal;
+    public static ApiException rejection(Throwable failure) {
+        if (failure instanceof ApiException rejection) {
+            return rejection;
         }
         String message = failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
         return switch (failure) {
             case UnavailableException passing ->
                 new ApiException(
-                        passing.isOverloaded() ? Reason.TOO_MANY_REQUESTS : Reason.SERVICE_UNAVAILABLE, message, LATER);
+                        passing.isOverloaded() ? Reason.TOO_MANY_REQUESTS : Reason.SERVICE_UNAVAILABLE,
+                        message,
+                        RETRY_LATER);
             // No Retry-After: clients would automatically repeat a write that may have succeeded.
             case UnknownOutcomeException unknown when unknown.isTimeout() -> new ApiException(Reason.TIMEOUT, message);
             default -> ApiException.internal(message);

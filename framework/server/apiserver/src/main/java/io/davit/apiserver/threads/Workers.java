@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 public final class Workers {
 
     private static final int THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
-    private static final Duration IDLE = Duration.ofSeconds(10);
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
 
     /** For tasks that may take seconds, such as converting lists, filling caches and building documents. */
     public static final Executor LONG = pool("long-");
@@ -32,7 +32,7 @@ public final class Workers {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 THREADS,
                 THREADS,
-                IDLE.toSeconds(),
+                KEEP_ALIVE.toSeconds(),
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
                 Thread.ofPlatform().name(name, 0).daemon().factory());

@@ -63,7 +63,7 @@ final class OpenTelemetryTracing implements Tracing {
     }
 
     @Override
-    public Span begin(String method, RequestInfo info, HttpHeaders headers, User user) {
+    public Span startSpan(String method, RequestInfo info, HttpHeaders headers, User user) {
         return new Part(
                 tracer,
                 tracer.spanBuilder(name(method, info))
@@ -103,12 +103,12 @@ final class OpenTelemetryTracing implements Tracing {
         if (trusted || !parent.isValid()) {
             return sent;
         }
-        boolean told = ThreadLocalRandom.current().nextInt(MILLION) < perMillion;
+        boolean sampled = ThreadLocalRandom.current().nextInt(MILLION) < perMillion;
         return Context.root()
                 .with(io.opentelemetry.api.trace.Span.wrap(SpanContext.createFromRemoteParent(
                         parent.getTraceId(),
                         parent.getSpanId(),
-                        told ? TraceFlags.getSampled() : TraceFlags.getDefault(),
+                        sampled ? TraceFlags.getSampled() : TraceFlags.getDefault(),
                         parent.getTraceState())));
     }
 

@@ -15,7 +15,7 @@ public interface Tracing extends AutoCloseable {
     /** The no-op implementation, which loads no tracing library. */
     Tracing NONE = new Tracing() {
         @Override
-        public Span begin(String method, RequestInfo info, HttpHeaders headers, User user) {
+        public Span startSpan(String method, RequestInfo info, HttpHeaders headers, User user) {
             return Span.NONE;
         }
 
@@ -34,7 +34,7 @@ public interface Tracing extends AutoCloseable {
      *
      * @param user the client, whose sampling decision is honored only for administrators
      */
-    Span begin(String method, RequestInfo info, HttpHeaders headers, User user);
+    Span startSpan(String method, RequestInfo info, HttpHeaders headers, User user);
 
     /** Flushes pending spans. */
     @Override

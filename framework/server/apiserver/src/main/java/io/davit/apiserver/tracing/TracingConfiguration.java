@@ -15,7 +15,7 @@ import io.davit.model.error.FieldErrors;
 public final class TracingConfiguration {
 
     private static final int MILLION = 1_000_000;
-    private static final String USUAL = "localhost:4317";
+    private static final String DEFAULT_ENDPOINT = "localhost:4317";
 
     private TracingConfiguration() {}
 
@@ -32,12 +32,12 @@ public final class TracingConfiguration {
             errors.invalid(root.at("samplingRatePerMillion"), rate, "must be between 0 and 1000000");
         }
         if (!endpoint.isEmpty() && !isAddress(endpoint)) {
-            errors.invalid(root.at("endpoint"), endpoint, "must be a host and a port, such as " + USUAL);
+            errors.invalid(root.at("endpoint"), endpoint, "must be a host and a port, such as " + DEFAULT_ENDPOINT);
         }
         if (!errors.isEmpty()) {
             throw ConfigurationException.of(errors.causes());
         }
-        return new TracingSettings(endpoint.isEmpty() ? USUAL : endpoint, (int) rate);
+        return new TracingSettings(endpoint.isEmpty() ? DEFAULT_ENDPOINT : endpoint, (int) rate);
     }
 
     private static boolean isAddress(String endpoint) {

@@ -15,23 +15,24 @@ import tools.jackson.databind.util.RawValue;
 public record ObjectVersions(ObjectNode served, ObjectNode stored) {
 
     /** @param json the object in the served version */
-    public static ObjectVersions of(ServedVersion served, CachedObject object, byte[] json) {
-        ObjectNode shown = Json.parseObject(json);
-        boolean asStored = served.definition().custom() || served.showsAsStored(object);
-        return new ObjectVersions(shown, asStored ? shown : object.tree());
+    public static ObjectVersions of(ServedVersion servedVersion, CachedObject object, byte[] json) {
+        ObjectNode parsed = Json.parseObject(json);
+        boolean asStored = servedVersion.definition().custom() || servedVersion.showsAsStored(object);
+        return new ObjectVersions(parsed, asStored ? parsed : object.tree());
     }
 
     /**
      * Creates an instance for a compact JSON response with only cells and metadata. The metadata is copied as raw text,
      * and the managed fields, which no built-in column uses, are not parsed.
      */
-    public static ObjectVersions ofMetadata(ServedVersion served, CachedObject object, byte[] json) {
-        if (!served.showsAsStored(object)) {
-            return of(served, object, json);
+    public static ObjectVersions ofMetadata(ServedVersion servedVersion, CachedObject object, byte[] json) {
+        if (!servedVersion.showsAsStored(object)) {
+            return of(servedVersion, object, json);
         }
-        ObjectNode shown = Json.object()
+        ObjectNode parsed = Json.object()
                 .putRawValue("metadata", new RawValue(new String(StoredJson.metadata(json), StandardCharsets.UTF_8)));
         return new ObjectVersions(
-                shown, Json.parseObject(served.definition().custom() ? json : StoredJson.withEmptyManagedFields(json)));
+                parsed,
+                Json.parseObject(servedVersion.definition().custom() ? json : StoredJson.withEmptyManagedFields(json)));
     }
 }

@@ -120,12 +120,12 @@ public final class Transformer {
     }
 
     /** Returns whether objects are passed through unchanged. */
-    public boolean changesNothing() {
+    public boolean isIdentity() {
         return transform instanceof Transform.None;
     }
 
     /** Returns whether the output is Tables, whose cells depend on the current time. */
-    public boolean makesTables() {
+    public boolean producesTables() {
         return transform instanceof Transform.Table;
     }
 
@@ -137,7 +137,7 @@ public final class Transformer {
     /** Returns a list without elements, whose array is the last field. */
     public ObjectNode frame(ObjectNode metadata) {
         if (transform instanceof Transform.MetadataList list) {
-            ObjectNode document = typed("PartialObjectMetadataList", list.version());
+            ObjectNode document = withTypeMeta("PartialObjectMetadataList", list.version());
             document.set("metadata", metadata);
             document.putArray("items");
             return document;
@@ -157,7 +157,7 @@ public final class Transformer {
 
     private ObjectNode table(
             Transform.Table table, ObjectNode metadata, List<ObjectVersions> objects, boolean withColumns) {
-        ObjectNode document = typed("Table", table.version());
+        ObjectNode document = withTypeMeta("Table", table.version());
         document.set("metadata", metadata);
         if (withColumns) {
             ArrayNode columns = document.putArray("columnDefinitions");
@@ -168,11 +168,11 @@ public final class Transformer {
             document.putNull("columnDefinitions");
         }
         ArrayNode rows = document.putArray("rows");
-        inOrder(objects).forEach(object -> rows.add(row(object, table.version())));
+        sort(objects).forEach(object -> rows.add(row(object, table.version())));
         return document;
     }
 
-    private List<ObjectVersions> inOrder(List<ObjectVersions> objects) {
+    private List<ObjectVersions> sort(List<ObjectVersions> objects) {
         Comparator<ObjectNode> order = printer.order();
         return order == null
                 ? objects
@@ -198,7 +198,7 @@ public final class Transformer {
     }
 
     private static ObjectNode metadataList(ObjectNode metadata, List<ObjectVersions> objects, String version) {
-        ObjectNode document = typed("PartialObjectMetadataList", version);
+        ObjectNode document = withTypeMeta("PartialObjectMetadataList", version);
         document.set("metadata", metadata);
         if (objects.isEmpty()) {
             // Upstream encodes a nil slice as null.
@@ -210,7 +210,7 @@ public final class Transformer {
     }
 
     private static ObjectNode metadata(ObjectVersions object, String version) {
-        ObjectNode document = typed("PartialObjectMetadata", version);
+        ObjectNode document = withTypeMeta("PartialObjectMetadata", version);
         JsonNode metadata = object.served().get("metadata");
         document.set("metadata", metadata == null ? Json.object() : metadata);
         return document;
@@ -227,7 +227,7 @@ public final class Transformer {
         return metadata;
     }
 
-    private static ObjectNode typed(String kind, String version) {
+    private static ObjectNode withTypeMeta(String kind, String version) {
         return Json.object().put("kind", kind).put("apiVersion", "meta.k8s.io/" + version);
     }
 

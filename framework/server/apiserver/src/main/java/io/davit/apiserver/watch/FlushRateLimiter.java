@@ -16,16 +16,16 @@ final class FlushRateLimiter {
     static final int BURST = 50;
 
     /** The time at which all flushes so far would have finished at the steady rate. */
-    private long paidUntil;
+    private long nextFreeTime;
 
     FlushRateLimiter(long now) {
-        this.paidUntil = now;
+        this.nextFreeTime = now;
     }
 
     /** Counts a flush and returns its delay in nanoseconds. */
-    long take(long now) {
-        long debt = Math.clamp(paidUntil - now, 0, BURST * INTERVAL);
-        paidUntil = now + debt + INTERVAL;
+    long reserve(long now) {
+        long debt = Math.clamp(nextFreeTime - now, 0, BURST * INTERVAL);
+        nextFreeTime = now + debt + INTERVAL;
         return Math.max(0, debt - (BURST - 1) * INTERVAL);
     }
 }

@@ -23,16 +23,16 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class TransformingWatchEncoder implements WatchEncoder {
 
-    private static final int FRAME = 128;
+    private static final int FRAME_OVERHEAD = 128;
 
-    private final ServedVersion served;
+    private final ServedVersion servedVersion;
     private final Encoding encoding;
     private final Transformer transformer;
     private final @Nullable String beforeMetadata;
-    private boolean begun;
+    private boolean started;
 
-    public TransformingWatchEncoder(ServedVersion served, Encoding encoding, Transformer transformer) {
-        this.served = served;
+    public TransformingWatchEncoder(ServedVersion servedVersion, Encoding encoding, Transformer transformer) {
+        this.servedVersion = servedVersion;
         this.encoding = encoding;
         this.transformer = transformer;
         this.beforeMetadata = transformer.beforeMetadata();
@@ -40,23 +40,23 @@ public final class TransformingWatchEncoder implements WatchEncoder {
 
     @Override
     public byte[] event(String type, CachedObject object) {
-        byte[] json = served.current().bytes(object);
-        if (encoding == Encoding.PROTOBUF && transformer.changesNothing()) {
+        byte[] json = servedVersion.current().bytes(object);
+        if (encoding == Encoding.PROTOBUF && transformer.isIdentity()) {
             return Protobuf.watchFrame(type, json);
         }
         return encoding != Encoding.PROTOBUF
                         && beforeMetadata != null
-                        && served.current().showsAsStored(object)
+                        && servedVersion.current().showsAsStored(object)
                 ? metadataLine(type, json)
-                : frame(type, ObjectVersions.of(served, object, json));
+                : frame(type, ObjectVersions.of(servedVersion, object, json));
     }
 
     @Override
     public byte[] event(String type, CachedObject object, CacheEvent from) {
-        return transformer.makesTables()
+        return transformer.producesTables()
                 ? event(type, object)
                 : from.frame(
-                        new Shared(served.current().codec().view(), type, encoding, beforeMetadata),
+                        new Shared(servedVersion.current().codec().view(), type, encoding, beforeMetadata),
                         () -> event(type, object));
     }
 
@@ -68,7 +68,7 @@ public final class TransformingWatchEncoder implements WatchEncoder {
 
     /** Copies the metadata without parsing it, because the garbage collector watches the metadata of every object. */
     private byte[] metadataLine(String type, byte[] stored) {
-        ByteArrayOutputStream line = new ByteArrayOutputStream(stored.length + FRAME);
+        ByteArrayOutputStream line = new ByteArrayOutputStream(stored.length + FRAME_OVERHEAD);
         line.writeBytes(
                 ("{\"type\":\"" + type + "\",\"object\":" + beforeMetadata).getBytes(StandardCharsets.US_ASCII));
         line.writeBytes(StoredJson.metadata(stored));
@@ -78,18 +78,18 @@ public final class TransformingWatchEncoder implements WatchEncoder {
 
     @Override
     public byte[] bookmark(long revision, boolean initialEventsEnd) {
-        ObjectNode object = WatchEncoder.bookmarkObject(served, revision, initialEventsEnd);
+        ObjectNode object = WatchEncoder.bookmarkObject(servedVersion, revision, initialEventsEnd);
         return frame("BOOKMARK", new ObjectVersions(object, object));
     }
 
     @Override
-    public byte[] error(ApiException refusal) {
-        return line("ERROR", Statuses.of(refusal));
+    public byte[] error(ApiException rejection) {
+        return line("ERROR", Statuses.of(rejection));
     }
 
     private byte[] frame(String type, ObjectVersions object) {
-        ObjectNode document = transformer.event(object, !begun);
-        begun = true;
+        ObjectNode document = transformer.event(object, !started);
+        started = true;
         return line(type, document);
     }
 

@@ -25,18 +25,18 @@ public interface WatchEncoder {
      */
     byte[] bookmark(long revision, boolean initialEventsEnd);
 
-    byte[] error(ApiException refusal);
+    byte[] error(ApiException rejection);
 
     /** Returns an encoder for untransformed JSON objects. */
-    static WatchEncoder json(ServedVersion served) {
-        return new JsonFrames(served);
+    static WatchEncoder json(ServedVersion servedVersion) {
+        return new JsonFrames(servedVersion);
     }
 
     /** Returns the object of a bookmark event, which carries the resourceVersion. */
-    static ObjectNode bookmarkObject(ServedVersion served, long revision, boolean initialEventsEnd) {
+    static ObjectNode bookmarkObject(ServedVersion servedVersion, long revision, boolean initialEventsEnd) {
         ObjectNode object = Json.object()
-                .put("kind", served.definition().kind().kind())
-                .put("apiVersion", served.definition().groupVersion().toString());
+                .put("kind", servedVersion.definition().kind().kind())
+                .put("apiVersion", servedVersion.definition().groupVersion().toString());
         ObjectNode metadata = object.putObject("metadata").put("resourceVersion", Long.toString(revision));
         if (initialEventsEnd) {
             metadata.putObject("annotations").put("k8s.io/initial-events-end", "true");
@@ -45,11 +45,11 @@ public interface WatchEncoder {
     }
 
     /** Plain JSON. */
-    record JsonFrames(ServedVersion served) implements WatchEncoder {
+    record JsonFrames(ServedVersion servedVersion) implements WatchEncoder {
 
         @Override
         public byte[] event(String type, CachedObject object) {
-            byte[] json = served.current().bytes(object);
+            byte[] json = servedVersion.current().bytes(object);
             byte[] head = ("{\"type\":\"" + type + "\",\"object\":").getBytes(StandardCharsets.US_ASCII);
             byte[] frame = new byte[head.length + json.length + 2];
             System.arraycopy(head, 0, frame, 0, head.length);
@@ -61,18 +61,18 @@ public interface WatchEncoder {
 
         @Override
         public byte[] event(String type, CachedObject object, CacheEvent from) {
-            return from.frame(new Shared(served.current().codec().view(), type), () -> event(type, object));
+            return from.frame(new Shared(servedVersion.current().codec().view(), type), () -> event(type, object));
         }
 
         @Override
         public byte[] bookmark(long revision, boolean initialEventsEnd) {
-            ObjectNode object = bookmarkObject(served, revision, initialEventsEnd);
+            ObjectNode object = bookmarkObject(servedVersion, revision, initialEventsEnd);
             return line(Json.object().put("type", "BOOKMARK").set("object", object));
         }
 
         @Override
-        public byte[] error(ApiException refusal) {
-            return line(Json.object().put("type", "ERROR").set("object", Statuses.of(refusal)));
+        public byte[] error(ApiException rejection) {
+            return line(Json.object().put("type", "ERROR").set("object", Statuses.of(rejection)));
         }
 
         private static byte[] line(tools.jackson.databind.JsonNode tree) {

@@ -48,12 +48,12 @@ import reactor.core.scheduler.Schedulers;
  */
 public final class WatchStream {
 
-    private static final Duration BOOKMARKS = Duration.ofSeconds(60);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
-    private static final int BATCH = 64 * 1024;
+    private static final Duration BOOKMARK_INTERVAL = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final int BATCH_BYTES = 64 * 1024;
 
     /** The maximum number of log bytes that an event loop encodes at a time. */
-    private static final int LITTLE = 32 * 1024;
+    private static final int MAX_INLINE_BYTES = 32 * 1024;
 
     /** Encodes frames that may block on a conversion webhook, so that only their own readers are delayed. */
     private static final Executor WAITERS = Executors.newVirtualThreadPerTaskExecutor();
@@ -63,52 +63,52 @@ public final class WatchStream {
             Runtime.getRuntime().availableProcessors(),
             Thread.ofPlatform().name("watch-", 0).daemon().factory());
 
-    private final ServedVersion served;
-    private final String under;
+    private final ServedVersion servedVersion;
+    private final String keyPrefix;
     private final Predicate<CachedObject> selection;
     private final WatchEncoder watchEncoder;
     private final Start start;
     private final boolean bookmarks;
     private final Duration timeout;
-    private final LongAdder sent;
-    private Runnable whenBegun = () -> {};
-    private volatile WatchCache.@Nullable Snapshot present;
+    private final LongAdder sentEvents;
+    private Runnable onInitialized = () -> {};
+    private volatile WatchCache.@Nullable Snapshot initialState;
 
     /**
      * The starting point of a watch.
      *
      * @param initial whether existing objects are sent first, as ADDED events
      * @param after without initial events, the revision that the client already has
-     * @param notBefore with initial events, the minimum revision of the initial state
+     * @param minRevision with initial events, the minimum revision of the initial state
      * @param endMark whether a bookmark marks the end of the initial events
      */
-    public record Start(boolean initial, long after, long notBefore, boolean endMark) {}
+    public record Start(boolean initial, long after, long minRevision, boolean endMark) {}
 
     /**
-     * @param under the key prefix to watch; {@code selection} filters each object state under it
+     * @param keyPrefix the key prefix to watch; {@code selection} filters each object state under it
      */
     public WatchStream(
-            ServedVersion served,
-            String under,
+            ServedVersion servedVersion,
+            String keyPrefix,
             Predicate<CachedObject> selection,
             WatchEncoder watchEncoder,
             Start start,
             boolean bookmarks,
             Duration timeout) {
-        this.served = served;
-        this.under = under;
+        this.servedVersion = servedVersion;
+        this.keyPrefix = keyPrefix;
         this.selection = selection;
         this.watchEncoder = watchEncoder;
         this.start = start;
         this.bookmarks = bookmarks;
         this.timeout = timeout;
-        GroupVersionResource resource = served.definition().resource();
-        this.sent = Metrics.WATCH_EVENTS.with(resource.group(), resource.version(), resource.resource());
+        GroupVersionResource resource = servedVersion.definition().resource();
+        this.sentEvents = Metrics.WATCH_EVENTS.with(resource.group(), resource.version(), resource.resource());
     }
 
     /** Registers a listener that runs once the initial events are sent. */
-    public WatchStream whenBegun(Runnable listener) {
-        whenBegun = listener;
+    public WatchStream onInitialized(Runnable listener) {
+        onInitialized = listener;
         return this;
     }
 
@@ -125,19 +125,19 @@ public final class WatchStream {
     }
 
     private void list() {
-        WatchCache cache = served.stored().cache();
-        if (start.notBefore() <= cache.revision()) {
-            present = cache.list(under, null, 0, selection);
+        WatchCache cache = servedVersion.stored().cache();
+        if (start.minRevision() <= cache.revision()) {
+            initialState = cache.list(keyPrefix, null, 0, selection);
         }
     }
 
     private Executor workers() {
-        return served.stored().isCached() ? Workers.SHORT : Workers.LONG;
+        return servedVersion.stored().isCached() ? Workers.SHORT : Workers.LONG;
     }
 
     /** Emits one frame at a time. */
     public Flux<byte[]> frames() {
-        return Flux.from(subscriber -> new Running(subscriber, 1, null).begin());
+        return Flux.from(subscriber -> new Running(subscriber, 1, null).initialize());
     }
 
     /**
@@ -146,7 +146,7 @@ public final class WatchStream {
      * @param eventLoop the event loop of the reader's connection, or null
      */
     public Flux<byte[]> batches(@Nullable ScheduledExecutorService eventLoop) {
-        return Flux.from(subscriber -> new Running(subscriber, BATCH, eventLoop).begin());
+        return Flux.from(subscriber -> new Running(subscriber, BATCH_BYTES, eventLoop).initialize());
     }
 
     /** The active subscription. Signals are serialized by the work-in-progress counter. */
@@ -155,10 +155,10 @@ public final class WatchStream {
         private final Subscriber<? super byte[]> subscriber;
         private final int batch;
         private final @Nullable ScheduledExecutorService eventLoop;
-        private final Runnable sendLittle = this::sendLittle;
+        private final Runnable sendInline = this::sendInline;
         private final AtomicLong requested = new AtomicLong();
         /** Starts at 1, so that changes and demand that arrive while the stream opens are handled afterwards. */
-        private final AtomicInteger working = new AtomicInteger(1);
+        private final AtomicInteger workInProgress = new AtomicInteger(1);
 
         private Iterator<CachedObject> initial = Collections.emptyIterator();
         private @Nullable Long endMark;
@@ -166,7 +166,7 @@ public final class WatchStream {
         private final Disposable.Composite timers = reactor.core.Disposables.composite();
         private volatile @Nullable CacheWatcher watcher;
         /** True until the initial events are sent. */
-        private volatile boolean beginning = true;
+        private volatile boolean initializing = true;
 
         private volatile boolean cancelled;
         private volatile boolean timedOut;
@@ -184,7 +184,7 @@ public final class WatchStream {
             this.batch = batch;
         }
 
-        void begin() {
+        void initialize() {
             subscriber.onSubscribe(this);
             workers().execute(this::open);
         }
@@ -192,20 +192,20 @@ public final class WatchStream {
         private void open() {
             WatchCache cache;
             try {
-                cache = served.stored().cache();
+                cache = servedVersion.stored().cache();
             } catch (RuntimeException e) {
-                fail(Statuses.refusal(e));
+                fail(Statuses.rejection(e));
                 return;
             }
-            if (start.initial() && start.notBefore() > cache.revision()) {
+            if (start.initial() && start.minRevision() > cache.revision()) {
                 WAITERS.execute(() -> {
-                    if (cache.await(start.notBefore(), PATIENCE)) {
+                    if (cache.await(start.minRevision(), TIMEOUT)) {
                         open(cache);
                     } else {
                         fail(tooLarge(cache));
                     }
                 });
-            } else if (served.waits()) {
+            } else if (servedVersion.waits()) {
                 WAITERS.execute(() -> open(cache));
             } else {
                 open(cache);
@@ -215,123 +215,126 @@ public final class WatchStream {
         private void open(WatchCache cache) {
             try {
                 if (start.initial()) {
-                    WatchCache.Snapshot listed = present;
-                    present = null;
-                    WatchCache.Start begun = listed == null
-                            ? cache.listAndWatch(under, selection, this::wake)
-                            : new WatchCache.Start(listed, cache.watch(listed.revision(), this::wake));
-                    watcher = begun.watcher();
-                    if (served.waits()) {
+                    WatchCache.Snapshot listed = initialState;
+                    initialState = null;
+                    WatchCache.Start position = listed == null
+                            ? cache.listAndWatch(keyPrefix, selection, this::scheduleSend)
+                            : new WatchCache.Start(listed, cache.watch(listed.revision(), this::scheduleSend));
+                    watcher = position.watcher();
+                    if (servedVersion.waits()) {
                         // converts the objects in one batch and caches the results
-                        served.bytes(begun.state().objects());
+                        servedVersion.bytes(position.state().objects());
                     }
-                    initial = begun.state().objects().iterator();
+                    initial = position.state().objects().iterator();
                     if (start.endMark()) {
-                        endMark = begun.state().revision();
+                        endMark = position.state().revision();
                     }
                 } else {
-                    watcher = cache.watch(start.after(), this::wake);
+                    watcher = cache.watch(start.after(), this::scheduleSend);
                 }
             } catch (RuntimeException e) {
-                fail(Statuses.refusal(e));
+                fail(Statuses.rejection(e));
                 return;
             }
             timers.add(Schedulers.parallel().schedule(this::timeOut, timeout.toMillis(), TimeUnit.MILLISECONDS));
             if (bookmarks) {
                 timers.add(Schedulers.parallel()
                         .schedulePeriodically(
-                                this::bookmark, BOOKMARKS.toMillis(), BOOKMARKS.toMillis(), TimeUnit.MILLISECONDS));
+                                this::bookmark,
+                                BOOKMARK_INTERVAL.toMillis(),
+                                BOOKMARK_INTERVAL.toMillis(),
+                                TimeUnit.MILLISECONDS));
             }
-            goOn();
+            resume();
             if (cancelled) {
-                end();
+                release();
             }
         }
 
         /** Ends the stream with an error event. */
-        private void fail(ApiException refusal) {
-            error = watchEncoder.error(refusal);
+        private void fail(ApiException rejection) {
+            error = watchEncoder.error(rejection);
             last = true;
-            goOn();
+            resume();
         }
 
         private void timeOut() {
             timedOut = true;
-            wake();
+            scheduleSend();
         }
 
         private void bookmark() {
             bookmarkDue = true;
-            wake();
+            scheduleSend();
         }
 
         @Override
         public void request(long n) {
             requested.accumulateAndGet(n, (a, b) -> a + b < 0 ? Long.MAX_VALUE : a + b);
             CacheWatcher open = watcher;
-            if (beginning || bookmarkDue || open == null || open.isOver() || open.hasNext()) {
-                wake();
+            if (initializing || bookmarkDue || open == null || open.isTerminated() || open.hasNext()) {
+                scheduleSend();
             }
         }
 
         @Override
         public void cancel() {
             cancelled = true;
-            end();
+            release();
         }
 
         /** Schedules sending on another thread, because the calling writer or reader must not be delayed. */
-        private void wake() {
-            if (working.getAndIncrement() == 0) {
+        private void scheduleSend() {
+            if (workInProgress.getAndIncrement() == 0) {
                 dispatch();
             }
         }
 
         private void dispatch() {
-            long wait = backlog ? 0 : rate.take(System.nanoTime());
-            if (eventLoop != null && !beginning && !backlog) {
+            long wait = backlog ? 0 : rate.reserve(System.nanoTime());
+            if (eventLoop != null && !initializing && !backlog) {
                 onEventLoop(eventLoop, wait);
             } else if (wait == 0) {
-                handOver();
+                offload();
             } else {
-                var unused = Schedulers.parallel().schedule(this::handOver, wait, TimeUnit.NANOSECONDS);
+                var unused = Schedulers.parallel().schedule(this::offload, wait, TimeUnit.NANOSECONDS);
             }
         }
 
         private void onEventLoop(ScheduledExecutorService loop, long wait) {
             try {
                 if (wait == 0) {
-                    loop.execute(sendLittle);
+                    loop.execute(sendInline);
                 } else {
-                    var unused = loop.schedule(sendLittle, wait, TimeUnit.NANOSECONDS);
+                    var unused = loop.schedule(sendInline, wait, TimeUnit.NANOSECONDS);
                 }
             } catch (RejectedExecutionException stopped) {
                 cancel();
             }
         }
 
-        private void sendLittle() {
-            int missed = working.get();
+        private void sendInline() {
+            int missed = workInProgress.get();
             CacheWatcher open = watcher;
-            if (open == null || served.current().waits() || !open.hasAtMost(LITTLE)) {
-                handOver();
+            if (open == null || servedVersion.current().waits() || !open.isBacklogWithin(MAX_INLINE_BYTES)) {
+                offload();
                 return;
             }
             send();
-            if (working.addAndGet(-missed) != 0) {
+            if (workInProgress.addAndGet(-missed) != 0) {
                 dispatch();
             }
         }
 
-        private void handOver() {
-            (served.current().waits() ? WAITERS : SENDERS).execute(this::goOn);
+        private void offload() {
+            (servedVersion.current().waits() ? WAITERS : SENDERS).execute(this::resume);
         }
 
-        private void goOn() {
+        private void resume() {
             int missed = 1;
             do {
                 send();
-                missed = working.addAndGet(-missed);
+                missed = workInProgress.addAndGet(-missed);
             } while (missed != 0);
         }
 
@@ -347,7 +350,7 @@ public final class WatchStream {
             }
             if (!cancelled && isDone()) {
                 cancelled = true;
-                end();
+                release();
                 subscriber.onComplete();
             }
         }
@@ -360,7 +363,7 @@ public final class WatchStream {
             if (initial.hasNext() || endMark != null || error != null) {
                 return false;
             }
-            return last || (open != null && (timedOut || (open.isOver() && !open.hasNext())));
+            return last || (open != null && (timedOut || (open.isTerminated() && !open.hasNext())));
         }
 
         private byte @Nullable [] nextBatch() {
@@ -389,14 +392,14 @@ public final class WatchStream {
             try {
                 byte[] frame = readFrame();
                 if (frame != null) {
-                    sent.increment();
+                    sentEvents.increment();
                 }
                 return frame;
             } catch (RuntimeException e) {
                 initial = Collections.emptyIterator();
                 endMark = null;
                 last = true;
-                return watchEncoder.error(Statuses.refusal(e));
+                return watchEncoder.error(Statuses.rejection(e));
             }
         }
 
@@ -405,16 +408,16 @@ public final class WatchStream {
             if (first != null) {
                 return first;
             }
-            if (beginning) {
-                beginning = false;
-                whenBegun.run();
+            if (initializing) {
+                initializing = false;
+                onInitialized.run();
             }
             CacheWatcher open = watcher;
             if (last || open == null || open.fellBehind()) {
                 return null;
             }
             for (CacheEvent event = open.next(); event != null; event = open.next()) {
-                byte[] frame = event.key().startsWith(under) ? frame(event) : null;
+                byte[] frame = event.key().startsWith(keyPrefix) ? frame(event) : null;
                 if (frame != null) {
                     return frame;
                 }
@@ -448,19 +451,19 @@ public final class WatchStream {
         private byte @Nullable [] frame(CacheEvent event) {
             CachedObject now = event.object();
             CachedObject before = event.previous();
-            boolean wanted = now != null && selection.test(now);
-            boolean had = before != null && selection.test(before);
-            if (now != null && wanted) {
-                return watchEncoder.event(had ? "MODIFIED" : "ADDED", now, event);
+            boolean desired = now != null && selection.test(now);
+            boolean matchedBefore = before != null && selection.test(before);
+            if (now != null && desired) {
+                return watchEncoder.event(matchedBefore ? "MODIFIED" : "ADDED", now, event);
             }
-            CachedObject gone = had ? event.gone() : null;
-            return gone == null ? null : watchEncoder.event("DELETED", gone, event);
+            CachedObject deleted = matchedBefore ? event.deletedState() : null;
+            return deleted == null ? null : watchEncoder.event("DELETED", deleted, event);
         }
 
         /**
          * Releases all references, so that a stream that its client is still draining does not retain later changes.
          */
-        private void end() {
+        private void release() {
             timers.dispose();
             CacheWatcher open = watcher;
             if (open != null) {
@@ -473,7 +476,7 @@ public final class WatchStream {
         private ApiException tooLarge(WatchCache cache) {
             return new ApiException(
                     Reason.TIMEOUT,
-                    "Timeout: Too large resource version: " + start.notBefore() + ", current: " + cache.revision(),
+                    "Timeout: Too large resource version: " + start.minRevision() + ", current: " + cache.revision(),
                     Details.NONE
                             .withCauses(List.of(new Cause("ResourceVersionTooLarge", "Too large resource version", "")))
                             .withRetryAfter(1));

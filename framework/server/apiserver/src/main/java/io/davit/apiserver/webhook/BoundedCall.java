@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 /** Sends an HTTP request with a deadline for the entire response. */
 public final class BoundedCall {
 
-    private static final int MOST = 1 << 20;
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     private BoundedCall() {}
 
@@ -24,14 +24,14 @@ public final class BoundedCall {
      *
      * @throws IOException on timeout, or if the status is not 200 or 201; the message identifies the request
      */
-    public static byte[] send(HttpClient client, HttpRequest request, Duration patience) throws IOException {
+    public static byte[] send(HttpClient client, HttpRequest request, Duration timeout) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         CompletableFuture<HttpResponse<Void>> sent = client.sendAsync(
                 request, BodyHandlers.ofByteArrayConsumer(chunk -> chunk.ifPresent(bytes -> append(bytes, body))));
         try {
-            HttpResponse<Void> answer = sent.get(patience.toMillis(), TimeUnit.MILLISECONDS);
-            if (answer.statusCode() != 200 && answer.statusCode() != 201) {
-                throw new IOException(request.uri() + " answered " + answer.statusCode());
+            HttpResponse<Void> response = sent.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            if (response.statusCode() != 200 && response.statusCode() != 201) {
+                throw new IOException(request.uri() + " answered " + response.statusCode());
             }
             return body.toByteArray();
         } catch (TimeoutException e) {
@@ -47,7 +47,7 @@ public final class BoundedCall {
     }
 
     private static void append(byte[] chunk, ByteArrayOutputStream body) {
-        if (body.size() + chunk.length > MOST) {
+        if (body.size() + chunk.length > MAX_RESPONSE_BYTES) {
             throw new IllegalStateException("the response is larger than 1 MiB");
         }
         body.writeBytes(chunk);

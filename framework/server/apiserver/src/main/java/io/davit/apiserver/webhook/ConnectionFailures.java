@@ -13,7 +13,7 @@ public final class ConnectionFailures {
     private ConnectionFailures() {}
 
     public static String describe(Throwable failure, InetSocketAddress address) {
-        String where = address.getHostString() + ":" + address.getPort();
+        String location = address.getHostString() + ":" + address.getPort();
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             switch (cause) {
                 case TimeoutException e -> {
@@ -23,13 +23,13 @@ public final class ConnectionFailures {
                     return "dial tcp: lookup " + address.getHostString() + ": no such host";
                 }
                 case ConnectException e -> {
-                    return "dial tcp " + where + ": connect: connection refused";
+                    return "dial tcp " + location + ": connect: connection refused";
                 }
                 case NoHttpResponseException e -> {
                     return "EOF";
                 }
                 case CertificateException e -> {
-                    return "tls: failed to verify certificate: x509: " + untrusted(e);
+                    return "tls: failed to verify certificate: x509: " + describeTlsFailure(e);
                 }
                 default -> {
                     // the cause may be more specific
@@ -40,7 +40,7 @@ public final class ConnectionFailures {
         return message == null ? failure.getClass().getSimpleName() : message;
     }
 
-    private static String untrusted(CertificateException e) {
+    private static String describeTlsFailure(CertificateException e) {
         String message = e.getMessage() == null ? "" : e.getMessage();
         return message.contains("unable to find valid certification path") || message.contains("trust anchors")
                 ? "certificate signed by unknown authority"

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectionPool implements AutoCloseable {
 
-    private static final Duration LONGEST_IDLE = Duration.ofSeconds(60);
+    private static final Duration MAX_IDLE_TIME = Duration.ofSeconds(60);
 
     private record Idle(HttpsConnection connection, Timeout expiry) {}
 
@@ -41,12 +41,12 @@ final class ConnectionPool implements AutoCloseable {
     WebhookHttpResponse send(HttpsConnection.Route route, ClassicHttpRequest request, Duration timeout)
             throws IOException, TimeoutException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        HttpsConnection kept = take(route);
-        if (kept != null) {
+        HttpsConnection retained = acquire(route);
+        if (retained != null) {
             try {
-                return send(kept, request, deadline);
+                return send(retained, request, deadline);
             } catch (IOException e) {
-                if (kept.hasAnswered()) {
+                if (retained.hasResponded()) {
                     throw e;
                 }
             }
@@ -59,16 +59,16 @@ final class ConnectionPool implements AutoCloseable {
         Timeout abort = closeAt(deadline, connection);
         boolean reusable = false;
         try {
-            WebhookHttpResponse answer = connection.send(request);
+            WebhookHttpResponse response = connection.send(request);
             reusable = connection.isReusable();
-            return answer;
+            return response;
         } catch (IOException e) {
             if (abort.isExpired()) {
                 throw new TimeoutException();
             }
             throw e;
         } finally {
-            if (!(abort.cancel() && reusable && keep(connection))) {
+            if (!(abort.cancel() && reusable && offer(connection))) {
                 connection.close();
             }
         }
@@ -80,25 +80,25 @@ final class ConnectionPool implements AutoCloseable {
             throw new IOException("the API server is stopping");
         }
         return timer.newTimeout(
-                (Closing) over -> connection.close(), deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                (Closing) expiry -> connection.close(), deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 
-    private synchronized @Nullable HttpsConnection take(HttpsConnection.Route route) {
-        Deque<Idle> kept = idle.get(route);
-        if (kept == null) {
+    private synchronized @Nullable HttpsConnection acquire(HttpsConnection.Route route) {
+        Deque<Idle> retained = idle.get(route);
+        if (retained == null) {
             return null;
         }
-        Idle last = kept.removeFirst();
-        if (kept.isEmpty()) {
+        Idle last = retained.removeFirst();
+        if (retained.isEmpty()) {
             idle.remove(route);
         }
         return last.expiry().cancel() ? last.connection() : null;
     }
 
-    private synchronized boolean keep(HttpsConnection connection) {
+    private synchronized boolean offer(HttpsConnection connection) {
         if (!closed) {
             Timeout expiry =
-                    timer.newTimeout((Closing) over -> expire(connection), LONGEST_IDLE.toSeconds(), TimeUnit.SECONDS);
+                    timer.newTimeout((Closing) over -> expire(connection), MAX_IDLE_TIME.toSeconds(), TimeUnit.SECONDS);
             idle.computeIfAbsent(connection.route(), any -> new ArrayDeque<>()).addFirst(new Idle(connection, expiry));
         }
         return !closed;
@@ -106,9 +106,9 @@ final class ConnectionPool implements AutoCloseable {
 
     private synchronized void expire(HttpsConnection connection) {
         connection.close();
-        idle.computeIfPresent(connection.route(), (route, kept) -> {
-            kept.removeIf(each -> each.connection() == connection);
-            return kept.isEmpty() ? null : kept;
+        idle.computeIfPresent(connection.route(), (route, retained) -> {
+            retained.removeIf(each -> each.connection() == connection);
+            return retained.isEmpty() ? null : retained;
         });
     }
 

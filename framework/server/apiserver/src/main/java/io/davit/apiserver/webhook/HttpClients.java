@@ -16,7 +16,7 @@ public final class HttpClients {
 
     private HttpClients() {}
 
-    public static HttpClient on(ConnectionProvider connections) {
+    public static HttpClient withPool(ConnectionProvider connections) {
         return HttpClient.create(connections).runOn(LOOPS);
     }
 }

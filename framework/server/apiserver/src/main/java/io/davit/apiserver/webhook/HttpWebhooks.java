@@ -58,8 +58,8 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
     @Override
     public WebhookClient client(Catalog catalog, String plugin) {
         ServiceResolver services = new ServiceResolver(catalog);
-        WebhookUsers known = users.getOrDefault(plugin, WebhookUsers.NONE);
-        return (endpoint, review, timeout) -> new Call(services, known, endpoint, timeout)
+        WebhookUsers pluginUsers = users.getOrDefault(plugin, WebhookUsers.NONE);
+        return (endpoint, review, timeout) -> new Call(services, pluginUsers, endpoint, timeout)
                 .send(Json.bytes(review))
                 .json();
     }

@@ -27,12 +27,12 @@ import org.apache.hc.core5.io.Closer;
 final class HttpsConnection implements AutoCloseable {
 
     /** A request that fits in one TLS record is sent as one, so that the server wakes only once. */
-    private static final int RECORD = 16 * 1024;
+    private static final int TLS_RECORD_SIZE = 16 * 1024;
 
     private static final Http1Config HTTP = Http1Config.custom()
-            .setBufferSize(RECORD)
-            .setChunkSizeHint(RECORD)
-            .setMaxLineLength(RECORD)
+            .setBufferSize(TLS_RECORD_SIZE)
+            .setChunkSizeHint(TLS_RECORD_SIZE)
+            .setMaxLineLength(TLS_RECORD_SIZE)
             .setMaxHeaderCount(200)
             .build();
 
@@ -49,7 +49,7 @@ final class HttpsConnection implements AutoCloseable {
     private final Socket socket = new Socket(Proxy.NO_PROXY);
     private final CompletableFuture<InetSocketAddress> resolved = new CompletableFuture<>();
     private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(HTTP);
-    private boolean answered;
+    private boolean responded;
     private boolean reusable;
 
     HttpsConnection(Route route) {
@@ -61,26 +61,26 @@ final class HttpsConnection implements AutoCloseable {
     }
 
     WebhookHttpResponse send(ClassicHttpRequest request) throws IOException {
-        answered = false;
+        responded = false;
         if (!socket.isConnected()) {
             open();
         }
         HttpCoreContext context = HttpCoreContext.create();
         try {
             ClassicHttpResponse response = EXCHANGES.execute(request, http, context);
-            answered = true;
-            WebhookHttpResponse answer = WebhookHttpResponse.read(response);
+            responded = true;
+            WebhookHttpResponse result = WebhookHttpResponse.read(response);
             reusable = EXCHANGES.keepAlive(request, response, http, context);
-            return answer;
+            return result;
         } catch (HttpException e) {
-            answered = true;
+            responded = true;
             throw new IOException("malformed HTTP response: " + e.getMessage(), e);
         }
     }
 
     /** Returns whether the server has started responding to the last request. */
-    boolean hasAnswered() {
-        return answered;
+    boolean hasResponded() {
+        return responded;
     }
 
     /** Returns whether the connection can be reused after the last response. */
@@ -94,7 +94,7 @@ final class HttpsConnection implements AutoCloseable {
         SSLSocket secured = (SSLSocket) route.tls()
                 .getSocketFactory()
                 .createSocket(socket, route.host(), route.address().getPort(), true);
-        secured.setSSLParameters(ServiceTls.identifying(secured.getSSLParameters(), route.host()));
+        secured.setSSLParameters(ServiceTls.withServerName(secured.getSSLParameters(), route.host()));
         secured.startHandshake();
         http.bind(secured, socket);
     }

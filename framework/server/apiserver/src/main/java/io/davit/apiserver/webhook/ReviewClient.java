@@ -14,39 +14,39 @@ import tools.jackson.databind.node.ObjectNode;
 /** The client of a webhook that serves token, access or image reviews. */
 public final class ReviewClient implements AutoCloseable {
 
-    private static final Duration CONNECTING = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     /** A pooled connection may have been closed by the peer. */
-    private static final int ATTEMPTS = 2;
+    private static final int MAX_ATTEMPTS = 2;
 
     private final WebhookTarget target;
-    private final Duration patience;
+    private final Duration timeout;
     private final HttpClient client;
 
     /**
-     * @param patience the default timeout
+     * @param timeout the default timeout
      */
-    public ReviewClient(WebhookTarget target, Duration patience) {
+    public ReviewClient(WebhookTarget target, Duration timeout) {
         this.target = target;
-        this.patience = patience;
+        this.timeout = timeout;
         this.client = HttpClient.newBuilder()
                 .sslContext(target.tls())
-                .connectTimeout(CONNECTING)
+                .connectTimeout(CONNECT_TIMEOUT)
                 .build();
     }
 
     /** Like {@link #status(ObjectNode, Duration)}, with the default timeout. */
     public JsonNode status(ObjectNode review) {
-        return status(review, patience);
+        return status(review, timeout);
     }
 
     /**
      * Sends a review and returns the {@code status} of the response.
      *
-     * @param most the timeout of this call
+     * @param max the timeout of this call
      * @throws UncheckedIOException on timeout or an invalid response; the message names the server
      */
-    public JsonNode status(ObjectNode review, Duration most) {
+    public JsonNode status(ObjectNode review, Duration max) {
         HttpRequest.Builder request = HttpRequest.newBuilder(target.server())
                 .header("Content-Type", "application/json")
                 .header("Accept", "application/json")
@@ -54,7 +54,7 @@ public final class ReviewClient implements AutoCloseable {
         if (!target.token().isEmpty()) {
             request.header("Authorization", "Bearer " + target.token());
         }
-        long end = System.nanoTime() + most.toNanos();
+        long end = System.nanoTime() + max.toNanos();
         for (int attempt = 1; ; attempt++) {
             try {
                 Duration left = Duration.ofNanos(end - System.nanoTime());
@@ -63,7 +63,7 @@ public final class ReviewClient implements AutoCloseable {
             } catch (ApiException e) {
                 throw failure(target.server() + " returned invalid JSON: " + e.message(), e);
             } catch (IOException e) {
-                if (attempt == ATTEMPTS || System.nanoTime() - end >= 0) {
+                if (attempt == MAX_ATTEMPTS || System.nanoTime() - end >= 0) {
                     throw failure(String.valueOf(e.getMessage()), e);
                 }
             }

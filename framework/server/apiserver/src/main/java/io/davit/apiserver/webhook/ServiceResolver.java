@@ -42,34 +42,34 @@ public final class ServiceResolver {
     }
 
     /** @throws WebhookCallException if it has no address, or only simulated ones */
-    public InetSocketAddress of(WebhookEndpoint.Service wanted) {
-        CachedObject found = catalog.get(SERVICES, wanted.namespace(), wanted.name());
-        if (found == null) {
-            throw new WebhookCallException("service " + Json.quote(wanted.name()) + " not found");
+    public InetSocketAddress of(WebhookEndpoint.Service desired) {
+        CachedObject cached = catalog.get(SERVICES, desired.namespace(), desired.name());
+        if (cached == null) {
+            throw new WebhookCallException("service " + Json.quote(desired.name()) + " not found");
         }
-        JsonNode spec = found.tree().path("spec");
+        JsonNode spec = cached.tree().path("spec");
         if (spec.path("type").asString("").equals("ExternalName")) {
-            return ofHost(spec.path("externalName").asString(""), wanted.port());
+            return ofHost(spec.path("externalName").asString(""), desired.port());
         }
         JsonNode port = spec.path("ports").values().stream()
-                .filter(each -> each.path("port").asInt(0) == wanted.port())
+                .filter(each -> each.path("port").asInt(0) == desired.port())
                 .findFirst()
                 .orElseThrow(() -> new WebhookCallException(
-                        "no service port " + wanted.port() + " found for service " + Json.quote(wanted.name())));
-        InetSocketAddress endpoint = endpoint(wanted, port.path("name").asString(""));
+                        "no service port " + desired.port() + " found for service " + Json.quote(desired.name())));
+        InetSocketAddress endpoint = endpoint(desired, port.path("name").asString(""));
         if (endpoint != null) {
             return endpoint;
         }
-        String own = spec.path("clusterIP").asString("");
-        if (own.isEmpty() || own.equals("None")) {
-            throw new WebhookCallException("no endpoints available for service " + Json.quote(wanted.name()));
+        String clusterIp = spec.path("clusterIP").asString("");
+        if (clusterIp.isEmpty() || clusterIp.equals("None")) {
+            throw new WebhookCallException("no endpoints available for service " + Json.quote(desired.name()));
         }
         if (simulated.areAll()) {
             throw new WebhookCallException(
                     "no endpoints available for service %s, and its pods would be simulated and run no code: %s"
-                            .formatted(Json.quote(wanted.name()), REMEDY));
+                            .formatted(Json.quote(desired.name()), REMEDY));
         }
-        return new InetSocketAddress(own, wanted.port());
+        return new InetSocketAddress(clusterIp, desired.port());
     }
 
     /** @throws WebhookCallException if the host is an address of a simulated node or its pods */
@@ -86,9 +86,9 @@ public final class ServiceResolver {
     private record Endpoint(JsonNode entry, String host, int port) {}
 
     /** Returns a random ready endpoint that is not simulated, or null if none is ready. */
-    private @Nullable InetSocketAddress endpoint(WebhookEndpoint.Service wanted, String portName) {
+    private @Nullable InetSocketAddress endpoint(WebhookEndpoint.Service desired, String portName) {
         List<Endpoint> ready = new ArrayList<>();
-        slices(catalog, wanted.namespace(), wanted.name()).forEach(slice -> ready(slice, portName, ready));
+        slices(catalog, desired.namespace(), desired.name()).forEach(slice -> ready(slice, portName, ready));
         if (ready.isEmpty()) {
             return null;
         }
@@ -100,10 +100,10 @@ public final class ServiceResolver {
             Endpoint first = ready.getFirst();
             String pod = first.entry().at("/targetRef/name").asString(first.host());
             throw new WebhookCallException("pod %s of service %s is simulated and runs no code: %s"
-                    .formatted(Json.quote(pod), Json.quote(wanted.name()), REMEDY));
+                    .formatted(Json.quote(pod), Json.quote(desired.name()), REMEDY));
         }
-        Endpoint chosen = real.get(ThreadLocalRandom.current().nextInt(real.size()));
-        return new InetSocketAddress(chosen.host(), chosen.port());
+        Endpoint selected = real.get(ThreadLocalRandom.current().nextInt(real.size()));
+        return new InetSocketAddress(selected.host(), selected.port());
     }
 
     /** The EndpointSlices of a service. */
@@ -111,7 +111,7 @@ public final class ServiceResolver {
         ServedVersion slices = catalog.find(SLICES);
         return slices == null
                 ? List.of()
-                : slices.stored().cache().list(slices.stored().under(namespace)).objects().stream()
+                : slices.stored().cache().list(slices.stored().keyPrefix(namespace)).objects().stream()
                         .filter(slice -> service.equals(slice.labels().get(SERVICE_NAME)))
                         .map(CachedObject::tree)
                         .toList();

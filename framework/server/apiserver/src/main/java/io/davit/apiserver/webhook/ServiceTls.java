@@ -48,11 +48,11 @@ public final class ServiceTls {
     }
 
     private static void identify(SslHandler handler, String host) {
-        handler.engine().setSSLParameters(identifying(handler.engine().getSSLParameters(), host));
+        handler.engine().setSSLParameters(withServerName(handler.engine().getSSLParameters(), host));
     }
 
     /** Enables SNI and host name verification for the host. */
-    static SSLParameters identifying(SSLParameters parameters, String host) {
+    static SSLParameters withServerName(SSLParameters parameters, String host) {
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         if (!NetUtil.isValidIpV4Address(host) && !NetUtil.isValidIpV6Address(host)) {
             parameters.setServerNames(List.of(new SNIHostName(host)));

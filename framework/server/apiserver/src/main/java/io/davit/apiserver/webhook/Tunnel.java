@@ -37,29 +37,29 @@ import reactor.netty.NettyPipeline;
 @SuppressWarnings("FutureReturnValueIgnored") // a failed operation closes a connection, which is reported
 public final class Tunnel extends ChannelInboundHandlerAdapter {
 
-    private static final int LONGEST_REFUSAL = 64 * 1024;
+    private static final int LONGEST_REJECTION = 64 * 1024;
     private static final int CONNECT_MILLIS = 10_000;
 
     private final HttpRequest request;
     private final Channel client;
-    private final MonoSink<Refusal> refused;
+    private final MonoSink<Rejection> rejected;
 
-    private Tunnel(HttpRequest request, Channel client, MonoSink<Refusal> refused) {
+    private Tunnel(HttpRequest request, Channel client, MonoSink<Rejection> rejected) {
         this.request = request;
         this.client = client;
-        this.refused = refused;
+        this.rejected = rejected;
     }
 
     /** The backend's response if it does not switch protocols. */
-    public record Refusal(int code, String text) {}
+    public record Rejection(int code, String text) {}
 
     /**
      * @param tls creates the client-side TLS handler
      */
-    public static Mono<Refusal> open(
+    public static Mono<Rejection> open(
             InetSocketAddress node, Function<ByteBufAllocator, SslHandler> tls, HttpRequest request, Channel client) {
-        return Mono.create(refused -> {
-            Tunnel tunnel = new Tunnel(request, client, refused);
+        return Mono.create(rejected -> {
+            Tunnel tunnel = new Tunnel(request, client, rejected);
             new Bootstrap()
                     .group(client.eventLoop())
                     .channel(client.getClass().asSubclass(Channel.class))
@@ -71,16 +71,16 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
                                     .addLast(
                                             tls.apply(channel.alloc()),
                                             new HttpClientCodec(),
-                                            new HttpObjectAggregator(LONGEST_REFUSAL),
+                                            new HttpObjectAggregator(LONGEST_REJECTION),
                                             tunnel);
                         }
                     })
                     .connect(node)
                     .addListener((ChannelFutureListener) connected -> {
                         if (connected.isSuccess()) {
-                            refused.onDispose(connected.channel()::close);
+                            rejected.onDispose(connected.channel()::close);
                         } else {
-                            refused.error(cause(connected.cause()));
+                            rejected.error(cause(connected.cause()));
                         }
                     });
         });
@@ -96,44 +96,44 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
             if (handshake.isSuccess()) {
                 node.writeAndFlush(request);
             } else {
-                refused.error(cause(handshake.cause()));
+                rejected.error(cause(handshake.cause()));
             }
         }
     }
 
     @Override
     public void channelRead(ChannelHandlerContext node, Object message) {
-        FullHttpResponse answer = (FullHttpResponse) message;
+        FullHttpResponse response = (FullHttpResponse) message;
         try {
-            if (answer.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS)) {
-                join(node, answer);
+            if (response.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS)) {
+                join(node, response);
             } else {
-                refused.success(
-                        new Refusal(answer.status().code(), answer.content().toString(StandardCharsets.UTF_8)));
+                rejected.success(new Rejection(
+                        response.status().code(), response.content().toString(StandardCharsets.UTF_8)));
             }
         } finally {
-            answer.release();
+            response.release();
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext node) {
-        refused.error(new ClosedChannelException());
+        rejected.error(new ClosedChannelException());
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext node, Throwable cause) {
-        refused.error(cause);
+        rejected.error(cause);
     }
 
-    private void join(ChannelHandlerContext node, FullHttpResponse answer) {
+    private void join(ChannelHandlerContext node, FullHttpResponse response) {
         Relay toClient = new Relay();
         Relay toNode = new Relay();
         toClient.other = toNode;
         toNode.other = toClient;
         // ahead of the HTTP handlers, which receive no more data
         client.pipeline().addAfter(NettyPipeline.SslHandler, "davit.tunnel", toNode);
-        toNode.write(head(answer));
+        toNode.write(head(response));
         toNode.flush();
         node.pipeline().replace(this, "davit.tunnel", toClient);
         node.pipeline().remove(HttpObjectAggregator.class);
@@ -141,10 +141,10 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
         client.config().setAutoRead(true);
     }
 
-    private static ByteBuf head(FullHttpResponse answer) {
+    private static ByteBuf head(FullHttpResponse response) {
         StringBuilder head = new StringBuilder("HTTP/1.1 101 Switching Protocols\r\n");
-        answer.headers().remove(HttpHeaderNames.CONTENT_LENGTH);
-        answer.headers()
+        response.headers().remove(HttpHeaderNames.CONTENT_LENGTH);
+        response.headers()
                 .forEach(header -> head.append(header.getKey())
                         .append(": ")
                         .append(header.getValue())
@@ -181,9 +181,9 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
             }
         }
 
-        private void read(boolean wanted) {
+        private void read(boolean desired) {
             if (context != null) {
-                context.channel().config().setAutoRead(wanted);
+                context.channel().config().setAutoRead(desired);
             }
         }
 

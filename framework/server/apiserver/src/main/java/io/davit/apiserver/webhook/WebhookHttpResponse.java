@@ -17,14 +17,14 @@ import tools.jackson.databind.node.ObjectNode;
 /** A webhook's raw HTTP response. */
 record WebhookHttpResponse(int code, String contentType, String location, String retryAfter, byte[] body) {
 
-    private static final int LARGEST = 64 << 20;
+    private static final int MAX_BODY_BYTES = 64 << 20;
 
     /** Reads the body to its end. */
     static WebhookHttpResponse read(ClassicHttpResponse response) throws IOException {
         HttpEntity entity = response.getEntity();
-        byte[] body = entity == null ? new byte[0] : entity.getContent().readNBytes(LARGEST + 1);
-        if (body.length > LARGEST) {
-            throw new WebhookCallException("the response is larger than " + LARGEST + " bytes");
+        byte[] body = entity == null ? new byte[0] : entity.getContent().readNBytes(MAX_BODY_BYTES + 1);
+        if (body.length > MAX_BODY_BYTES) {
+            throw new WebhookCallException("the response is larger than " + MAX_BODY_BYTES + " bytes");
         }
         return new WebhookHttpResponse(
                 response.getCode(),
@@ -58,7 +58,7 @@ record WebhookHttpResponse(int code, String contentType, String location, String
 
     ObjectNode json() {
         if (code < 200 || code > 206) {
-            throw new WebhookCallException(refusal());
+            throw new WebhookCallException(rejection());
         }
         if (body.length == 0) {
             throw new WebhookCallException(
@@ -72,12 +72,12 @@ record WebhookHttpResponse(int code, String contentType, String location, String
     }
 
     /** Describes an error response as client-go does, using the message of a Status body if there is one. */
-    private String refusal() {
+    private String rejection() {
         // only text bodies are included
         String text = contentType.startsWith("text/") ? new String(body, StandardCharsets.UTF_8).strip() : "";
-        String told = status();
-        if (told != null) {
-            return told;
+        String statusMessage = status();
+        if (statusMessage != null) {
+            return statusMessage;
         }
         return switch (code) {
             case 400 -> "the server rejected our request for an unknown reason";

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 record WebhookRequestUrl(String host, int port, String authority, String path, String query) {
 
-    private static final int HTTPS = 443;
+    private static final int HTTPS_PORT = 443;
     private static final int LAST_PORT = 65_535;
     private static final Pattern PORT = Pattern.compile("0*[0-9]{1,5}");
 
@@ -77,7 +77,7 @@ record WebhookRequestUrl(String host, int port, String authority, String path, S
 
     private static int port(String digits) {
         if (digits.isEmpty()) {
-            return HTTPS;
+            return HTTPS_PORT;
         }
         if (!PORT.matcher(digits).matches() || Integer.parseInt(digits) > LAST_PORT) {
             throw new WebhookCallException("dial tcp: address " + digits + ": invalid port");

@@ -18,7 +18,7 @@ public record WebhookUsers(Map<String, User> users) {
 
     public static final WebhookUsers NONE = new WebhookUsers(Map.of());
 
-    private static final int HTTPS = 443;
+    private static final int HTTPS_PORT = 443;
 
     /**
      * The credentials for one pattern.
@@ -28,7 +28,7 @@ public record WebhookUsers(Map<String, User> users) {
      */
     public record User(@Nullable Credential certificate, String authorization) {
 
-        static final User NOBODY = new User(null, "");
+        static final User ANONYMOUS = new User(null, "");
 
         /** Omits the credentials. */
         @Override
@@ -44,7 +44,7 @@ public record WebhookUsers(Map<String, User> users) {
     /** Returns the credentials of the most specific matching pattern. */
     User of(String host, int port) {
         List<String> names = new ArrayList<>(names(host + ":" + port));
-        if (port == HTTPS) {
+        if (port == HTTPS_PORT) {
             names.addAll(names(host));
         }
         names.add("*");
@@ -54,7 +54,7 @@ public record WebhookUsers(Map<String, User> users) {
                 return user;
             }
         }
-        return User.NOBODY;
+        return User.ANONYMOUS;
     }
 
     private static List<String> names(String server) {

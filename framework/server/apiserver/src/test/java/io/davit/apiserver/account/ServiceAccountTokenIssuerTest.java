@@ -38,11 +38,11 @@ import tools.jackson.databind.node.ObjectNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ServiceAccountTokenIssuerTest {
 
-    private static final List<String> HERE = List.of(TokenSubresource.API_SERVER);
+    private static final List<String> AUDIENCES = List.of(TokenSubresource.API_SERVER);
     private static final Instant START = Instant.parse("2026-01-02T03:04:05Z");
 
-    private volatile Duration later = Duration.ZERO;
-    private final Clock clock = ((InstantSource) () -> START.plus(later)).withZone(ZoneOffset.UTC);
+    private volatile Duration clockOffset = Duration.ZERO;
+    private final Clock clock = ((InstantSource) () -> START.plus(clockOffset)).withZone(ZoneOffset.UTC);
     private final Registry registry = Registry.open(MemoryStore.create(), clock);
     private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), clock);
     private final ServiceAccountTokenIssuer tokens =
@@ -54,7 +54,7 @@ class ServiceAccountTokenIssuerTest {
     }
 
     @Test
-    void standsForItsAccount() {
+    void authenticatesAsItsServiceAccount() {
         create("serviceaccounts", "robot", "{}");
 
         Caller caller = Objects.requireNonNull(caller(token("robot", "{}")));
@@ -67,21 +67,21 @@ class ServiceAccountTokenIssuerTest {
     }
 
     @Test
-    void endsWithItsTime() {
+    void rejectsAnExpiredToken() {
         create("serviceaccounts", "hasty", "{}");
         String token = token("hasty", "{\"expirationSeconds\":600}");
         try {
-            later = Duration.ofSeconds(630);
+            clockOffset = Duration.ofSeconds(630);
             assertThat(caller(token)).as("clocks may differ by a minute").isNotNull();
-            later = Duration.ofSeconds(661);
+            clockOffset = Duration.ofSeconds(661);
             assertThat(rejection(token)).isEqualTo("service account token has expired");
         } finally {
-            later = Duration.ZERO;
+            clockOffset = Duration.ZERO;
         }
     }
 
     @Test
-    void endsWithItsAccountEvenIfThereIsAnotherOfThatName() {
+    void rejectsATokenOfARecreatedServiceAccount() {
         create("serviceaccounts", "again", "{}");
         String token = token("again", "{}");
         delete("serviceaccounts", "again");
@@ -91,7 +91,7 @@ class ServiceAccountTokenIssuerTest {
     }
 
     @Test
-    void endsWithWhatItIsBoundTo() {
+    void rejectsATokenWhoseBoundObjectIsDeleted() {
         create("serviceaccounts", "bound", "{}");
         create("secrets", "s", "{}");
         String token =
@@ -102,7 +102,7 @@ class ServiceAccountTokenIssuerTest {
     }
 
     @Test
-    void isRefusedWhileItsSecretIsMarked() {
+    void rejectsATokenWhoseSecretIsInvalidated() {
         create("serviceaccounts", "idle", "{}");
         create(
                 "secrets",
@@ -115,7 +115,7 @@ class ServiceAccountTokenIssuerTest {
     }
 
     @Test
-    void isForItsAudiencesOnly() {
+    void rejectsOtherAudiences() {
         create("serviceaccounts", "abroad", "{}");
         ServiceAccountToken token = read(token("abroad", "{\"audiences\":[\"vault\"]}"));
 
@@ -126,7 +126,7 @@ class ServiceAccountTokenIssuerTest {
     }
 
     @Test
-    void refusesWhatItHasNotSigned() throws Exception {
+    void rejectsForeignSignatures() throws Exception {
         create("serviceaccounts", "forged", "{}");
         String token = token("forged", "{}");
         Payload payload = JWSObject.parse(token).getPayload();
@@ -149,7 +149,7 @@ class ServiceAccountTokenIssuerTest {
 
     private String rejection(ServiceAccountToken token) {
         StringBuilder reason = new StringBuilder();
-        assertThat(tokens.caller(token, HERE, reason::append)).isNull();
+        assertThat(tokens.caller(token, AUDIENCES, reason::append)).isNull();
         return reason.toString();
     }
 
@@ -158,14 +158,14 @@ class ServiceAccountTokenIssuerTest {
     }
 
     private @Nullable Caller caller(String token) {
-        return tokens.caller(read(token), HERE, unused -> {});
+        return tokens.caller(read(token), AUDIENCES, unused -> {});
     }
 
     private String token(String account, String spec) {
         ObjectNode request = Json.object();
         request.set("spec", Json.parse(spec));
         ResourceTarget target =
-                new ResourceTarget(target("serviceaccounts", account).served(), "default", account, "token");
+                new ResourceTarget(target("serviceaccounts", account).servedVersion(), "default", account, "token");
         return registry.tokenRequests(tokens)
                 .create(target, Body.of(request), WriteOptions.system())
                 .path("status")
@@ -174,9 +174,9 @@ class ServiceAccountTokenIssuerTest {
     }
 
     private void create(String resource, String name, String object) {
-        ObjectNode made = Json.parseObject(object.getBytes(StandardCharsets.UTF_8));
-        made.withObjectProperty("metadata").put("name", name);
-        registry.writer().create(target(resource, ""), Body.of(made), WriteOptions.system());
+        ObjectNode created = Json.parseObject(object.getBytes(StandardCharsets.UTF_8));
+        created.withObjectProperty("metadata").put("name", name);
+        registry.writer().create(target(resource, ""), Body.of(created), WriteOptions.system());
     }
 
     private void delete(String resource, String name) {

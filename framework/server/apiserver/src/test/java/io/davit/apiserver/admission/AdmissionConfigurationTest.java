@@ -83,7 +83,7 @@ class AdmissionConfigurationTest {
             """;
 
     @Test
-    void readsWhatKubernetesShows() {
+    void readsTheUpstreamExamples() {
         AdmissionSettings settings = AdmissionConfiguration.parse(ALL, FILES);
         PluginSettings plugins = settings.plugins();
         PodSecuritySettings security = plugins.podSecurity();
@@ -117,17 +117,17 @@ class AdmissionConfigurationTest {
                 "resource: pods | apiGroup: apps | limitedResources[0].resource: Required value",
                 "name: ResourceQuota | name: PodSecurity | plugins[4].name: Duplicate value: \"PodSecurity\"",
             })
-    void tellsOfMistakesInAnyOfThem(String from, String to, String problem) {
+    void reportsErrorsInAnyPlugin(String from, String to, String problem) {
         assertThatThrownBy(() -> AdmissionConfiguration.parse(ALL.replace(from, to), FILES))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(problem);
     }
 
     @Test
-    void settingsStandInTheFileOrInAnother() {
+    void readsInlineAndReferencedConfiguration() {
         assertThat(parse("\"configuration\": " + POLICY)).satisfies(settings -> {
             assertThat(settings.allowed()).isEqualTo(Duration.ofSeconds(50));
-            assertThat(settings.refused()).isZero();
+            assertThat(settings.rejected()).isZero();
             assertThat(settings.allowsFailures()).isTrue();
         });
         assertThat(parse("\"path\": \"policy.json\"")).isNotNull();
@@ -143,7 +143,7 @@ class AdmissionConfigurationTest {
                 "50 | 1801 | plugins[0].configuration.imagePolicy.allowTTL: Invalid value: 1801: must be between 1 and 1800 seconds",
                 "allowTTL | allow | plugins[0].configuration.imagePolicy.allow: Forbidden: unknown field",
             })
-    void tellsWhatIsWrongAndWhere(String from, @Nullable String to, String problem) {
+    void reportsErrorsWithTheirPosition(String from, @Nullable String to, String problem) {
         assertThatThrownBy(() -> AdmissionConfiguration.parse(
                         text("\"configuration\": " + POLICY).replace(from, to == null ? "" : to), FILES))
                 .isInstanceOf(ConfigurationException.class)

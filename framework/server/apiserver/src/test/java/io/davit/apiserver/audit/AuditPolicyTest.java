@@ -59,7 +59,7 @@ class AuditPolicyTest {
     }
 
     @Test
-    void rulesAddToWhatThePolicyOmits() {
+    void mergesOmissionsOfRulesAndPolicy() {
         RequestAuditConfig config =
                 AuditPolicy.parse(POLICY).of(Caller.of("jane"), info("GET", "/api/v1/namespaces/a/pods/p"));
 
@@ -68,7 +68,7 @@ class AuditPolicyTest {
     }
 
     @Test
-    void isReadAsPeopleSaveIt() {
+    void readsCommonFileVariants() {
         assertThat(AuditPolicy.parse("\uFEFF" + POLICY.replace("\n", "\r\n"))
                         .of(Caller.of("jane"), info("GET", "/api/v1/namespaces/a/pods/p"))
                         .level())
@@ -76,7 +76,7 @@ class AuditPolicyTest {
     }
 
     @Test
-    void allMistakesAreToldAtOnce() {
+    void allErrorsAreReportedAtOnce() {
         assertThatThrownBy(() -> AuditPolicy.parse(HEAD + """
                         omitStages: [Received]
                         rules:
@@ -110,14 +110,14 @@ class AuditPolicyTest {
                 "kind: Policy           | apiVersion: Unsupported value",
                 "'{a: b'                | yaml: "
             })
-    void whatIsNoPolicyIsRefused(String text, String message) {
+    void rejectsAnInvalidPolicy(String text, String message) {
         assertThatThrownBy(() -> AuditPolicy.parse(text))
                 .isInstanceOf(AuditException.class)
                 .hasMessageContaining(message);
     }
 
     @Test
-    void aPolicyWithoutRulesIsRefused() {
+    void aPolicyWithoutRulesIsRejected() {
         assertThatThrownBy(() -> AuditPolicy.parse(HEAD)).hasMessageContaining("rules: Required value");
     }
 

@@ -25,7 +25,7 @@ class RotatingLogFileTest {
     Path directory;
 
     @Test
-    void putsFullFilesAsideAndKeepsTheNewest() throws IOException {
+    void rotatesFullFilesAndKeepsTheNewest() throws IOException {
         Files.writeString(directory.resolve("audit-2026-01-02T03-04-05.678.log"), "old");
         Files.writeString(directory.resolve("audit-notes.log"), "somebody else's");
         write(2, 0, true, "a", "b", "c", "d");
@@ -46,7 +46,7 @@ class RotatingLogFileTest {
     }
 
     @Test
-    void deletesWhatIsTooOld() throws IOException {
+    void deletesExpiredFiles() throws IOException {
         Files.writeString(directory.resolve("audit-2026-01-20T00-00-00.000.log"), "old");
         Files.writeString(directory.resolve("audit-2026-01-30T00-00-00.000.log"), "young");
         write(0, 7, false, "a");
@@ -55,7 +55,7 @@ class RotatingLogFileTest {
     }
 
     @Test
-    void goesOnWhereAnEarlierRunHasEnded() throws IOException {
+    void appendsToAnExistingLog() throws IOException {
         write(0, 0, false, "a");
         write(0, 0, false, "b");
 
@@ -63,7 +63,7 @@ class RotatingLogFileTest {
     }
 
     @Test
-    void tellsWhyALogCannotBeWritten() throws IOException {
+    void reportsWhyALogCannotBeWritten() throws IOException {
         assertThatThrownBy(() -> RotatingLogFile.open(log(directory, 0, 0, false), NOON))
                 .hasMessageEndingWith("is a directory: specify a file");
         Files.writeString(directory.resolve("file"), "");

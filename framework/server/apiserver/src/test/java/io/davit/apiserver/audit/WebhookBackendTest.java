@@ -28,7 +28,7 @@ class WebhookBackendTest {
     private final List<String> names = new CopyOnWriteArrayList<>();
 
     @Test
-    void sendsAllBeforeItEndsAlsoWhenTheOtherIsAwayAtFirst() throws IOException {
+    void flushesOnShutdownAfterAnInitialOutage() throws IOException {
         HttpServer receiver = receiver();
         try {
             URI events = URI.create("http://127.0.0.1:" + receiver.getAddress().getPort() + "/events");

@@ -28,7 +28,7 @@ class AuthorizationConfigurationTest {
         assertThat(all).extracting(AuthorizerConfig::type).containsExactly(AuthorizerType.RBAC, AuthorizerType.WEBHOOK);
         assertThat(all.getLast().webhook()).satisfies(webhook -> {
             assertThat(webhook.allowed()).isEqualTo(Duration.ofMinutes(5));
-            assertThat(webhook.refused()).isZero();
+            assertThat(webhook.rejected()).isZero();
             assertThat(webhook.deniesFailures()).isTrue();
             assertThat(webhook.conditions()).hasSize(1);
         });
@@ -55,7 +55,7 @@ class AuthorizationConfigurationTest {
                 "\"cache | \"crash | authorizers[0].webhook.crashUnauthorizedRequests: Forbidden: unknown field",
             },
             quoteCharacter = '~')
-    void tellsWhatIsWrongAndWhere(String from, String to, String problem) {
+    void reportsErrorsWithTheirPosition(String from, String to, String problem) {
         String entry = from.equals("''") ? "" : WEBHOOK.replace(from, to);
 
         assertThatThrownBy(() -> parse(entry))

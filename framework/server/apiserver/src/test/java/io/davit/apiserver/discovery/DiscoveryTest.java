@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 class DiscoveryTest {
 
     private static final String V2 = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
-    private static final Set<String> EVERYTHING =
+    private static final Set<String> ALL_VERBS =
             Set.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
 
     private final Discovery discovery = Discovery.of(definitions());
@@ -60,7 +60,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void hashesTheStoredVersionAndOnlyWhatIsStored() {
+    void hashesTheStorageVersionOfStoredResourcesOnly() {
         assertThat(hash(new GroupVersion("autoscaling", "v1"), "horizontalpodautoscalers"))
                 .isEqualTo("qwQve8ut294=");
         assertThat(hash(new GroupVersion("apiextensions.k8s.io", "v1"), "customresourcedefinitions"))
@@ -70,7 +70,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void leavesOutTheVersionOfTheCoreResourceList() {
+    void omitsTheVersionOfTheCoreResourceList() {
         assertThat(resources(new GroupVersion("", "v1")).has("apiVersion")).isFalse();
     }
 
@@ -110,7 +110,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void aggregatesEverything() {
+    void servesAggregatedDiscovery() {
         ObjectNode groups = discovery.aggregatedGroups();
         JsonNode apps = groups.path("items").get(1);
 
@@ -131,7 +131,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void answersItsPaths() {
+    void servesTheDiscoveryPaths() {
         assertThat(text("GET", "/version")).contains("\"gitVersion\": \"v1.36.3\"");
         assertThat(text("GET", "/api/")).contains("\"versions\":[\"v1\"]").contains("\"serverAddress\":\"here:1\"");
         assertThat(text("GET", "/api/v1/")).contains("\"name\":\"pods\"");
@@ -142,7 +142,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void knowsNothingOfUnknownGroups() {
+    void doesNotServeUnknownGroups() {
         for (String path : List.of(
                 "/apis/no.such",
                 "/apis/no.such/v1",
@@ -151,70 +151,70 @@ class DiscoveryTest {
                 "/nothing",
                 "//api/v1",
                 "/API")) {
-            assertThat(answer("GET", path, "", "")).as(path).isNull();
+            assertThat(request("GET", path, "", "")).as(path).isNull();
         }
         for (String path :
                 List.of("/api/v2", "/api/v2/pods", "/apis/apps/v9", "/apis/apps/v9/x", "/api//v1", "/version/x")) {
-            assertThatThrownBy(() -> answer("GET", path, "", ""))
+            assertThatThrownBy(() -> request("GET", path, "", ""))
                     .as(path)
                     .hasMessage("the server could not find the requested resource");
         }
     }
 
     @Test
-    void refusesOtherMethodsAndForms() {
+    void rejectsOtherMethodsAndMediaTypes() {
         for (String path : List.of("/api", "/version", "/apis/apps/v1", "/api/v1")) {
-            assertThatThrownBy(() -> answer("POST", path, "", ""))
+            assertThatThrownBy(() -> request("POST", path, "", ""))
                     .as(path)
                     .hasMessage("the server does not allow this method on the requested resource");
         }
-        assertThatThrownBy(() -> answer("GET", "/version", "application/yaml", ""))
+        assertThatThrownBy(() -> request("GET", "/version", "application/yaml", ""))
                 .hasMessage("406: Not Acceptable\n\nAvailable representations: application/json");
-        assertThatThrownBy(() -> answer("GET", "/apis/apps", V2, "")).isInstanceOf(ApiException.class);
+        assertThatThrownBy(() -> request("GET", "/apis/apps", V2, "")).isInstanceOf(ApiException.class);
         for (String path : List.of("/api", "/api/v1", "/apis/apps/v1")) {
-            assertThatThrownBy(() -> answer("GET", path, "application/*", ""))
+            assertThatThrownBy(() -> request("GET", path, "application/*", ""))
                     .as(path)
                     .hasMessageStartingWith("406: Not Acceptable");
         }
     }
 
     @Test
-    void groupsAreToldWhateverTheMethodIs() {
+    void servesGroupsForAnyMethod() {
         assertThat(text("PUT", "/apis/apps")).contains("\"name\":\"apps\"");
-        assertThatThrownBy(() -> answer("GET", "/apis/apps", "application/xml", ""))
+        assertThatThrownBy(() -> request("GET", "/apis/apps", "application/xml", ""))
                 .hasMessageStartingWith("only the following media types are accepted: application/json,");
     }
 
     @Test
     void aggregatesInProtobufToo() {
         String asked = V2.replace("json", "vnd.kubernetes.protobuf");
-        DocumentResponse answer = Objects.requireNonNull(answer("GET", "/apis", asked, ""));
-        assertThat(answer.contentType()).isEqualTo(asked);
-        assertThat(new String(answer.body(), StandardCharsets.ISO_8859_1))
+        DocumentResponse response = Objects.requireNonNull(request("GET", "/apis", asked, ""));
+        assertThat(response.contentType()).isEqualTo(asked);
+        assertThat(new String(response.body(), StandardCharsets.ISO_8859_1))
                 .startsWith("k8s\0")
                 .contains("apidiscovery.k8s.io/v2", "APIGroupDiscoveryList", "deployments", "a.example.com", "Current");
     }
 
     @Test
-    void tellsWhenAnAggregatedDocumentIsTheSame() {
-        DocumentResponse first = Objects.requireNonNull(answer("GET", "/apis", V2, ""));
+    void returnsNotModifiedForAMatchingEtag() {
+        DocumentResponse first = Objects.requireNonNull(request("GET", "/apis", V2, ""));
         String tag = Objects.requireNonNull(first.headers().get("ETag"));
 
         assertThat(first.contentType()).isEqualTo(V2);
-        assertThat(Objects.requireNonNull(answer("GET", "/apis", V2, tag)).code())
+        assertThat(Objects.requireNonNull(request("GET", "/apis", V2, tag)).code())
                 .isEqualTo(304);
-        assertThat(Objects.requireNonNull(answer("GET", "/apis", V2, "*")).code())
+        assertThat(Objects.requireNonNull(request("GET", "/apis", V2, "*")).code())
                 .isEqualTo(200);
-        assertThat(Objects.requireNonNull(answer("GET", "/api", V2, tag)).code())
+        assertThat(Objects.requireNonNull(request("GET", "/api", V2, tag)).code())
                 .isEqualTo(200);
     }
 
-    private @Nullable DocumentResponse answer(String method, String path, String accept, String tag) {
-        return paths.answer(method, path, new Negotiation(accept, "", Query.EMPTY), "here:1", tag);
+    private @Nullable DocumentResponse request(String method, String path, String accept, String tag) {
+        return paths.handle(method, path, new Negotiation(accept, "", Query.EMPTY), "here:1", tag);
     }
 
     private String text(String method, String path) {
-        return new String(Objects.requireNonNull(answer(method, path, "", "")).body(), StandardCharsets.UTF_8);
+        return new String(Objects.requireNonNull(request(method, path, "", "")).body(), StandardCharsets.UTF_8);
     }
 
     private ObjectNode resources(GroupVersion version) {
@@ -245,7 +245,7 @@ class DiscoveryTest {
         return ResourceDefinition.builder(kind, "things")
                 .namespaced(true)
                 .custom(true)
-                .verbs(EVERYTHING)
+                .verbs(ALL_VERBS)
                 .subresource(new Subresource("scale", new GroupVersionKind("autoscaling", "v1", "Scale"), true, verbs))
                 .subresource(new Subresource("status", kind, false, verbs))
                 .build();

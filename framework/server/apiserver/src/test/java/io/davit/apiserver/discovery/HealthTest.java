@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class HealthTest {
 
-    private final Health well = new Health(List.of(
+    private final Health healthy = new Health(List.of(
             HealthCheck.of("ping", () -> ""),
             HealthCheck.of("etcd", () -> ""),
             HealthCheck.ofReadiness("shutdown", () -> "")));
@@ -18,15 +18,15 @@ class HealthTest {
             new Health(List.of(HealthCheck.of("ping", () -> ""), HealthCheck.of("etcd", () -> "no disk")));
 
     @Test
-    void answersOk() {
-        assertThat(text(well, "/livez", "")).isEqualTo("ok");
-        assertThat(text(well, "/readyz/shutdown", "verbose")).isEqualTo("ok");
+    void respondsOk() {
+        assertThat(text(healthy, "/livez", "")).isEqualTo("ok");
+        assertThat(text(healthy, "/readyz/shutdown", "verbose")).isEqualTo("ok");
     }
 
     @Test
-    void tellsEveryCheckWhenAsked() {
-        assertThat(text(well, "/livez", "verbose=false")).isEqualTo("[+]ping ok\n[+]etcd ok\nlivez check passed\n");
-        assertThat(text(well, "/readyz", "verbose&exclude=etcd&exclude=nope"))
+    void listsEveryCheckWhenVerbose() {
+        assertThat(text(healthy, "/livez", "verbose=false")).isEqualTo("[+]ping ok\n[+]etcd ok\nlivez check passed\n");
+        assertThat(text(healthy, "/readyz", "verbose&exclude=etcd&exclude=nope"))
                 .isEqualTo(
                         "[+]ping ok\n[+]etcd excluded: ok\n[+]shutdown ok\n"
                                 + "warn: some health checks cannot be excluded: no matches for \"nope\"\nreadyz check passed\n");
@@ -43,10 +43,10 @@ class HealthTest {
     }
 
     @Test
-    void knowsOnlyItsChecks() {
-        assertThat(well.answer("/livez/shutdown", Query.EMPTY)).isNull();
-        assertThat(well.answer("/healthz/", Query.EMPTY)).isNull();
-        assertThat(well.answer("/healthzz", Query.EMPTY)).isNull();
+    void rejectsUnknownChecks() {
+        assertThat(healthy.answer("/livez/shutdown", Query.EMPTY)).isNull();
+        assertThat(healthy.answer("/healthz/", Query.EMPTY)).isNull();
+        assertThat(healthy.answer("/healthzz", Query.EMPTY)).isNull();
     }
 
     private static String text(Health health, String path, String query) {

@@ -20,55 +20,55 @@ class OpenApiHandlerTest {
 
     @Test
     void theRootNamesEachDocumentByItsHash() {
-        assertThat(Json.parse(answer("/openapi/v3", "", "").body())
+        assertThat(Json.parse(request("/openapi/v3", "", "").body())
                         .at("/paths/apis~1apps~1v1/serverRelativeURL")
                         .asString())
                 .isEqualTo(APPS + "?hash=" + hash);
     }
 
     @Test
-    void aDocumentFoundByItsHashMayBeKeptForAYear() {
-        assertThat(answer(APPS, "hash=" + hash, "").headers())
+    void aDocumentRequestedByHashIsCacheableForAYear() {
+        assertThat(request(APPS, "hash=" + hash, "").headers())
                 .containsEntry("Cache-Control", "public, immutable")
                 .containsEntry("Expires", "Wed, 01 Mar 2028 12:00:00 UTC")
                 .containsEntry("ETag", "\"" + hash + "\"");
-        assertThat(answer(APPS, "", "").headers()).doesNotContainKeys("Cache-Control", "Expires");
+        assertThat(request(APPS, "", "").headers()).doesNotContainKeys("Cache-Control", "Expires");
     }
 
     @Test
-    void anotherHashLeadsToThePresentOne() {
-        DocumentResponse answer = answer(APPS, "hash=OLD", "");
-        assertThat(answer.code()).isEqualTo(301);
-        assertThat(answer.headers())
+    void redirectsAStaleHash() {
+        DocumentResponse response = request(APPS, "hash=OLD", "");
+        assertThat(response.code()).isEqualTo(301);
+        assertThat(response.headers())
                 .containsEntry("Location", APPS + "?hash=" + hash)
                 .containsEntry("ETag", "\"" + hash + "\"")
                 .containsEntry("Vary", "Accept");
     }
 
     @Test
-    void aClientThatHasTheDocumentIsToldSo() {
+    void returnsNotModifiedForAMatchingEtag() {
         for (String known : new String[] {"\"" + hash + "\"", "W/\"" + hash + "\"", "\"x\", \"" + hash + "\"", "*"}) {
-            assertThat(answer(APPS, "", known).code()).as(known).isEqualTo(304);
+            assertThat(request(APPS, "", known).code()).as(known).isEqualTo(304);
         }
         for (String unknown : new String[] {"", hash, "\"x\""}) {
-            assertThat(answer(APPS, "", unknown).code()).as(unknown).isEqualTo(200);
+            assertThat(request(APPS, "", unknown).code()).as(unknown).isEqualTo(200);
         }
     }
 
     @Test
-    void whatIsNotThereAndWhatCannotBeWrittenIsRefused() {
-        assertThat(answer("/openapi/v3/apis/apps/v9", "", "").code()).isEqualTo(404);
-        DocumentResponse refused = Objects.requireNonNull(
-                OpenApiHandler.answer(documents, Map.of(), APPS, Query.EMPTY, "text/html", "", Instant.EPOCH));
-        assertThat(refused.code()).isEqualTo(406);
-        assertThat(refused.headers()).containsEntry("Vary", "Accept");
-        assertThat(OpenApiHandler.answer(documents, Map.of(), "/openapi", Query.EMPTY, "", "", Instant.EPOCH))
+    void rejectsUnknownDocumentsAndMediaTypes() {
+        assertThat(request("/openapi/v3/apis/apps/v9", "", "").code()).isEqualTo(404);
+        DocumentResponse rejected = Objects.requireNonNull(
+                OpenApiHandler.handle(documents, Map.of(), APPS, Query.EMPTY, "text/html", "", Instant.EPOCH));
+        assertThat(rejected.code()).isEqualTo(406);
+        assertThat(rejected.headers()).containsEntry("Vary", "Accept");
+        assertThat(OpenApiHandler.handle(documents, Map.of(), "/openapi", Query.EMPTY, "", "", Instant.EPOCH))
                 .isNull();
     }
 
-    private DocumentResponse answer(String path, String query, String ifNoneMatch) {
+    private DocumentResponse request(String path, String query, String ifNoneMatch) {
         Instant now = Instant.parse("2027-03-01T12:00:00Z");
         return Objects.requireNonNull(
-                OpenApiHandler.answer(documents, Map.of(), path, Query.parse(query), "", ifNoneMatch, now));
+                OpenApiHandler.handle(documents, Map.of(), path, Query.parse(query), "", ifNoneMatch, now));
     }
 }

@@ -19,8 +19,8 @@ class ChunkedListEncoderTest {
 
     @ParameterizedTest
     @CsvSource({"JSON, false", "JSON, true", "YAML, false"})
-    void givesTheBytesOfTheWholeTree(Encoding encoding, boolean pretty) {
-        NegotiatedFormat form = new NegotiatedFormat(encoding, Transform.NONE, pretty);
+    void matchesUnchunkedSerialization(Encoding encoding, boolean pretty) {
+        NegotiatedFormat format = new NegotiatedFormat(encoding, Transform.NONE, pretty);
         for (int count : List.of(0, 1, 200, 201, 450)) {
             List<ObjectNode> elements = IntStream.range(0, count)
                     .mapToObj(number -> Json.object().put("name", "é" + number).put("text", "two\nlines\n\n"))
@@ -29,10 +29,10 @@ class ChunkedListEncoderTest {
             whole.withArrayProperty("items").addAll(elements);
             ByteArrayOutputStream sent = new ByteArrayOutputStream();
 
-            ChunkedListEncoder list = new ChunkedListEncoder(frame(), count, elements::get, form);
+            ChunkedListEncoder list = new ChunkedListEncoder(frame(), count, elements::get, format);
             IntStream.range(0, list.parts()).mapToObj(list::part).forEach(sent::writeBytes);
 
-            assertThat(sent.toString(UTF_8)).isEqualTo(new String(ResponseSerializer.bytes(whole, form), UTF_8));
+            assertThat(sent.toString(UTF_8)).isEqualTo(new String(ResponseSerializer.bytes(whole, format), UTF_8));
         }
     }
 

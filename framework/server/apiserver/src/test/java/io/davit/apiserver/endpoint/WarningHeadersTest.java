@@ -10,25 +10,25 @@ import org.junit.jupiter.api.Test;
 class WarningHeadersTest {
 
     @Test
-    void eachIsToldOnceInItsPlace() {
+    void deduplicatesAndKeepsOrder() {
         assertThat(WarningHeaders.headers(List.of("b", "a \"q\"", "b", "")))
                 .containsExactly("299 - \"b\"", "299 - \"a \\\"q\\\"\"");
     }
 
     @Test
-    void otherThanAsciiIsWrittenInUtf8() {
+    void encodesNonAsciiAsUtf8() {
         String utf8 = new String("é日".getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
         assertThat(WarningHeaders.headers(List.of("é日"))).containsExactly("299 - \"" + utf8 + "\"");
     }
 
     @Test
-    void longOnesAreToldInFullWhereThereIsRoom() {
+    void keepsLongWarningsWithinTheLimit() {
         assertThat(WarningHeaders.headers(List.of("x".repeat(4000))))
                 .containsExactly("299 - \"" + "x".repeat(4000) + "\"");
     }
 
     @Test
-    void tooManyAreCutAndTheLastLeftOut() {
+    void truncatesAndDropsWarningsOverTheLimit() {
         List<String> many = IntStream.range(0, 100_000)
                 .mapToObj(i -> "unknown field \"spec.f%06d%s\"".formatted(i, "é".repeat(400)))
                 .toList();

@@ -15,7 +15,7 @@ class DataDirectoryTest {
     Path temp;
 
     @Test
-    void isMadeWhereItIsMissing() {
+    void createsAMissingDirectory() {
         try (DataDirectory directory = DataDirectory.open(temp.resolve("a/b"), "--data")) {
             assertThat(directory.store()).isEqualTo(temp.resolve("a/b/store"));
         }
@@ -23,7 +23,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aSecondUserIsRefusedUntilTheFirstIsGone() {
+    void isLockedUntilClosed() {
         Path path = temp.resolve("data");
         DataDirectory first = DataDirectory.open(path, "--data");
 
@@ -36,7 +36,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aFileIsNoDirectory() throws IOException {
+    void rejectsARegularFile() throws IOException {
         Path file = Files.writeString(temp.resolve("file"), "text");
 
         assertThatThrownBy(() -> DataDirectory.open(file, "--data"))
@@ -54,7 +54,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void somebodyElsesDirectoryIsLeftAlone() throws IOException {
+    void rejectsAForeignDirectory() throws IOException {
         Files.writeString(temp.resolve("thesis.txt"), "Chapter 1");
 
         assertThatThrownBy(() -> DataDirectory.open(temp, "--data"))

@@ -59,7 +59,7 @@ class TokenFileTest {
                 "\"secret\"x,user,uid | has text after a closing double quote",
                 "sec\"ret,user,uid | has a double quote inside a column"
             })
-    void aBadLineIsNamedWithoutItsToken(String line, String problem) {
+    void aBadLineIsReportedWithoutItsToken(String line, String problem) {
         assertThatThrownBy(() -> read("good,user,uid\n" + line + "\n"))
                 .isInstanceOf(UnusableFileException.class)
                 .hasMessageStartingWith("line 2 of the token file " + temp)
@@ -88,21 +88,21 @@ class TokenFileTest {
     }
 
     @Test
-    void anotherEncodingIsNamedWithTheRemedy() throws IOException {
+    void anotherEncodingIsReportedWithTheRemedy() throws IOException {
         Path file = Files.write(temp.resolve("tokens.csv"), "t,Zoë,1\n".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> TokenFile.read(file))
                 .hasMessage("the token file " + file + " is not in UTF-8: save it again with this encoding");
     }
 
     @Test
-    void aTokenForTwoUsersIsRefused() {
+    void aTokenForTwoUsersIsRejected() {
         assertThatThrownBy(() -> read("same,alice,1\nsame,bob,2\n"))
                 .isInstanceOf(UnusableFileException.class)
                 .hasMessageContaining("repeats the token of an earlier line");
     }
 
     @Test
-    void aMissingFileIsNamed() {
+    void aMissingFileIsReported() {
         assertThatThrownBy(() -> TokenFile.read(temp.resolve("none.csv")))
                 .isInstanceOf(UnusableFileException.class)
                 .hasMessage("the token file " + temp.resolve("none.csv") + " does not exist");

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 class SeatLimitsTest {
 
     @Test
-    void seatsFollowTheShares() {
+    void seatsAreProportionalToShares() {
         assertThat(SeatLimits.of(level(40, 25, null), 600, 245)).isEqualTo(new SeatLimits(98, 73, 698));
         assertThat(SeatLimits.of(level(5, 0, 50), 600, 245)).isEqualTo(new SeatLimits(13, 13, 20));
         assertThat(SeatLimits.of(level(0, 0, 0), 600, 245)).isEqualTo(new SeatLimits(0, 0, 0));
     }
 
     @Test
-    void whatOneDoesNotNeedAnotherMayHave() {
+    void lendsUnusedSeats() {
         List<SeatLimits> shares = List.of(new SeatLimits(50, 10, 100), new SeatLimits(50, 25, 100));
 
         assertThat(SeatLimits.divide(shares, new int[] {0, 90}, new double[] {0, 90}))
@@ -24,7 +24,7 @@ class SeatLimitsTest {
     }
 
     @Test
-    void seatsComeBackWhenTheirOwnerNeedsThem() {
+    void reclaimsLentSeatsOnDemand() {
         List<SeatLimits> shares = List.of(new SeatLimits(50, 10, 100), new SeatLimits(50, 25, 100));
 
         assertThat(SeatLimits.divide(shares, new int[] {60, 90}, new double[] {60, 90}))
@@ -32,7 +32,7 @@ class SeatLimitsTest {
     }
 
     @Test
-    void nobodyBorrowsMoreThanAllowed() {
+    void enforcesTheBorrowingLimit() {
         List<SeatLimits> shares = List.of(new SeatLimits(50, 10, 100), new SeatLimits(50, 25, 60));
 
         assertThat(SeatLimits.divide(shares, new int[] {0, 90}, new double[] {0, 90}))

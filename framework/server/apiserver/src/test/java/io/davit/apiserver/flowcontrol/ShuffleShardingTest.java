@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ShuffleShardingTest {
 
     @Test
-    void dealsDifferentQueuesAndTheSameToTheSameFlow() {
+    void dealsDistinctQueuesDeterministically() {
         Set<Integer> seen = new HashSet<>();
         for (int i = 0; i < 1000; i++) {
             int[] hand = ShuffleSharding.of("schema", "user-" + i, 16, 4);
@@ -23,7 +23,7 @@ class ShuffleShardingTest {
     }
 
     @Test
-    void dealsAllWhenThereAreNoMore() {
+    void dealsAllQueuesWhenTheHandCoversThem() {
         assertThat(ShuffleSharding.of("schema", "user", 3, 3)).containsExactlyInAnyOrder(0, 1, 2);
     }
 }

@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReloadingJwtAuthenticatorTest {
 
-    private static final Duration SOON = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private TestIssuer issuer;
 
@@ -61,7 +61,7 @@ class ReloadingJwtAuthenticatorTest {
     }
 
     @Test
-    void expressionsMayMapAndRefuse() {
+    void expressionsMayMapAndReject() {
         ObjectNode entry = with("""
                 {"claimMappings": {"username": {"expression": "claims.sub + '@' + claims.realm"},
                   "groups": {"expression": "claims.roles.split(',').map(r, 'r:' + r)"}},
@@ -93,7 +93,7 @@ class ReloadingJwtAuthenticatorTest {
                 "{\"sub\": \"\"}",
                 "{\"sub\": 7}",
             })
-    void refusesTokensForOthersOrOtherTimes(String claims) {
+    void rejectsWrongAudiencesAndValidityPeriods(String claims) {
         assertThat(user(issuer.entry(), claims)).isNull();
     }
 
@@ -108,23 +108,23 @@ class ReloadingJwtAuthenticatorTest {
     }
 
     @Test
-    void keysAreRememberedAndRotated() {
+    void cachesAndRotatesKeys() {
         try (ReloadingJwtAuthenticator users = following(() -> TestIssuer.configuration(issuer.entry()))) {
-            int before = issuer.asked();
+            int before = issuer.requestCount();
             assertThat(owner(users, issuer.token("{}"))).isEqualTo("olga");
-            int asked = issuer.asked();
+            int asked = issuer.requestCount();
             assertThat(owner(users, issuer.token("{\"sub\": \"ole\"}"))).isEqualTo("ole");
-            assertThat(issuer.asked()).isEqualTo(asked);
+            assertThat(issuer.requestCount()).isEqualTo(asked);
 
             issuer.rotate();
             assertThat(owner(users, issuer.token("{\"sub\": \"oda\"}"))).isEqualTo("oda");
             assertThat(owner(users, issuer.token("{\"jti\": \"2\"}"))).isEqualTo("olga");
-            assertThat(issuer.asked()).as("once more").isEqualTo(asked + asked - before);
+            assertThat(issuer.requestCount()).as("once more").isEqualTo(asked + asked - before);
         }
     }
 
     @Test
-    void followsTheFileAndKeepsWhatWasThereWhenItIsWrong() throws Exception {
+    void reloadsTheFileAndIgnoresInvalidUpdates() throws Exception {
         String[] file = {TestIssuer.configuration()};
         AtomicInteger reads = new AtomicInteger();
         try (ReloadingJwtAuthenticator users = following(() -> {
@@ -170,7 +170,7 @@ class ReloadingJwtAuthenticatorTest {
                 "{\"claimValidationRules\": [{}]} | jwt[0].claimValidationRules[0]: Required value: claim or expression is required",
                 "{\"userValidationRules\": [{\"expression\": \"user.name == ''\"}]} | undefined field 'name'",
             })
-    void mistakesAreNamedWithTheirPlace(String change, String problem) {
+    void reportsErrorsWithTheirPosition(String change, String problem) {
         assertThatThrownBy(() ->
                         AuthenticationConfiguration.parse(TestIssuer.configuration(with(change)), Clock.systemUTC()))
                 .isInstanceOf(ConfigurationException.class)
@@ -187,13 +187,13 @@ class ReloadingJwtAuthenticatorTest {
                 "'kind: A' | apiVersion: Unsupported value",
                 "'apiVersion: apiserver.config.k8s.io/v1' | kind: Unsupported value",
             })
-    void whatIsNoConfigurationIsSaidToBeNone(String text, String problem) {
+    void rejectsAFileOfAnotherKind(String text, String problem) {
         assertThatThrownBy(() -> AuthenticationConfiguration.parse(text, Clock.systemUTC()))
                 .hasMessageContaining(problem);
     }
 
     @Test
-    void theSameIssuerTwiceIsAMistake() {
+    void rejectsDuplicateIssuers() {
         assertThatThrownBy(() -> AuthenticationConfiguration.parse(
                         TestIssuer.configuration(issuer.entry(), issuer.entry()), Clock.systemUTC()))
                 .hasMessage("jwt[1].issuer.url: Duplicate value: \"" + issuer.url() + "\"");
@@ -218,7 +218,7 @@ class ReloadingJwtAuthenticatorTest {
     }
 
     private static ReloadingJwtAuthenticator following(Supplier<String> file) {
-        return ReloadingJwtAuthenticator.follow(file, Clock.systemUTC(), SOON);
+        return ReloadingJwtAuthenticator.watch(file, Clock.systemUTC(), POLL_INTERVAL);
     }
 
     private static @Nullable String owner(ReloadingJwtAuthenticator users, String token) {

@@ -23,15 +23,15 @@ import tools.jackson.databind.node.ObjectNode;
 /** An issuer of tokens on loopback that tells its keys as OpenID Connect asks for. */
 final class TestIssuer implements AutoCloseable {
 
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger requestCount = new AtomicInteger();
     private final TlsServer server;
     private volatile ECKey key = newKey();
 
     TestIssuer() throws IOException {
-        this.server = new TlsServer(this::answer);
+        this.server = new TlsServer(this::respond);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
             String body = switch (exchange.getRequestURI().getPath()) {
                 case "/.well-known/openid-configuration" ->
@@ -39,7 +39,7 @@ final class TestIssuer implements AutoCloseable {
                 case "/keys" -> new JWKSet(key.toPublicJWK()).toString();
                 default -> "";
             };
-            asked.incrementAndGet();
+            requestCount.incrementAndGet();
             byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(bytes.length == 0 ? 404 : 200, bytes.length == 0 ? -1 : bytes.length);
             exchange.getResponseBody().write(bytes);
@@ -51,8 +51,8 @@ final class TestIssuer implements AutoCloseable {
     }
 
     /** How many requests it has answered. */
-    int asked() {
-        return asked.get();
+    int requestCount() {
+        return requestCount.get();
     }
 
     /** Signs with another key from now on, and does not know the old one. */
@@ -65,7 +65,7 @@ final class TestIssuer implements AutoCloseable {
         ObjectNode entry = Json.object();
         entry.putObject("issuer")
                 .put("url", url())
-                .put("certificateAuthority", server.authorityPem())
+                .put("certificateAuthority", server.caPem())
                 .putArray("audiences")
                 .add("davit");
         entry.putObject("claimMappings")

@@ -17,13 +17,13 @@ class NegotiationTest {
     private static final String DISCOVERY = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
     @Test
-    void answersInCompactJsonByDefault() {
+    void respondsInCompactJsonByDefault() {
         assertThat(accept("").resource()).isEqualTo(new NegotiatedFormat(Encoding.JSON, Transform.NONE, false));
         assertThat(accept("*/*").resource()).isEqualTo(new NegotiatedFormat(Encoding.JSON, Transform.NONE, false));
     }
 
     @Test
-    void takesTheFirstEntryThatCanBeHad() {
+    void selectsTheFirstSupportedMediaType() {
         assertThat(accept(TABLE.replace("v=v1", "v=v1beta1")).resource().transform())
                 .isEqualTo(new Transform.Table("v1beta1"));
         assertThat(accept("application/json," + TABLE).resource().transform()).isEqualTo(Transform.NONE);
@@ -59,7 +59,7 @@ class NegotiationTest {
                 ";;;",
                 ",",
             })
-    void refusesWhatCannotBeHad(String header) {
+    void rejectsUnsupportedMediaTypes(String header) {
         assertThatThrownBy(() -> accept(header).resource())
                 .hasMessage("only the following media types are accepted: application/json, application/yaml,"
                         + " application/vnd.kubernetes.protobuf")
@@ -68,14 +68,14 @@ class NegotiationTest {
     }
 
     @Test
-    void knowsNoTransformationsForPlainDocuments() {
-        assertThatThrownBy(() -> accept(TABLE).plain()).isInstanceOf(ApiException.class);
+    void offersNoTransformationsForPlainDocuments() {
+        assertThatThrownBy(() -> accept(TABLE).untransformed()).isInstanceOf(ApiException.class);
         assertThat(accept(TABLE).error()).isEqualTo(new NegotiatedFormat(Encoding.JSON, Transform.NONE, true));
         assertThat(accept("application/yaml").error().encoding()).isEqualTo(Encoding.YAML);
     }
 
     @Test
-    void knowsNoProtobufOfCustomResourcesButOfTheirMetadata() {
+    void offersProtobufOnlyForTheMetadataOfCustomResources() {
         String protobuf = "application/vnd.kubernetes.protobuf";
         assertThat(accept(protobuf + ",application/json")
                         .withoutProtobuf()
@@ -94,7 +94,7 @@ class NegotiationTest {
     }
 
     @Test
-    void watchesInWhatCanBeCutIntoFrames() {
+    void watchesRequireAStreamingMediaType() {
         assertThat(accept("application/vnd.kubernetes.protobuf").watch().watchContentType())
                 .isEqualTo("application/vnd.kubernetes.protobuf;stream=watch");
         assertThat(accept("application/json;stream=watch").watch().watchContentType())
@@ -105,7 +105,7 @@ class NegotiationTest {
     }
 
     @Test
-    void givesAggregatedDiscoveryWheneverItIsAskedFor() {
+    void selectsAggregatedDiscoveryWhenRequested() {
         assertThat(accept("application/json," + DISCOVERY).aggregatedDiscovery())
                 .isNotNull();
         assertThat(accept(DISCOVERY.replace("v2", "v2beta1")).aggregatedDiscovery())
@@ -117,7 +117,7 @@ class NegotiationTest {
     }
 
     @Test
-    void refusesWhatABuiltInPathDoesNotProduce() {
+    void rejectsWhatABuiltInPathDoesNotProduce() {
         accept("application/json;as=whatever").checkPath(MediaTypes.COLLECTION);
         accept("text/html,*/*;q=0.8").checkPath(MediaTypes.COLLECTION);
         assertThatThrownBy(() -> accept("text/html").checkPath(MediaTypes.COLLECTION))
@@ -140,8 +140,10 @@ class NegotiationTest {
         "'', Wget/1.21, true",
         "'', kubectl/v1.36.0, false",
     })
-    void indentsForPeople(String query, String agent, boolean pretty) {
-        assertThat(new Negotiation("", agent, Query.parse(query)).plain().pretty())
+    void prettyPrintsForInteractiveClients(String query, String agent, boolean pretty) {
+        assertThat(new Negotiation("", agent, Query.parse(query))
+                        .untransformed()
+                        .pretty())
                 .isEqualTo(pretty);
     }
 
@@ -162,7 +164,7 @@ class NegotiationTest {
     @Test
     void survivesAnyHeader() {
         Random random = new Random(3);
-        String[] pieces = {
+        String[] parts = {
             "application/json",
             "application/*",
             "*/*",
@@ -191,7 +193,7 @@ class NegotiationTest {
         for (int i = 0; i < 20_000; i++) {
             StringBuilder header = new StringBuilder();
             for (int n = random.nextInt(40); n > 0; n--) {
-                header.append(pieces[random.nextInt(pieces.length)]);
+                header.append(parts[random.nextInt(parts.length)]);
             }
             Negotiation negotiation = accept(header.toString());
             assertThat(negotiation.error()).isNotNull();

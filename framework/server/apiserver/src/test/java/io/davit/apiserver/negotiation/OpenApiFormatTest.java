@@ -18,18 +18,18 @@ class OpenApiFormatTest {
         "application/com.github.proto-openapi.spec.v3.v1.0+protobuf, PROTOBUF",
         "'application/com.github.proto-openapi.spec.v3.v1.0+protobuf;q=0.5,application/json', JSON",
     })
-    void takesTheBestOfWhatIsAskedFor(String accept, OpenApiFormat form) {
-        assertThat(OpenApiFormat.of(accept, "v3")).isEqualTo(form);
+    void selectsTheBestAcceptedFormat(String accept, OpenApiFormat format) {
+        assertThat(OpenApiFormat.of(accept, "v3")).isEqualTo(format);
     }
 
     @ParameterizedTest
     @CsvSource({"application/yaml", "text/html", "application/com.github.proto-openapi.spec.v2.v1.0+protobuf"})
-    void knowsNoOtherForms(String accept) {
+    void rejectsOtherFormats(String accept) {
         assertThat(OpenApiFormat.of(accept, "v3")).isNull();
     }
 
     @Test
-    void answersWithTheNewSpellingOfTheMediaType() {
+    void respondsWithTheNewSpellingOfTheMediaType() {
         assertThat(OpenApiFormat.PROTOBUF.contentType("v2"))
                 .isEqualTo("application/com.github.proto-openapi.spec.v2.v1.0+protobuf");
     }

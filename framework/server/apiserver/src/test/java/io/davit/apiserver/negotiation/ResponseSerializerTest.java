@@ -36,7 +36,7 @@ class ResponseSerializerTest {
     }
 
     @Test
-    void sortsKeysInYamlAndQuotesWhatWouldBeSomethingElse() {
+    void sortsYamlKeysAndQuotesAmbiguousStrings() {
         JsonNode document = Json.parse("""
                 {"metadata":{},"kind":"Status","code":404,"ratio":1.5,
                  "message":"configmaps \\"none\\" not found","yes":"yes","number":"007","version":"1.0","empty":"",

@@ -25,7 +25,7 @@ class ClusterAuthenticationTrustTest {
     private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
 
     @Test
-    void namesTheAuthorityOfClientsAndAnotherOneOfFrontProxies() throws Exception {
+    void publishesSeparateClientAndFrontProxyCas() throws Exception {
         try (MemoryStore store = MemoryStore.create()) {
             JsonNode data = publishedBy(keyring, store);
 
@@ -38,7 +38,7 @@ class ClusterAuthenticationTrustTest {
     }
 
     @Test
-    void followsTheAuthorityOfClientsAndWritesNothingOtherwise() throws Exception {
+    void updatesOnlyWhenTheClientCaChanges() throws Exception {
         try (MemoryStore store = MemoryStore.create()) {
             JsonNode first = publishedBy(keyring, store);
             long written = store.get(KEY).orElseThrow().modRevision();
@@ -54,7 +54,7 @@ class ClusterAuthenticationTrustTest {
     }
 
     @Test
-    void tellsOfTheProxiesThatAreTrustedHereAndForgetsThemWithTheOption() throws Exception {
+    void publishesTrustedProxiesOnlyWhileConfigured() throws Exception {
         X509Certificate proxies = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC())
                 .authority();
         TrustedProxies trusted = new TrustedProxies(

@@ -20,7 +20,7 @@ class KubernetesEndpointsTest {
             new GroupVersionResource("discovery.k8s.io", "v1", "endpointslices");
 
     @Test
-    void followTheAddressThatOthersUse() {
+    void usesTheAdvertisedAddress() {
         try (MemoryStore store = MemoryStore.create();
                 Registry registry = Registry.open(store, Clock.systemUTC())) {
             KubernetesEndpoints.publish(registry, List.of(new Address("192.0.2.7", 6443)));
@@ -58,7 +58,7 @@ class KubernetesEndpointsTest {
     }
 
     private static @Nullable String text(Registry registry, GroupVersionResource resource) {
-        CachedObject found = registry.catalog().get(resource, "default", "kubernetes");
-        return found == null ? null : Json.text(found.tree());
+        CachedObject cached = registry.catalog().get(resource, "default", "kubernetes");
+        return cached == null ? null : Json.text(cached.tree());
     }
 }

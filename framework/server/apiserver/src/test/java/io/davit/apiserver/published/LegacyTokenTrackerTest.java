@@ -25,11 +25,11 @@ class LegacyTokenTrackerTest {
     }
 
     @Test
-    void notesTheDay() throws Exception {
+    void recordsTheDateOfLastUse() throws Exception {
         try (MemoryStore store = MemoryStore.create();
                 Registry registry = Registry.open(store, Clock.systemUTC())) {
-            on("2026-01-02", registry).begin();
-            on("2026-03-04", registry).begin();
+            on("2026-01-02", registry).startTracking();
+            on("2026-03-04", registry).startTracking();
             assertThat(read(store, "configmaps/kube-system/kube-apiserver-legacy-service-account-token-tracking")
                             .at("/data/since")
                             .asString())
@@ -37,7 +37,7 @@ class LegacyTokenTrackerTest {
 
             new PublishedObject(registry, new GroupVersionResource("", "v1", "secrets"), "default", "robot")
                     .write(secret -> secret);
-            on("2026-03-04", registry).note("default", "robot");
+            on("2026-03-04", registry).recordUse("default", "robot");
 
             Await.atMost(Duration.ofSeconds(10))
                     .alias("the Secret is labeled")

@@ -20,7 +20,7 @@ final class Balancer implements AutoCloseable {
     private final IntFunction<@Nullable URI> servers;
     private final ServerSocket socket;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger turn = new AtomicInteger();
+    private final AtomicInteger nextIndex = new AtomicInteger();
 
     /** @param servers by number; null for one that is away */
     Balancer(int count, IntFunction<@Nullable URI> servers) throws IOException {
@@ -63,8 +63,8 @@ final class Balancer implements AutoCloseable {
     }
 
     private Socket connect() throws IOException {
-        for (int tries = 0; tries < count; tries++) {
-            URI server = servers.apply(Math.floorMod(turn.getAndIncrement(), count));
+        for (int attempts = 0; attempts < count; attempts++) {
+            URI server = servers.apply(Math.floorMod(nextIndex.getAndIncrement(), count));
             if (server != null) {
                 Socket connection = new Socket();
                 try {

@@ -28,17 +28,17 @@ final class Clients {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final int KEYS = 6;
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
-    private static final Duration SILENCE = Duration.ofSeconds(3);
-    private static final Duration PAUSE = Duration.ofMillis(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    private static final Duration COOLDOWN = Duration.ofSeconds(3);
+    private static final Duration INTERVAL = Duration.ofMillis(15);
 
     private final Servers servers;
     private final Map<String, List<Step>> notes = new ConcurrentHashMap<>();
     /** Until when nobody asks a server that has not answered. */
-    private final Map<URI, Long> silent = new ConcurrentHashMap<>();
+    private final Map<URI, Long> skippedUntil = new ConcurrentHashMap<>();
 
     private final LongAdder written = new LongAdder();
-    private final LongAdder refused = new LongAdder();
+    private final LongAdder rejected = new LongAdder();
     private volatile boolean done;
 
     /** @param value {@link Linearizability#ABSENT} when there is no object */
@@ -64,8 +64,8 @@ final class Clients {
     }
 
     /** How many were refused because etcd was full. */
-    long refused() {
-        return refused.sum();
+    long rejected() {
+        return rejected.sum();
     }
 
     /** The objects of which no order of events explains what the clients were told. */
@@ -86,62 +86,62 @@ final class Clients {
                 boolean delete = !seen.value.equals(ABSENT) && random.nextInt(6) == 0;
                 write(name, seen, delete ? ABSENT : number + "." + i, random);
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(INTERVAL);
         }
     }
 
     /** Null when there was no answer. */
     private @Nullable Seen read(String name, Random random) throws InterruptedException {
-        long began = System.nanoTime();
-        HttpResponse<String> answer = send(random, "GET", MAPS + "/" + name, "");
-        if (answer == null || (answer.statusCode() != 200 && answer.statusCode() != 404)) {
+        long startTime = System.nanoTime();
+        HttpResponse<String> response = send(random, "GET", MAPS + "/" + name, "");
+        if (response == null || (response.statusCode() != 200 && response.statusCode() != 404)) {
             return null;
         }
-        JsonNode object = Json.parse(answer.body());
-        Seen seen = answer.statusCode() == 404
+        JsonNode object = Json.parse(response.body());
+        Seen seen = response.statusCode() == 404
                 ? new Seen(ABSENT, "")
                 : new Seen(
                         object.path("data").path("value").asString(),
                         object.path("metadata").path("resourceVersion").asString());
-        note(name, began, new Action.Read(seen.value));
+        recordOperation(name, startTime, new Action.Read(seen.value));
         return seen;
     }
 
     private void write(String name, Seen seen, String value, Random random) throws InterruptedException {
         Action.Write write = new Action.Write(seen.value, value);
-        long began = System.nanoTime();
-        HttpResponse<String> answer = seen.value.equals(ABSENT)
+        long startTime = System.nanoTime();
+        HttpResponse<String> response = seen.value.equals(ABSENT)
                 ? send(random, "POST", MAPS, object(name, "", value))
                 : value.equals(ABSENT)
                         ? send(random, "DELETE", MAPS + "/" + name, onlyAt(seen.version))
                         : send(random, "PUT", MAPS + "/" + name, object(name, seen.version, value));
-        String said = answer == null ? "" : answer.body();
-        switch (answer == null ? 0 : answer.statusCode()) {
+        String said = response == null ? "" : response.body();
+        switch (response == null ? 0 : response.statusCode()) {
             case 200, 201 -> {
                 written.increment();
-                note(name, began, write);
+                recordOperation(name, startTime, write);
             }
-            case 404 -> note(name, began, new Action.Read(ABSENT));
-            case 409 -> note(name, began, new Action.Conflict(seen.value));
+            case 404 -> recordOperation(name, startTime, new Action.Read(ABSENT));
+            case 409 -> recordOperation(name, startTime, new Action.Conflict(seen.value));
             case 429, 503 -> {
                 // It says that nothing was written, which the judge notices if something was.
             }
             case 500 -> {
                 assertThat(said).contains("etcd is full");
-                refused.increment();
+                rejected.increment();
                 // etcd applies the writes that it committed before it raised the alarm, and still reports the error.
-                note(name, new Step(began, Long.MAX_VALUE, write));
+                recordOperation(name, new Step(startTime, Long.MAX_VALUE, write));
             }
-            case 0, 504 -> note(name, new Step(began, Long.MAX_VALUE, write));
+            case 0, 504 -> recordOperation(name, new Step(startTime, Long.MAX_VALUE, write));
             default -> throw new AssertionError("a write was answered with " + said);
         }
     }
 
-    private void note(String name, long began, Action action) {
-        note(name, new Step(began, System.nanoTime(), action));
+    private void recordOperation(String name, long startTime, Action action) {
+        recordOperation(name, new Step(startTime, System.nanoTime(), action));
     }
 
-    private void note(String name, Step step) {
+    private void recordOperation(String name, Step step) {
         notes.compute(name, (unused, steps) -> {
             List<Step> all = steps == null ? new ArrayList<>() : steps;
             all.add(step);
@@ -162,7 +162,7 @@ final class Clients {
     private @Nullable HttpResponse<String> send(Random random, String method, String path, String body)
             throws InterruptedException {
         URI server = servers.url(random.nextInt(servers.count()));
-        if (server == null || System.nanoTime() < silent.getOrDefault(server, Long.MIN_VALUE)) {
+        if (server == null || System.nanoTime() < skippedUntil.getOrDefault(server, Long.MIN_VALUE)) {
             return null;
         }
         try {
@@ -173,11 +173,11 @@ final class Clients {
                                     .method(method, HttpRequest.BodyPublishers.ofString(body))
                                     .header("Authorization", "Bearer " + InProcessServers.ADMIN)
                                     .header("Content-Type", "application/json")
-                                    .timeout(PATIENCE)
+                                    .timeout(TIMEOUT)
                                     .build(),
                             HttpResponse.BodyHandlers.ofString());
         } catch (IOException away) {
-            silent.put(server, System.nanoTime() + SILENCE.toNanos());
+            skippedUntil.put(server, System.nanoTime() + COOLDOWN.toNanos());
             return null;
         }
     }

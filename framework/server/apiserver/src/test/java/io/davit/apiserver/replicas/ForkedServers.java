@@ -80,22 +80,22 @@ final class ForkedServers implements Servers {
                             certificates().toString())
                     .redirectErrorStream(true)
                     .start();
-            CompletableFuture<?> patience = CompletableFuture.runAsync(
+            CompletableFuture<?> timeout = CompletableFuture.runAsync(
                     process::destroyForcibly, CompletableFuture.delayedExecutor(3, TimeUnit.MINUTES));
             BufferedReader lines = process.inputReader();
-            StringBuilder said = new StringBuilder();
+            StringBuilder output = new StringBuilder();
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith(ServerMain.READY)) {
-                    patience.cancel(false);
+                    timeout.cancel(false);
                     String port = line.substring(ServerMain.READY.length());
                     all.set(number, new Running(process, URI.create("https://127.0.0.1:" + port)));
                     // what it says later must not stop it
                     Thread.ofVirtual().start(() -> lines.lines().forEach(any -> {}));
                     return;
                 }
-                said.append(line).append('\n');
+                output.append(line).append('\n');
             }
-            throw new IllegalStateException("server " + number + " did not start:\n" + said);
+            throw new IllegalStateException("server " + number + " did not start:\n" + output);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -110,7 +110,7 @@ final class ForkedServers implements Servers {
     }
 
     /** Starts it again if it has ended by itself, as a service manager would. */
-    void startIfEnded(int number) {
+    void restartIfExited(int number) {
         Running running = all.get(number);
         if (running != null && !running.process().isAlive()) {
             start(number);

@@ -49,10 +49,10 @@ class HistoriesTest {
     Path scratch;
 
     @Test
-    void haveAnOrderWhateverFails() throws Exception {
+    void areLinearizableUnderFailures() throws Exception {
         List<LocalEtcd> members = LocalEtcd.startCluster(3, scratch);
         try {
-            judge(members, (servers, store, clients) -> {
+            verify(members, (servers, store, clients) -> {
                 long end = System.nanoTime() + TIME.toNanos();
                 do {
                     fail(servers, members, store, clients);
@@ -64,11 +64,11 @@ class HistoriesTest {
     }
 
     @Test
-    void haveAnOrderWhileEtcdIsFull() throws Exception {
+    void areLinearizableWhileEtcdIsFull() throws Exception {
         try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"), "--quota-backend-bytes=6000000")) {
-            judge(List.of(etcd), (servers, store, clients) -> {
+            verify(List.of(etcd), (servers, store, clients) -> {
                 fill(store);
-                Await.atMost(Duration.ofMinutes(2)).until(clients::refused, rejected -> rejected >= PROGRESS);
+                Await.atMost(Duration.ofMinutes(2)).until(clients::rejected, rejected -> rejected >= PROGRESS);
             });
         }
     }
@@ -77,7 +77,7 @@ class HistoriesTest {
         void pass(ForkedServers servers, EtcdStore store, Clients clients) throws InterruptedException;
     }
 
-    private void judge(List<LocalEtcd> members, Day day) throws Exception {
+    private void verify(List<LocalEtcd> members, Day day) throws Exception {
         URI[] urls = members.stream().map(LocalEtcd::url).toArray(URI[]::new);
         Queue<String> problems = new ConcurrentLinkedQueue<>();
         try (EtcdStore store = EtcdStore.open(EtcdOptions.at(urls));
@@ -109,7 +109,7 @@ class HistoriesTest {
             }
             System.out.printf(
                     "histories: %d writes acknowledged, %d refused by a full etcd, %d lists in pages%n",
-                    clients.written(), clients.refused(), pagingClient.lists());
+                    clients.written(), clients.rejected(), pagingClient.lists());
             assertThat(problems).isEmpty();
             assertThat(clients.unexplained()).isEmpty();
         }
@@ -143,7 +143,7 @@ class HistoriesTest {
         servers.thaw(2);
         clients.await(PROGRESS);
         // it ends where etcd has compacted what it missed
-        servers.startIfEnded(2);
+        servers.restartIfExited(2);
     }
 
     private static void compact(EtcdStore store) {

@@ -109,12 +109,12 @@ final class InProcessServers implements Servers {
     }
 
     /** What the administrator is answered, who must not be refused. */
-    ObjectNode ask(int number, String method, String path, String body) throws IOException, InterruptedException {
-        HttpResponse<String> answer = send(number, method, path, body, ADMIN);
-        assertThat(answer.statusCode())
-                .as("%s %s at server %s: %s", method, path, number, answer.body())
+    ObjectNode request(int number, String method, String path, String body) throws IOException, InterruptedException {
+        HttpResponse<String> response = send(number, method, path, body, ADMIN);
+        assertThat(response.statusCode())
+                .as("%s %s at server %s: %s", method, path, number, response.body())
                 .isBetween(200, 299);
-        return (ObjectNode) Json.parse(answer.body());
+        return (ObjectNode) Json.parse(response.body());
     }
 
     @Override

@@ -45,7 +45,7 @@ class InProcessServersTest {
     private static final String CORE = "/api/v1/namespaces/";
     private static final String MAPS = CORE + "default/configmaps";
     private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-    private static final String RIGHTS = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/";
+    private static final String PERMISSIONS = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/";
 
     private InProcessServers servers;
 
@@ -60,21 +60,21 @@ class InProcessServersTest {
     }
 
     @Test
-    void readsWhatAnotherHasAcknowledged() throws Exception {
+    void readsWritesAcknowledgedByAnotherServer() throws Exception {
         for (int i = 0; i < 30; i++) {
             String name = "read-" + i;
-            ObjectNode made = servers.ask(i % SERVERS, "POST", MAPS, map(name, "one"));
-            ObjectNode read = servers.ask((i + 1) % SERVERS, "GET", MAPS + "/" + name, "");
-            assertThat(read).isEqualTo(made);
+            ObjectNode created = servers.request(i % SERVERS, "POST", MAPS, map(name, "one"));
+            ObjectNode read = servers.request((i + 1) % SERVERS, "GET", MAPS + "/" + name, "");
+            assertThat(read).isEqualTo(created);
 
             read.putObject("data").put("text", "two");
-            ObjectNode changed = servers.ask((i + 2) % SERVERS, "PUT", MAPS + "/" + name, Json.text(read));
-            JsonNode listed = servers.ask(i % SERVERS, "GET", MAPS + "?fieldSelector=metadata.name=" + name, "");
+            ObjectNode changed = servers.request((i + 2) % SERVERS, "PUT", MAPS + "/" + name, Json.text(read));
+            JsonNode listed = servers.request(i % SERVERS, "GET", MAPS + "?fieldSelector=metadata.name=" + name, "");
             assertThat(listed.path("items").path(0).path("data").path("text").asString())
                     .isEqualTo("two");
             assertThat(version(listed)).isGreaterThanOrEqualTo(version(changed));
 
-            servers.ask((i + 1) % SERVERS, "DELETE", MAPS + "/" + name, "");
+            servers.request((i + 1) % SERVERS, "DELETE", MAPS + "/" + name, "");
             assertThat(servers.send((i + 2) % SERVERS, "GET", MAPS + "/" + name, "", InProcessServers.ADMIN)
                             .statusCode())
                     .isEqualTo(404);
@@ -82,10 +82,10 @@ class InProcessServersTest {
     }
 
     @Test
-    void writesIntoANamespaceThatAnotherHasJustMade() throws Exception {
+    void writesToANamespaceJustCreatedOnAnotherServer() throws Exception {
         for (int i = 0; i < 10; i++) {
-            servers.ask(i % SERVERS, "POST", "/api/v1/namespaces", named("new-" + i));
-            servers.ask((i + 1) % SERVERS, "POST", CORE + "new-" + i + "/configmaps", map("first", "one"));
+            servers.request(i % SERVERS, "POST", "/api/v1/namespaces", named("new-" + i));
+            servers.request((i + 1) % SERVERS, "POST", CORE + "new-" + i + "/configmaps", map("first", "one"));
         }
     }
 
@@ -93,36 +93,36 @@ class InProcessServersTest {
     void servesAResourceThatIsEstablishedElsewhere() throws Exception {
         for (int i = 0; i < 5; i++) {
             String plural = "things" + i;
-            servers.ask(i % SERVERS, "POST", DEFINITIONS, definition(plural));
+            servers.request(i % SERVERS, "POST", DEFINITIONS, definition(plural));
             int server = i % SERVERS;
             // No interval: the resource must be served everywhere as soon as it is established.
             Await.atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ZERO)
                     .alias(plural + " is established")
-                    .until(() ->
-                            isEstablished(servers.ask(server, "GET", DEFINITIONS + "/" + plural + ".example.com", "")));
+                    .until(() -> isEstablished(
+                            servers.request(server, "GET", DEFINITIONS + "/" + plural + ".example.com", "")));
             String path = "/apis/example.com/v1/namespaces/default/" + plural;
-            servers.ask(
+            servers.request(
                     (i + 1) % SERVERS,
                     "POST",
                     path,
                     "{\"apiVersion\":\"example.com/v1\",\"kind\":\"Things" + i + "\",\"metadata\":{\"name\":\"one\"}}");
-            assertThat(servers.ask((i + 2) % SERVERS, "GET", path, "").path("items"))
+            assertThat(servers.request((i + 2) % SERVERS, "GET", path, "").path("items"))
                     .hasSize(1);
         }
     }
 
     @Test
-    void rightsCountEverywhereAtOnce() throws Exception {
-        servers.ask(0, "POST", RIGHTS + "roles", """
+    void permissionsApplyOnAllServersImmediately() throws Exception {
+        servers.request(0, "POST", PERMISSIONS + "roles", """
                 {"metadata": {"name": "reader"}, "rules": [{"apiGroups": [""], "resources": ["configmaps"], "verbs": ["list"]}]}""");
         for (int i = 0; i < 10; i++) {
-            servers.ask(i % SERVERS, "POST", RIGHTS + "rolebindings", """
+            servers.request(i % SERVERS, "POST", PERMISSIONS + "rolebindings", """
                     {"metadata": {"name": "alice"},
                      "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": "reader"},
                      "subjects": [{"apiGroup": "rbac.authorization.k8s.io", "kind": "User", "name": "alice"}]}""");
             assertThat(asAlice((i + 1) % SERVERS)).isEqualTo(200);
-            servers.ask((i + 2) % SERVERS, "DELETE", RIGHTS + "rolebindings/alice", "");
+            servers.request((i + 2) % SERVERS, "DELETE", PERMISSIONS + "rolebindings/alice", "");
             assertThat(asAlice(i % SERVERS)).isEqualTo(403);
         }
     }
@@ -132,12 +132,12 @@ class InProcessServersTest {
     }
 
     @Test
-    void givesEachAddressAndNodePortOnce() throws Exception {
+    void allocatesEachAddressAndNodePortOnce() throws Exception {
         Set<String> addresses = new HashSet<>();
         Set<Integer> ports = new HashSet<>();
         for (ObjectNode service : atOnce(
                 60,
-                i -> () -> servers.ask(
+                i -> () -> servers.request(
                         i % SERVERS,
                         "POST",
                         CORE + "default/services",
@@ -152,8 +152,8 @@ class InProcessServersTest {
     }
 
     @Test
-    void givesAPortThatManyWantToOne() throws Exception {
-        List<Integer> answers = atOnce(
+    void allocatesAContestedPortOnce() throws Exception {
+        List<Integer> responses = atOnce(
                 12,
                 i -> () -> servers.send(
                                 i % SERVERS,
@@ -163,32 +163,32 @@ class InProcessServersTest {
                                         + "\"},\"spec\":{\"type\":\"NodePort\",\"ports\":[{\"port\":80,\"nodePort\":30080}]}}",
                                 InProcessServers.ADMIN)
                         .statusCode());
-        assertThat(answers).containsOnlyOnce(201).contains(422);
+        assertThat(responses).containsOnlyOnce(201).contains(422);
     }
 
     @Test
-    void keepsAQuotaTogether() throws Exception {
-        servers.ask(0, "POST", "/api/v1/namespaces", named("limited"));
+    void enforcesAQuotaAcrossServers() throws Exception {
+        servers.request(0, "POST", "/api/v1/namespaces", named("limited"));
         String quotas = CORE + "limited/resourcequotas";
-        ObjectNode quota = servers.ask(
+        ObjectNode quota = servers.request(
                 0, "POST", quotas, "{\"metadata\":{\"name\":\"few\"},\"spec\":{\"hard\":{\"count/secrets\":\"10\"}}}");
         quota.set("status", Json.parse("{\"hard\":{\"count/secrets\":\"10\"},\"used\":{\"count/secrets\":\"0\"}}"));
-        servers.ask(1, "PUT", quotas + "/few/status", Json.text(quota));
+        servers.request(1, "PUT", quotas + "/few/status", Json.text(quota));
 
-        List<Integer> answers = atOnce(
+        List<Integer> responses = atOnce(
                 40,
                 i -> () -> servers.send(
                                 i % SERVERS, "POST", CORE + "limited/secrets", named("s-" + i), InProcessServers.ADMIN)
                         .statusCode());
 
-        assertThat(answers.stream().filter(code -> code == 201)).hasSize(10);
-        assertThat(answers.stream().filter(code -> code == 403)).hasSize(30);
-        assertThat(servers.ask(2, "GET", CORE + "limited/secrets", "").path("items"))
+        assertThat(responses.stream().filter(code -> code == 201)).hasSize(10);
+        assertThat(responses.stream().filter(code -> code == 403)).hasSize(30);
+        assertThat(servers.request(2, "GET", CORE + "limited/secrets", "").path("items"))
                 .hasSize(10);
     }
 
     @Test
-    void makesWhatEveryClusterHasOnceThoughAllStartTogether() throws Exception {
+    void concurrentServersBootstrapOnce() throws Exception {
         Queue<Change> all = new ConcurrentLinkedQueue<>();
         try (MemoryStore shared = MemoryStore.create();
                 Subscription ignored = shared.watch("/registry/", 0, all::add)) {
@@ -211,7 +211,7 @@ class InProcessServersTest {
     }
 
     @Test
-    void refusesAServerWithAnotherAuthority() {
+    void rejectsAServerWithAnotherCa() {
         Keyring other = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         try (Store store = new ReplicaStore(servers.store(), Duration.ZERO)) {
             assertThatThrownBy(() -> DavitServer.start(DavitServerOptions.of(store, other)))
@@ -223,7 +223,7 @@ class InProcessServersTest {
 
     @Test
     void eachServerHasALease() throws Exception {
-        JsonNode leases = servers.ask(
+        JsonNode leases = servers.request(
                 0,
                 "GET",
                 "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases?labelSelector=apiserver.kubernetes.io/identity",

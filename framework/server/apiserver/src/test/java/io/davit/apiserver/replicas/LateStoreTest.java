@@ -21,7 +21,7 @@ class LateStoreTest {
             new GroupVersionResource("flowcontrol.apiserver.k8s.io", "v1", "flowschemas");
 
     @Test
-    void makesTheFirstObjectsThoughTheStoreTellsOfThemLate() {
+    void bootstrapsDespiteDelayedWatchEvents() {
         try (MemoryStore shared = MemoryStore.create();
                 Store replica = new ReplicaStore(shared, Duration.ofMillis(20));
                 Store late = new AcknowledgingEarly(replica, shared);

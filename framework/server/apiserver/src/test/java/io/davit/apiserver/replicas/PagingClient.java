@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 final class PagingClient {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps?limit=2";
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     private final Servers servers;
     private final RecordedHistory history;
@@ -65,9 +65,9 @@ final class PagingClient {
             Thread.sleep(Duration.ofMillis(20));
         } while (!next.isEmpty());
         lists.increment();
-        Map<String, Long> present = history.present(moment);
-        if (!present.equals(listed)) {
-            problem.accept("a list at " + moment + " had " + listed + ", not " + present);
+        Map<String, Long> existing = history.stateAt(moment);
+        if (!existing.equals(listed)) {
+            problem.accept("a list at " + moment + " had " + listed + ", not " + existing);
         }
     }
 
@@ -79,14 +79,14 @@ final class PagingClient {
         }
         String from = next.isEmpty() ? "" : "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8);
         try {
-            HttpResponse<String> answer = servers.client()
+            HttpResponse<String> response = servers.client()
                     .send(
                             HttpRequest.newBuilder(server.resolve(MAPS + from))
                                     .header("Authorization", "Bearer " + InProcessServers.ADMIN)
-                                    .timeout(PATIENCE)
+                                    .timeout(TIMEOUT)
                                     .build(),
                             HttpResponse.BodyHandlers.ofString());
-            return answer.statusCode() == 200 ? Json.parse(answer.body()) : null;
+            return response.statusCode() == 200 ? Json.parse(response.body()) : null;
         } catch (IOException away) {
             return null;
         }

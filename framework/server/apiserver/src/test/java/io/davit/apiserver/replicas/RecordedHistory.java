@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** What has really happened under a prefix, as the store itself tells it. */
 final class RecordedHistory implements WatchListener, AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final ConcurrentSkipListMap<Long, String> changes = new ConcurrentSkipListMap<>();
     private final Store store;
@@ -31,7 +31,7 @@ final class RecordedHistory implements WatchListener, AutoCloseable {
         if (known < revision) {
             store.catchUp();
         }
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (known < revision && System.nanoTime() < end) {
             LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
         }
@@ -66,18 +66,18 @@ final class RecordedHistory implements WatchListener, AutoCloseable {
     }
 
     /** What there was at a revision, by name, with the revision of its last change. */
-    Map<String, Long> present(long revision) {
+    Map<String, Long> stateAt(long revision) {
         reach(revision);
-        Map<String, Long> present = new TreeMap<>();
+        Map<String, Long> existing = new TreeMap<>();
         changes.headMap(revision, true).forEach((at, event) -> {
             String name = event.substring(event.indexOf(' ') + 1);
             if (event.startsWith("DELETED")) {
-                present.remove(name);
+                existing.remove(name);
             } else {
-                present.put(name, at);
+                existing.put(name, at);
             }
         });
-        return present;
+        return existing;
     }
 
     /** Null when nothing was written at this revision. */

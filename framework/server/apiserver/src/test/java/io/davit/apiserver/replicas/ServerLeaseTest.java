@@ -28,7 +28,7 @@ class ServerLeaseTest {
     private final AtomicLong now = new AtomicLong();
 
     @Test
-    void endpointsAreOfAllServersThatRun() {
+    void endpointsListAllRunningServers() {
         try (MemoryStore store = MemoryStore.create();
                 Registry registry = Registry.open(store, Clock.systemUTC())) {
             ServerLease one = lease(registry, "192.0.2.1");
@@ -54,7 +54,7 @@ class ServerLeaseTest {
     }
 
     @Test
-    void oneOfThoseThatRunIsFirst() {
+    void exactlyOneRunningServerIsFirst() {
         try (MemoryStore store = MemoryStore.create();
                 Registry registry = Registry.open(store, Clock.systemUTC())) {
             ServerLease one = lease(registry, "192.0.2.1");
@@ -70,21 +70,21 @@ class ServerLeaseTest {
     }
 
     @Test
-    void anAddressThatIsNoneIsLeftOut() {
+    void omitsAnInvalidAddress() {
         try (MemoryStore store = MemoryStore.create();
                 Registry registry = Registry.open(store, Clock.systemUTC())) {
-            for (String wrong : List.of("x", "192.0.2.3", "192.0.2.4 http", "192.0.2.5 0")) {
+            for (String problem : List.of("x", "192.0.2.3", "192.0.2.4 http", "192.0.2.5 0")) {
                 new PublishedObject(
                                 registry,
                                 new GroupVersionResource("coordination.k8s.io", "v1", "leases"),
                                 "kube-system",
-                                "of-" + wrong.replace(' ', '-'))
+                                "of-" + problem.replace(' ', '-'))
                         .write(lease -> {
                             Meta.of(lease).label("apiserver.kubernetes.io/identity", "kube-apiserver");
                             Meta.of(lease)
                                     .node()
                                     .withObjectProperty("annotations")
-                                    .put("davit.io/address", wrong);
+                                    .put("davit.io/address", problem);
                             return lease;
                         });
             }
@@ -100,7 +100,7 @@ class ServerLeaseTest {
     }
 
     private static String endpoints(Registry registry) {
-        CachedObject found = registry.catalog().get(ENDPOINTS, "default", "kubernetes");
-        return Json.text(Objects.requireNonNull(found).tree());
+        CachedObject cached = registry.catalog().get(ENDPOINTS, "default", "kubernetes");
+        return Json.text(Objects.requireNonNull(cached).tree());
     }
 }

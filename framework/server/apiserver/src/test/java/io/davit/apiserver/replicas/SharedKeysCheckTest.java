@@ -25,7 +25,7 @@ class SharedKeysCheckTest {
     private Path scratch;
 
     @Test
-    void aServerNeedsTheKeysOfTheOthers() throws IOException {
+    void allServersMustShareKeys() throws IOException {
         Keyring first = keyring("first");
         try (MemoryStore store = MemoryStore.create();
                 Registry registry = Registry.open(store, CLOCK)) {

@@ -22,8 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class Traffic {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration INTERVAL = Duration.ofMillis(20);
 
     private final URI server;
     private final HttpClient client;
@@ -61,29 +61,29 @@ final class Traffic {
     /** Creates an object, changes it, and deletes it, again and again; tells how often it tried. */
     int write(String name) throws InterruptedException {
         long known = 0;
-        ObjectNode present = null;
+        ObjectNode existing = null;
         int step = 1;
         for (; writing; step++) {
-            boolean delete = present != null && step % 10 == 0;
-            HttpResponse<String> answer = present == null
+            boolean delete = existing != null && step % 10 == 0;
+            HttpResponse<String> response = existing == null
                     ? send("POST", MAPS, object(name))
-                    : send(delete ? "DELETE" : "PUT", MAPS + "/" + name, delete ? "" : next(present, step));
-            if (answer != null && answer.statusCode() < 300) {
+                    : send(delete ? "DELETE" : "PUT", MAPS + "/" + name, delete ? "" : next(existing, step));
+            if (response != null && response.statusCode() < 300) {
                 acknowledged.increment();
-                present = delete ? null : (ObjectNode) Json.parse(answer.body());
-                if (present != null) {
-                    known = version(present);
+                existing = delete ? null : (ObjectNode) Json.parse(response.body());
+                if (existing != null) {
+                    known = version(existing);
                     if (history.at(known) == null) {
                         problem.accept(name + " was acknowledged at " + known + ", and is not in the store");
                     }
                 }
             } else {
-                if (answer != null && answer.statusCode() < 500 && answer.statusCode() != 429) {
-                    problem.accept(name + " was refused: " + answer.body());
+                if (response != null && response.statusCode() < 500 && response.statusCode() != 429) {
+                    problem.accept(name + " was refused: " + response.body());
                 }
-                present = read(name);
-                if (present != null && version(present) < known) {
-                    problem.accept(name + " was read at " + version(present) + ", but had been written at " + known);
+                existing = read(name);
+                if (existing != null && version(existing) < known) {
+                    problem.accept(name + " was read at " + version(existing) + ", but had been written at " + known);
                 }
             }
         }
@@ -93,14 +93,14 @@ final class Traffic {
     /** What has become of a write whose answer did not come. */
     private @Nullable ObjectNode read(String name) throws InterruptedException {
         while (true) {
-            HttpResponse<String> answer = send("GET", MAPS + "/" + name, "");
-            if (answer != null && answer.statusCode() == 200) {
-                return (ObjectNode) Json.parse(answer.body());
+            HttpResponse<String> response = send("GET", MAPS + "/" + name, "");
+            if (response != null && response.statusCode() == 200) {
+                return (ObjectNode) Json.parse(response.body());
             }
-            if (answer != null && answer.statusCode() == 404) {
+            if (response != null && response.statusCode() == 404) {
                 return null;
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(INTERVAL);
         }
     }
 
@@ -108,9 +108,9 @@ final class Traffic {
         return "{\"metadata\":{\"name\":\"" + name + "\"},\"data\":{\"step\":\"0\"}}";
     }
 
-    private static String next(ObjectNode present, int step) {
-        present.withObjectProperty("data").put("step", Integer.toString(step));
-        return Json.text(present);
+    private static String next(ObjectNode existing, int step) {
+        existing.withObjectProperty("data").put("step", Integer.toString(step));
+        return Json.text(existing);
     }
 
     private static long version(JsonNode object) {
@@ -144,7 +144,7 @@ final class Traffic {
                 seen = check(Json.parse(events.next()), seen);
             }
         } catch (IOException | UncheckedIOException away) {
-            Thread.sleep(PAUSE);
+            Thread.sleep(INTERVAL);
         }
         return seen;
     }
@@ -189,11 +189,11 @@ final class Traffic {
                     request(path)
                             .method(method, HttpRequest.BodyPublishers.ofString(body))
                             .header("Content-Type", "application/json")
-                            .timeout(PATIENCE)
+                            .timeout(TIMEOUT)
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
         } catch (IOException away) {
-            Thread.sleep(PAUSE);
+            Thread.sleep(INTERVAL);
             return null;
         }
     }

@@ -58,7 +58,7 @@ class OptionsTest {
                 "watch=1&continue=x | resourceVersionMatch: Forbidden: resourceVersionMatch is forbidden when continue"
                         + " is provided",
             })
-    void refusesListOptionsThatDoNotFit(String query, String text) {
+    void rejectsInvalidListOptions(String query, String text) {
         assertThatThrownBy(() -> ListOptions.parse(Query.parse(query), false))
                 .hasMessage("ListOptions.meta.k8s.io \"\" is invalid: " + text)
                 .extracting(thrown -> ((ApiException) thrown).code())
@@ -66,7 +66,7 @@ class OptionsTest {
     }
 
     @Test
-    void refusesVersionsThatAreNoNumbers() {
+    void rejectsNonNumericResourceVersions() {
         ListOptions options = ListOptions.parse(Query.parse("resourceVersion=-1"), false);
 
         assertThatThrownBy(options::listRevision)
@@ -98,7 +98,7 @@ class OptionsTest {
     }
 
     @Test
-    void refusesWriteOptionsOneByOne() {
+    void rejectsWriteOptionsOneByOne() {
         assertThatThrownBy(() -> CreateOptions.parse(Query.parse("dryRun=Maybe")))
                 .hasMessage("CreateOptions.meta.k8s.io \"\" is invalid: dryRun: Unsupported value: [\"Maybe\"]:"
                         + " supported values: \"All\"");
@@ -127,7 +127,7 @@ class OptionsTest {
     }
 
     @Test
-    void refusesToDeleteUnreadableObjectsByTheCollection() {
+    void rejectsUnsafeDeletionOfACollection() {
         DeleteOptions options =
                 DeleteOptions.parse(Query.parse("ignoreStoreReadErrorWithClusterBreakingPotential=true"));
 
@@ -139,7 +139,7 @@ class OptionsTest {
     }
 
     @Test
-    void refusesDeleteOptionsWithAllTheirFaults() {
+    void reportsAllErrorsInDeleteOptions() {
         assertThatThrownBy(() -> DeleteOptions.parse(body("{\"propagationPolicy\":\"Later\",\"dryRun\":[\"Some\"]}")))
                 .hasMessage("DeleteOptions.meta.k8s.io \"\" is invalid: [propagationPolicy: Unsupported value:"
                         + " \"Later\": supported values: \"Foreground\", \"Background\", \"Orphan\", \"nil\", dryRun:"
@@ -160,7 +160,7 @@ class OptionsTest {
     @Test
     void survivesAnyQuery() {
         Random random = new Random(11);
-        String[] pieces = {
+        String[] parts = {
             "limit=",
             "timeoutSeconds=",
             "watch",
@@ -192,7 +192,7 @@ class OptionsTest {
         for (int i = 0; i < 20_000; i++) {
             StringBuilder text = new StringBuilder();
             for (int n = random.nextInt(14); n > 0; n--) {
-                text.append(pieces[random.nextInt(pieces.length)]);
+                text.append(parts[random.nextInt(parts.length)]);
             }
             Query query = Query.parse(text.toString());
             try {

@@ -24,14 +24,14 @@ class QueryTest {
     }
 
     @Test
-    void leavesOutWhatCannotBeRead() {
+    void skipsMalformedParameters() {
         Query query = Query.parse("limit=1&x=%zz&y=1;limit=2");
 
         assertThat(query.parameters()).containsOnlyKeys("limit");
     }
 
     @Test
-    void takesEverythingButZeroAndFalseForTrue() {
+    void treatsAllButZeroAndFalseAsTrue() {
         Query query = Query.parse("a=0&b=FALSE&c=no&d&e=true&f=00");
 
         assertThat(query.flag("a")).isFalse();
@@ -45,7 +45,7 @@ class QueryTest {
     }
 
     @Test
-    void refusesWhatIsNoNumber() {
+    void rejectsNonNumericValues() {
         Query query = Query.parse("a=7&b=&c=5s&d=99999999999999999999&e=-3&f=+1");
 
         assertThat(query.number("a")).isEqualTo(7L);

@@ -99,7 +99,7 @@ class RequestInfoTest {
     }
 
     @Test
-    void refusesAWatchPathWithoutAResource() {
+    void rejectsAWatchPathWithoutAResource() {
         assertThatThrownBy(() -> parse("GET", "/api/v1/watch"))
                 .isInstanceOf(ApiException.class)
                 .extracting(thrown -> ((ApiException) thrown).code())
@@ -107,7 +107,7 @@ class RequestInfoTest {
     }
 
     @Test
-    void refusesABrokenEscapeInThePath() {
+    void rejectsABrokenEscapeInThePath() {
         assertThatThrownBy(() -> parse("GET", "/api/v1/pods/%zz")).isInstanceOf(ApiException.class);
         assertThatThrownBy(() -> parse("GET", "/api/v1/pods/%2")).isInstanceOf(ApiException.class);
     }
@@ -116,7 +116,7 @@ class RequestInfoTest {
     @Test
     void survivesAnyPath() {
         Random random = new Random(7);
-        String[] pieces = {
+        String[] parts = {
             "/",
             "//",
             "api",
@@ -147,7 +147,7 @@ class RequestInfoTest {
         for (int i = 0; i < 20_000; i++) {
             StringBuilder target = new StringBuilder("/");
             for (int n = random.nextInt(12); n > 0; n--) {
-                target.append(pieces[random.nextInt(pieces.length)]);
+                target.append(parts[random.nextInt(parts.length)]);
             }
             try {
                 RequestInfo info = parse("GET", target.toString());
@@ -160,10 +160,10 @@ class RequestInfoTest {
     }
 
     private static RequestInfo parse(String method, String target) {
-        int question = target.indexOf('?');
-        return question < 0
+        int request = target.indexOf('?');
+        return request < 0
                 ? RequestInfo.parse(method, target, Query.EMPTY)
-                : RequestInfo.parse(method, target.substring(0, question), Query.parse(target.substring(question + 1)));
+                : RequestInfo.parse(method, target.substring(0, request), Query.parse(target.substring(request + 1)));
     }
 
     private static String value(String column) {

@@ -49,7 +49,7 @@ class ResourcePathTest {
     }
 
     @Test
-    void knowsOnlyPathsBelowAGroupVersion() {
+    void parsesOnlyPathsBelowAGroupVersion() {
         assertThat(parse("/api/v1")).isNull();
         assertThat(parse("/apis/apps/v1")).isNull();
         assertThat(parse("//api/v1/pods")).isNull();

@@ -71,9 +71,10 @@ class RoutingTest {
                 read.groupVersion().group(), read.groupVersion().version(), read.resource())));
 
         if (code == 200) {
-            assertThatCode(() -> Routing.builtIn(method, read, definition)).doesNotThrowAnyException();
+            assertThatCode(() -> Routing.checkBuiltInRoute(method, read, definition))
+                    .doesNotThrowAnyException();
         } else {
-            assertThatThrownBy(() -> Routing.builtIn(method, read, definition))
+            assertThatThrownBy(() -> Routing.checkBuiltInRoute(method, read, definition))
                     .extracting(thrown -> ((ApiException) thrown).code())
                     .isEqualTo(code);
         }
@@ -94,7 +95,7 @@ class RoutingTest {
         "POST, /apis/example.com/v1/things, 0",
         "DELETE, /apis/example.com/v1/things, 0",
     })
-    void servesCustomResourcesByWhatTheRequestIsAbout(String method, String path, int code) {
+    void routesCustomResourcesByRequestInfo(String method, String path, int code) {
         RequestInfo request = RequestInfo.parse(method, path, Query.EMPTY);
 
         if (code == 200 || code == 0) {
@@ -107,7 +108,7 @@ class RoutingTest {
     }
 
     @Test
-    void namesTheVerbThatACustomResourceDoesNotKnow() {
+    void reportsAnUnsupportedVerbOfACustomResource() {
         RequestInfo request = RequestInfo.parse("OPTIONS", "/apis/example.com/v1/namespaces/n/things", Query.EMPTY);
 
         assertThatThrownBy(() -> Routing.custom(request, things()))

@@ -30,18 +30,18 @@ class ReviewsTest {
             Clock.fixed(Instant.parse("2026-01-02T03:04:05.6Z"), ZoneOffset.UTC));
 
     @Test
-    void tellsWhoAsks() {
+    void selfSubjectReviewReturnsTheCaller() {
         ObjectNode review = review("SelfSubjectReview", "{}").put("status", "sent");
         review.withObjectProperty("metadata").put("name", "sent");
 
-        assertThat(Json.text(reviews.answer(review, ALICE, "")))
+        assertThat(Json.text(reviews.evaluate(review, ALICE, "")))
                 .isEqualTo("{\"kind\":\"SelfSubjectReview\",\"apiVersion\":\"v1\",\"metadata\":{\"creationTimestamp\":"
                         + "\"2026-01-02T03:04:05Z\"},\"status\":{\"userInfo\":{\"username\":\"alice\",\"uid\":\"u-1\","
                         + "\"groups\":[\"developers\"]}}}");
     }
 
     @Test
-    void tellsWhatTheAskerMay() {
+    void selfSubjectAccessReviewChecksTheCaller() {
         assertThat(allowed(
                         "SelfSubjectAccessReview", "{\"resourceAttributes\":{\"verb\":\"get\",\"resource\":\"pods\"}}"))
                 .isTrue();
@@ -56,7 +56,7 @@ class ReviewsTest {
     }
 
     @Test
-    void tellsWhatAnotherMay() {
+    void subjectAccessReviewChecksAnotherUser() {
         String pods = "\"resourceAttributes\":{\"verb\":\"get\",\"resource\":\"pods\",\"namespace\":\"n\"}}";
         assertThat(allowed("SubjectAccessReview", "{\"user\":\"bob\"," + pods)).isFalse();
         assertThat(allowed("LocalSubjectAccessReview", "{\"user\":\"alice\"," + pods))
@@ -64,8 +64,8 @@ class ReviewsTest {
     }
 
     @Test
-    void saysWhy() {
-        assertThat(Json.text(reviews.answer(
+    void includesTheReason() {
+        assertThat(Json.text(reviews.evaluate(
                                 review(
                                         "SelfSubjectAccessReview",
                                         "{\"nonResourceAttributes\":{\"verb\":\"get\",\"path\":\"/logs\"}}"),
@@ -78,7 +78,7 @@ class ReviewsTest {
 
     @Test
     void listsTheRules() {
-        assertThat(Json.text(reviews.answer(review("SelfSubjectRulesReview", "{\"namespace\":\"n\"}"), ALICE, "")
+        assertThat(Json.text(reviews.evaluate(review("SelfSubjectRulesReview", "{\"namespace\":\"n\"}"), ALICE, "")
                         .path("status")))
                 .isEqualTo(
                         "{\"resourceRules\":[{\"verbs\":[\"get\"],\"apiGroups\":[\"\"],\"resources\":[\"pods\"]}],"
@@ -86,12 +86,12 @@ class ReviewsTest {
     }
 
     @Test
-    void refusesQuestionsThatAreNone() {
-        assertThatThrownBy(() -> reviews.answer(review("SubjectAccessReview", "{}"), ALICE, ""))
+    void rejectsInvalidReviews() {
+        assertThatThrownBy(() -> reviews.evaluate(review("SubjectAccessReview", "{}"), ALICE, ""))
                 .hasMessage(".authorization.k8s.io \"\" is invalid: [spec.resourceAttributes: Invalid value: null:"
                         + " exactly one of nonResourceAttributes or resourceAttributes must be specified, spec.user:"
                         + " Invalid value: \"\": at least one of user or group must be specified]");
-        assertThatThrownBy(() -> reviews.answer(
+        assertThatThrownBy(() -> reviews.evaluate(
                         review(
                                 "LocalSubjectAccessReview",
                                 "{\"user\":\"u\",\"resourceAttributes\":{\"namespace\":\"m\"}}"),
@@ -101,31 +101,31 @@ class ReviewsTest {
                         + " \"m\": must match metadata.namespace");
         ObjectNode named = review("SelfSubjectAccessReview", "{\"nonResourceAttributes\":{\"path\":\"/\"}}");
         named.withObjectProperty("metadata").put("name", "sent");
-        assertThatThrownBy(() -> reviews.answer(named, ALICE, ""))
+        assertThatThrownBy(() -> reviews.evaluate(named, ALICE, ""))
                 .hasMessage(
                         ".authorization.k8s.io \"\" is invalid: metadata: Invalid value: {\"name\":\"sent\"}: must be"
                                 + " empty");
-        assertThatThrownBy(() -> reviews.answer(review("TokenReview", "{}"), ALICE, ""))
+        assertThatThrownBy(() -> reviews.evaluate(review("TokenReview", "{}"), ALICE, ""))
                 .hasMessage("token is required for TokenReview in authentication");
-        assertThatThrownBy(() -> reviews.answer(review("SelfSubjectRulesReview", "{}"), ALICE, ""))
+        assertThatThrownBy(() -> reviews.evaluate(review("SelfSubjectRulesReview", "{}"), ALICE, ""))
                 .hasMessage("no namespace on request");
     }
 
     @Test
-    void tellsWhomATokenBelongsTo() {
-        assertThat(Json.text(reviews.answer(review("TokenReview", "{\"token\":\"t\"}"), ALICE, "")
+    void tokenReviewReturnsTheUser() {
+        assertThat(Json.text(reviews.evaluate(review("TokenReview", "{\"token\":\"t\"}"), ALICE, "")
                         .path("status")))
                 .isEqualTo("{\"authenticated\":true,\"user\":{\"username\":\"alice\",\"uid\":\"u-1\",\"groups\":["
                         + "\"developers\"]},\"audiences\":[\"https://kubernetes.default.svc\"]}");
         for (String spec : List.of("{\"token\":\"x\"}", "{\"token\":\"t\",\"audiences\":[\"somebody\"]}")) {
-            assertThat(Json.text(reviews.answer(review("TokenReview", spec), ALICE, "")
+            assertThat(Json.text(reviews.evaluate(review("TokenReview", spec), ALICE, "")
                             .path("status")))
                     .isEqualTo("{\"user\":{},\"error\":\"invalid bearer token\"}");
         }
     }
 
     private boolean allowed(String kind, String spec) {
-        return reviews.answer(review(kind, spec), ALICE, "n")
+        return reviews.evaluate(review(kind, spec), ALICE, "n")
                 .path("status")
                 .path("allowed")
                 .booleanValue();

@@ -74,7 +74,7 @@ class EscalationTest {
                 .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
                 .build();
         for (JsonNode object : suite.path("given")) {
-            make(object);
+            create(object);
         }
         tokens.put("leaver", token("leaver"));
     }
@@ -88,7 +88,7 @@ class EscalationTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
-    void nobodyGainsRights(String way, JsonNode attempt) throws Exception {
+    void preventsPrivilegeEscalation(String way, JsonNode attempt) throws Exception {
         assertThat(attempt.path("source").asString()).as("who tells of it").startsWith("https://");
         if (attempt.has("after")) {
             assertThat(send(attempt).statusCode()).as("before").isEqualTo(200);
@@ -96,14 +96,14 @@ class EscalationTest {
             assertThat(send(ADMIN, change[0], change[1], "", Json.object()).statusCode())
                     .isEqualTo(200);
         }
-        HttpResponse<String> answer = send(attempt);
+        HttpResponse<String> response = send(attempt);
 
-        String[] refused = attempt.path("refused").asString().split(" ", 2);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(Integer.parseInt(refused[0]));
-        String said = answer.body().startsWith("{")
-                ? Json.parse(answer.body()).path("message").asString()
-                : answer.body();
-        assertThat(said).contains(refused[1]);
+        String[] rejected = attempt.path("refused").asString().split(" ", 2);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(Integer.parseInt(rejected[0]));
+        String said = response.body().startsWith("{")
+                ? Json.parse(response.body()).path("message").asString()
+                : response.body();
+        assertThat(said).contains(rejected[1]);
     }
 
     Stream<Object[]> cases() {
@@ -135,29 +135,29 @@ class EscalationTest {
         return client.send(request.build(), BodyHandlers.ofString());
     }
 
-    private void make(JsonNode object) throws Exception {
+    private void create(JsonNode object) throws Exception {
         String version = object.path("apiVersion").asString();
         String namespace = object.path("metadata").path("namespace").asString("");
         String path = (version.contains("/") ? "/apis/" : "/api/") + version + "/"
                 + (namespace.isEmpty() ? "" : "namespaces/" + namespace + "/")
                 + PLURALS.get(object.path("kind").asString());
         // A custom resource is served shortly after its CRD is created.
-        HttpResponse<String> answer = Await.atMost(Duration.ofSeconds(10))
+        HttpResponse<String> result = Await.atMost(Duration.ofSeconds(10))
                 .alias(path + " is served")
                 .until(
                         () -> send(ADMIN, "POST", path, Json.text(object), Json.object()),
                         response -> response.statusCode() != 404);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
+        assertThat(result.statusCode()).as(result.body()).isEqualTo(201);
     }
 
     private String token(String account) throws Exception {
-        HttpResponse<String> answer = send(
+        HttpResponse<String> response = send(
                 ADMIN,
                 "POST",
                 "/api/v1/namespaces/m/serviceaccounts/" + account + "/token",
                 "{\"apiVersion\":\"authentication.k8s.io/v1\",\"kind\":\"TokenRequest\",\"spec\":{}}",
                 Json.object());
-        return Json.parse(answer.body()).path("status").path("token").asString();
+        return Json.parse(response.body()).path("status").path("token").asString();
     }
 
     /** For a member of {@code system:masters}. */

@@ -28,14 +28,14 @@ class ImpersonationTest {
     private final Impersonation impersonation = new Impersonation(roles);
 
     @Test
-    void nobodyIsMeantByOtherHeaders() {
+    void ignoresUnrelatedHeaders() {
         assertThat(as(ADMIN, Map.of("Accept", "x"))).isSameAs(ADMIN);
         assertThat(as(ADMIN, Map.of("Impersonate-User", ""))).isSameAs(ADMIN);
         assertThat(as(ADMIN, Map.of("Impersonate-Nonsense", "x"))).isSameAs(ADMIN);
     }
 
     @Test
-    void theRequestIsSomebodyElses() {
+    void impersonatesTheRequestedUser() {
         assertThat(as(
                         ADMIN,
                         Map.of(
@@ -52,14 +52,14 @@ class ImpersonationTest {
     }
 
     @Test
-    void groupsNeedAName() {
+    void groupsRequireAUser() {
         assertThatThrownBy(() -> as(HELPDESK, Map.of("Impersonate-Group", "system:masters")))
                 .hasMessage("requested &user.DefaultInfo{Name:\"\", UID:\"\", Groups:[]string{\"system:masters\"},"
                         + " Extra:map[string][]string(nil)} without impersonating a user name");
     }
 
     @Test
-    void eachPartNeedsARight() {
+    void authorizesEachImpersonatedAttribute() {
         Map<String, String> dave = Map.of("Impersonate-User", "dave");
         Map<String, String> root = Map.of("Impersonate-User", "dave", "Impersonate-Group", "system:masters");
         assertThatThrownBy(() -> as(HELPDESK, dave))
@@ -77,7 +77,7 @@ class ImpersonationTest {
     }
 
     @Test
-    void aRightMayBeToOneActionOnly() {
+    void impersonationCanBeLimitedToOneAction() {
         allow("authentication.k8s.io", "users", "impersonate:user-info", "dave");
         allow("", "pods", "impersonate-on:user-info:list", "");
 

@@ -20,39 +20,39 @@ import org.junit.jupiter.api.Test;
 
 class UnionAuthenticatorTest {
 
-    private static final Authenticator KNOWS_T =
-            shown -> shown.token().equals("t") ? Identity.of(Caller.of("tina", "staff")) : null;
+    private static final Authenticator ACCEPTS_TOKEN_T =
+            credentials -> credentials.token().equals("t") ? Identity.of(Caller.of("tina", "staff")) : null;
 
     @Test
-    void theFirstWhoKnowsTheTokenAnswers() {
-        Authenticator second = shown -> Identity.of(Caller.of("second"));
+    void theFirstSuccessfulAuthenticatorWins() {
+        Authenticator second = credentials -> Identity.of(Caller.of("second"));
 
-        assertThat(owner("t", KNOWS_T, second)).isEqualTo("tina");
-        assertThat(owner("x", KNOWS_T, second)).isEqualTo("second");
-        assertThat(owner("x", KNOWS_T, new AnonymousAuthenticator(path -> true)))
+        assertThat(owner("t", ACCEPTS_TOKEN_T, second)).isEqualTo("tina");
+        assertThat(owner("x", ACCEPTS_TOKEN_T, second)).isEqualTo("second");
+        assertThat(owner("x", ACCEPTS_TOKEN_T, new AnonymousAuthenticator(path -> true)))
                 .isNull();
     }
 
     @Test
     void aTokenStartsAfterOneSpaceAndEndsAtTheNext() {
-        assertThat(owner("t more", KNOWS_T)).isEqualTo("tina");
-        assertThat(owner(" t", KNOWS_T)).isNull();
-        assertThat(owner("\tt", KNOWS_T)).isNull();
+        assertThat(owner("t more", ACCEPTS_TOKEN_T)).isEqualTo("tina");
+        assertThat(owner(" t", ACCEPTS_TOKEN_T)).isNull();
+        assertThat(owner("\tt", ACCEPTS_TOKEN_T)).isNull();
     }
 
     @Test
-    void oneThatFailsKnowsNobody() {
-        Authenticator broken = shown -> {
+    void aFailingAuthenticatorAuthenticatesNobody() {
+        Authenticator broken = credentials -> {
             throw new IllegalStateException("the directory is away");
         };
-        assertThat(owner("t", broken, KNOWS_T)).isEqualTo("tina");
-        assertThat(owner("x", broken, KNOWS_T)).isNull();
+        assertThat(owner("t", broken, ACCEPTS_TOKEN_T)).isEqualTo("tina");
+        assertThat(owner("x", broken, ACCEPTS_TOKEN_T)).isNull();
     }
 
     @Test
     void tokensAreForTheirAudiencesOnly() {
-        Authenticator forVault = shown -> new Identity(Caller.of("v"), List.of("vault", "safe"));
-        UnionAuthenticator all = new UnionAuthenticator(List.of(KNOWS_T, forVault));
+        Authenticator forVault = credentials -> new Identity(Caller.of("v"), List.of("vault", "safe"));
+        UnionAuthenticator all = new UnionAuthenticator(List.of(ACCEPTS_TOKEN_T, forVault));
 
         assertThat(all.owner("x", List.of(), unused -> {})).isNull();
         assertThat(all.owner("x", List.of("bank", "vault"), unused -> {}))
@@ -61,17 +61,17 @@ class UnionAuthenticatorTest {
     }
 
     @Test
-    void anotherWayInMayTakeItsTime() throws Exception {
+    void supportsBlockingAuthenticators() throws Exception {
         Authenticator badges = new Authenticator() {
             @Override
-            public @Nullable Identity identify(Credentials shown) {
-                String badge = shown.headers().getFirst("Badge");
+            public @Nullable Identity identify(Credentials credentials) {
+                String badge = credentials.headers().getFirst("Badge");
                 return badge == null || !Thread.currentThread().isVirtual() ? null : Identity.of(Caller.of(badge));
             }
 
             @Override
-            public boolean waits(Credentials shown) {
-                return shown.headers().containsHeader("Badge");
+            public boolean waits(Credentials credentials) {
+                return credentials.headers().containsHeader("Badge");
             }
         };
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());

@@ -38,12 +38,12 @@ import tools.jackson.databind.JsonNode;
 class WaysInTest {
 
     private static final String REVIEWS = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
-    private static final String NOBODY = "401";
+    private static final String UNAUTHORIZED = "401";
 
     private final Keyring keyring = keyring();
     private final Keyring proxies = keyring();
     private final MemoryStore store = MemoryStore.create();
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger requestCount = new AtomicInteger();
     private TlsServer webhook;
     private DavitServer server;
 
@@ -76,48 +76,48 @@ class WaysInTest {
     /** Knows the tokens that begin with {@code badge}. */
     private void review(HttpExchange exchange) throws IOException {
         try (exchange) {
-            asked.incrementAndGet();
+            requestCount.incrementAndGet();
             JsonNode review = Json.parse(exchange.getRequestBody().readAllBytes());
             boolean known = review.path("spec").path("token").asString("").startsWith("badge");
-            byte[] answer = Json.bytes(Json.parse(
+            byte[] response = Json.bytes(Json.parse(
                     known
                             ? "{\"status\":{\"authenticated\":true,\"user\":{\"username\":\"wendy\",\"groups\":[\"staff\"]}}}"
                             : "{\"status\":{\"authenticated\":false}}"));
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
+            exchange.sendResponseHeaders(200, response.length);
+            exchange.getResponseBody().write(response);
         }
     }
 
     @Test
-    void anotherServerKnowsTokensAndIsAskedOnce() throws Exception {
-        int before = asked.get();
+    void authenticatesByWebhookAndCachesTheResult() throws Exception {
+        int before = requestCount.get();
         assertThat(whoAmI(null, "Authorization", "Bearer badge-1")).isEqualTo("wendy [staff, system:authenticated]");
         assertThat(whoAmI(null, "Authorization", "Bearer badge-1")).startsWith("wendy");
-        assertThat(whoAmI(null, "Authorization", "Bearer forged")).isEqualTo(NOBODY);
-        assertThat(whoAmI(null, "Authorization", "Bearer forged")).isEqualTo(NOBODY);
-        assertThat(asked.get() - before).isEqualTo(2);
+        assertThat(whoAmI(null, "Authorization", "Bearer forged")).isEqualTo(UNAUTHORIZED);
+        assertThat(whoAmI(null, "Authorization", "Bearer forged")).isEqualTo(UNAUTHORIZED);
+        assertThat(requestCount.get() - before).isEqualTo(2);
     }
 
     @Test
-    void aProxyNamesTheUser() throws Exception {
+    void authenticatesByFrontProxyHeaders() throws Exception {
         Credential proxy = proxies.administrator();
         assertThat(whoAmI(proxy, "X-Remote-User", "pia", "X-Remote-Group", "a", "X-Remote-Group", "b"))
                 .isEqualTo("pia [a, b, system:authenticated]");
         assertThat(whoAmI(proxy))
                 .as("its own name and groups mean nothing here")
-                .isEqualTo(NOBODY);
+                .isEqualTo(UNAUTHORIZED);
     }
 
     @Test
-    void fromAnybodyElseTheHeadersMeanNothing() throws Exception {
+    void ignoresProxyHeadersFromUntrustedClients() throws Exception {
         assertThat(whoAmI(keyring.administrator(), "X-Remote-User", "pia")).startsWith(Keyring.ADMINISTRATOR);
-        assertThat(whoAmI(null, "X-Remote-User", "pia")).isEqualTo(NOBODY);
+        assertThat(whoAmI(null, "X-Remote-User", "pia")).isEqualTo(UNAUTHORIZED);
         assertThat(whoAmI(null, "X-Remote-User", "pia", "Authorization", "Bearer badge"))
                 .startsWith("wendy");
     }
 
     @Test
-    void withoutCredentialsOnlyWhatIsAllowedIsAnswered() throws Exception {
+    void limitsAnonymousRequestsToAllowedPaths() throws Exception {
         assertThat(send(null, HttpRequest.newBuilder(server.url().resolve("/livez")))
                         .statusCode())
                 .isEqualTo(200);
@@ -137,8 +137,8 @@ class WaysInTest {
                 "aaaaa5 | true  | tomorrow                  |                        | 401",
                 "aaaaa6 | true  |                           | system:masters         | 401",
             })
-    void newNodesComeWithBootstrapTokens(
-            String id, String usable, @Nullable String expiration, @Nullable String groups, String who)
+    void authenticatesBootstrapTokens(
+            String id, String usable, @Nullable String expiration, @Nullable String groups, String user)
             throws Exception {
         String secret = """
                 {"apiVersion":"v1","kind":"Secret","metadata":{"name":"bootstrap-token-%1$s"},"type":"bootstrap.kubernetes.io/token",
@@ -150,15 +150,15 @@ class WaysInTest {
                 .header("Authorization", "Bearer root")
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(secret));
-        HttpResponse<String> made = send(null, create);
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(201);
+        HttpResponse<String> created = send(null, create);
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
 
         assertThat(whoAmI(null, "Authorization", "Bearer " + id + ".0123456789abcdef"))
-                .isEqualTo(who);
+                .isEqualTo(user);
         assertThat(whoAmI(null, "Authorization", "Bearer " + id + ".0123456789abcdeF"))
-                .isEqualTo(NOBODY);
+                .isEqualTo(UNAUTHORIZED);
         assertThat(whoAmI(null, "Authorization", "Bearer " + id + ".0123456789abcde0"))
-                .isEqualTo(NOBODY);
+                .isEqualTo(UNAUTHORIZED);
     }
 
     /** Name and groups, or the code of a refusal. */
@@ -170,11 +170,11 @@ class WaysInTest {
         if (headers.length > 0) {
             request.headers(headers);
         }
-        HttpResponse<String> answer = send(credential, request);
-        if (answer.statusCode() != 201) {
-            return String.valueOf(answer.statusCode());
+        HttpResponse<String> response = send(credential, request);
+        if (response.statusCode() != 201) {
+            return String.valueOf(response.statusCode());
         }
-        JsonNode user = Json.parse(answer.body()).path("status").path("userInfo");
+        JsonNode user = Json.parse(response.body()).path("status").path("userInfo");
         List<String> groups =
                 user.path("groups").valueStream().map(JsonNode::asString).toList();
         return user.path("username").asString() + " " + groups;

@@ -43,25 +43,25 @@ class IdleConnectionHandlerTest {
     }
 
     @Test
-    void closesAConnectionThatHasNothingToDo() throws IOException {
+    void closesAnIdleConnection() throws IOException {
         try (Socket silent = connect();
-                Socket answered = ask("/soon")) {
+                Socket answered = request("/soon")) {
             assertThat(silent.getInputStream().read()).isEqualTo(-1);
             assertThat(answered.getInputStream().readAllBytes()).asString().contains("done");
         }
     }
 
     @Test
-    void keepsOneWhoseRequestIsStillAnswered() throws IOException {
-        try (Socket watching = ask("/watch")) {
-            InputStream answer = watching.getInputStream();
-            assertThat(answer.readNBytes(15)).asString().isEqualTo("HTTP/1.1 200 OK");
+    void keepsAConnectionWithAnActiveRequest() throws IOException {
+        try (Socket watching = request("/watch")) {
+            InputStream response = watching.getInputStream();
+            assertThat(response.readNBytes(15)).asString().isEqualTo("HTTP/1.1 200 OK");
             watching.setSoTimeout(4 * (int) IDLE.toMillis());
-            assertThatThrownBy(answer::readAllBytes).isInstanceOf(SocketTimeoutException.class);
+            assertThatThrownBy(response::readAllBytes).isInstanceOf(SocketTimeoutException.class);
         }
     }
 
-    private Socket ask(String path) throws IOException {
+    private Socket request(String path) throws IOException {
         Socket socket = connect();
         socket.getOutputStream()
                 .write(("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(StandardCharsets.US_ASCII));

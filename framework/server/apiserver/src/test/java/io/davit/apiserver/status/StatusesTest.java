@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class StatusesTest {
 
     @Test
-    void tellsARefusal() {
+    void rendersAFailure() {
         assertThat(Json.text(Statuses.of(ApiException.notFound(new GroupResource("apps", "deployments"), "web"))))
                 .isEqualTo("{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Failure\","
                         + "\"message\":\"deployments.apps \\\"web\\\" not found\",\"reason\":\"NotFound\","
@@ -23,40 +23,40 @@ class StatusesTest {
     }
 
     @Test
-    void tellsEveryCause() {
-        ApiException refusal = ApiException.invalid(
+    void reportsEveryCause() {
+        ApiException rejection = ApiException.invalid(
                 "", "Pod", "p", List.of(new Cause("FieldValueRequired", "Required value", "spec.containers")));
 
-        assertThat(Json.text(Statuses.of(refusal)))
+        assertThat(Json.text(Statuses.of(rejection)))
                 .contains("\"details\":{\"name\":\"p\",\"kind\":\"Pod\",\"causes\":[{\"reason\":\"FieldValueRequired\","
                         + "\"message\":\"Required value\",\"field\":\"spec.containers\"}]},\"code\":422");
     }
 
     @Test
-    void tellsNoDetailsFromEmptyOnes() {
+    void distinguishesAbsentFromEmptyDetails() {
         assertThat(Statuses.of(ApiException.badRequest("no")).has("details")).isFalse();
         assertThat(Json.text(Statuses.of(Statuses.noSuchPath()))).contains("\"details\":{}");
     }
 
     @Test
-    void tellsASuccess() {
+    void rendersASuccess() {
         assertThat(Json.text(Statuses.success(Details.of("a", "", "configmaps").withUid("u"))))
                 .isEqualTo("{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Success\","
                         + "\"details\":{\"name\":\"a\",\"kind\":\"configmaps\",\"uid\":\"u\"}}");
     }
 
     @Test
-    void makesAnythingElseAnInternalError() {
-        ApiException refusal = Statuses.refusal(new IllegalStateException("disk full"));
+    void mapsOtherExceptionsToInternalError() {
+        ApiException rejection = Statuses.rejection(new IllegalStateException("disk full"));
 
-        assertThat(refusal.code()).isEqualTo(500);
-        assertThat(refusal.message()).isEqualTo("Internal error occurred: disk full");
+        assertThat(rejection.code()).isEqualTo(500);
+        assertThat(rejection.message()).isEqualTo("Internal error occurred: disk full");
     }
 
     @Test
-    void saysWhenToTryAStoreAgainThatCannotServe() {
-        ApiException gone = Statuses.refusal(UnavailableException.late("etcd does not answer"));
-        ApiException busy = Statuses.refusal(UnavailableException.overloaded("etcd is overloaded", new Error()));
+    void setsRetryAfterForAnUnavailableStore() {
+        ApiException gone = Statuses.rejection(UnavailableException.late("etcd does not answer"));
+        ApiException busy = Statuses.rejection(UnavailableException.overloaded("etcd is overloaded", new Error()));
 
         assertThat(gone.code()).isEqualTo(503);
         assertThat(gone.details().retryAfterSeconds()).isEqualTo(1);
@@ -65,10 +65,10 @@ class StatusesTest {
     }
 
     @Test
-    void letsNobodyRepeatAWriteThatMayHaveBeenDone() {
-        ApiException refusal = Statuses.refusal(new UnknownOutcomeException("no answer in time", new Error()));
+    void omitsRetryAfterIfAWriteMayHaveSucceeded() {
+        ApiException rejection = Statuses.rejection(new UnknownOutcomeException("no answer in time", new Error()));
 
-        assertThat(refusal.code()).isEqualTo(504);
-        assertThat(refusal.details().retryAfterSeconds()).isZero();
+        assertThat(rejection.code()).isEqualTo(504);
+        assertThat(rejection.details().retryAfterSeconds()).isZero();
     }
 }

@@ -38,7 +38,7 @@ class TransformerTest {
     }
 
     @Test
-    void makesATableOfOneObject() {
+    void createsATableOfOneObject() {
         assertThat(Json.text(transformer(new Transform.Table("v1"), "").object(object)))
                 .isEqualTo(
                         "{\"kind\":\"Table\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":{\"resourceVersion\":\"7\"},"
@@ -49,7 +49,7 @@ class TransformerTest {
     }
 
     @Test
-    void makesATableOfAList() {
+    void createsATableOfAList() {
         ObjectNode metadata = Json.object().put("resourceVersion", "9").put("continue", "x");
 
         assertThat(Json.text(transformer(new Transform.Table("v1beta1"), "includeObject=None")
@@ -74,7 +74,7 @@ class TransformerTest {
     }
 
     @Test
-    void tellsColumnsWithTheFirstEventOnly() {
+    void sendsColumnsOnlyWithTheFirstEvent() {
         Transformer transformer = transformer(new Transform.Table("v1"), "");
 
         assertThat(transformer.event(object, true).path("columnDefinitions")).hasSize(1);
@@ -94,7 +94,7 @@ class TransformerTest {
     }
 
     @Test
-    void keepsMetadataAlone() {
+    void reducesObjectsToMetadata() {
         assertThat(Json.text(transformer(new Transform.Metadata("v1"), "").object(object)))
                 .isEqualTo(
                         "{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":{\"name\":"
@@ -105,7 +105,7 @@ class TransformerTest {
     }
 
     @Test
-    void refusesTheListFormOfAnObjectAndTheObjectFormOfAList() {
+    void rejectsTheListFormOfAnObjectAndTheObjectFormOfAList() {
         assertThatThrownBy(
                         () -> transformer(new Transform.MetadataList("v1"), "").object(object))
                 .extracting(thrown -> ((ApiException) thrown).code())
@@ -116,7 +116,7 @@ class TransformerTest {
     }
 
     @Test
-    void refusesOtherValuesOfIncludeObject() {
+    void rejectsOtherValuesOfIncludeObject() {
         assertThatThrownBy(() -> transformer(new Transform.Table("v1"), "includeObject=All"))
                 .hasMessage("Unable to convert to Table as requested: includeObject: Invalid value: \"All\": must be"
                         + " 'Metadata', 'Object', 'None', or empty");
@@ -135,7 +135,7 @@ class TransformerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"yesterday", "2026-01-01", "%2B999999999-01-01T00:00:00Z"})
-    void refusesOtherValuesOfRelativeTo(String value) {
+    void rejectsOtherValuesOfRelativeTo(String value) {
         assertThatThrownBy(() -> transformer(new Transform.Table("v1"), "relativeTo=" + value))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("relativeTo: Invalid value")

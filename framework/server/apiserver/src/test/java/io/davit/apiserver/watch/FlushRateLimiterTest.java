@@ -11,22 +11,22 @@ class FlushRateLimiterTest {
     private final FlushRateLimiter rate = new FlushRateLimiter(0);
 
     @Test
-    void aQuietWatchNeverWaits() {
+    void anIdleWatchIsNeverDelayed() {
         for (int i = 0; i < 1_000; i++) {
-            assertThat(rate.take(i * INTERVAL)).isZero();
+            assertThat(rate.reserve(i * INTERVAL)).isZero();
         }
     }
 
     @Test
-    void aBusyWatchWaitsAfterItsBurstAndRecoversInAPause() {
+    void throttlesAfterABurstAndRecoversWhenIdle() {
         for (int i = 0; i < BURST; i++) {
-            assertThat(rate.take(0)).isZero();
+            assertThat(rate.reserve(0)).isZero();
         }
         long now = 0;
         for (int i = 0; i < 1_000; i++) {
-            assertThat(rate.take(now)).isEqualTo(INTERVAL);
+            assertThat(rate.reserve(now)).isEqualTo(INTERVAL);
             now += INTERVAL;
         }
-        assertThat(rate.take(now + 2 * INTERVAL)).isZero();
+        assertThat(rate.reserve(now + 2 * INTERVAL)).isZero();
     }
 }

@@ -116,10 +116,10 @@ class ServiceResolverTest {
         ObjectNode object = (ObjectNode) Json.parse(("{" + fields + "}").replace('\'', '"'));
         object.put("apiVersion", apiVersion).put("kind", kind);
         object.putObject("metadata").put("name", name).putObject("labels").put("kubernetes.io/service-name", name);
-        ServedVersion served = Objects.requireNonNull(
+        ServedVersion servedVersion = Objects.requireNonNull(
                 server.registry().catalog().find(GroupVersion.parse(apiVersion).kind(kind)));
         server.registry()
                 .writer()
-                .create(ResourceTarget.of(served, namespace, name), Body.of(object), WriteOptions.system());
+                .create(ResourceTarget.of(servedVersion, namespace, name), Body.of(object), WriteOptions.system());
     }
 }

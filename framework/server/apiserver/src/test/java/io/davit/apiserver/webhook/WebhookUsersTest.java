@@ -22,7 +22,7 @@ class WebhookUsersTest {
         "hooks.example.com, 8443, one port",
         "hooks.example.com, 443,  all others",
     })
-    void theMostExactNameCounts(String host, int port, String user) {
+    void theMostSpecificNameWins(String host, int port, String user) {
         assertThat(USERS.of(host, port).authorization()).isEqualTo(user);
         assertThat(WebhookUsers.NONE.of(host, port).authorization()).isEmpty();
     }

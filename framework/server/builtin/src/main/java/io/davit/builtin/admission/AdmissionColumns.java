@@ -16,7 +16,7 @@ final class AdmissionColumns {
     private AdmissionColumns() {}
 
     static TablePrinter webhooks() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .integer(
                         "Webhooks",
                         "The number of webhooks.",
@@ -37,7 +37,7 @@ final class AdmissionColumns {
     }
 
     private static TablePrinter policies(String heading, String description, String field) {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .integer(heading, description, p -> Cells.at(p, "spec", field).size())
                 .text(
                         "ParamKind",
@@ -53,7 +53,7 @@ final class AdmissionColumns {
     }
 
     static TablePrinter policyBindings() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("PolicyName", "The name of the bound policy.", b -> Cells.text(b, "spec", "policyName"))
                 .text("ParamRef", "The parameter resource that is passed to the policy.", AdmissionColumns::paramRef)
                 .age()

@@ -14,19 +14,19 @@ import tools.jackson.databind.node.ObjectNode;
 /** Validates the rules, selectors and conditions with which a webhook or policy matches requests. */
 final class MatchRules {
 
-    private static final int MOST_CONDITIONS = 64;
+    private static final int MAX_CONDITIONS = 64;
 
     private MatchRules() {}
 
     /** Validates the {@code matchConstraints} of a policy or the {@code matchResources} of a binding. */
-    static void resources(Field match, FieldValidator fieldValidator) {
+    static void validateResources(Field match, FieldValidator fieldValidator) {
         fieldValidator.oneOf(match.get("matchPolicy"), "Equivalent", "Exact");
         fieldValidator.labelSelector(match.get("namespaceSelector"));
         fieldValidator.labelSelector(match.get("objectSelector"));
         for (String list : List.of("resourceRules", "excludeResourceRules")) {
             for (Field rule : match.get(list).items()) {
-                names(rule.get("resourceNames"), fieldValidator);
-                rule(rule, fieldValidator);
+                validateNames(rule.get("resourceNames"), fieldValidator);
+                validateRule(rule, fieldValidator);
             }
         }
     }
@@ -40,12 +40,12 @@ final class MatchRules {
         }
     }
 
-    private static void names(Field names, FieldValidator fieldValidator) {
+    private static void validateNames(Field names, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field name : names.items()) {
-            List<String> wrong = Names.pathSegment(name.text());
-            if (!wrong.isEmpty()) {
-                fieldValidator.invalidText(name, String.join(",", wrong));
+            List<String> problems = Names.pathSegment(name.text());
+            if (!problems.isEmpty()) {
+                fieldValidator.invalidText(name, String.join(",", problems));
             }
             if (!seen.add(name.text())) {
                 fieldValidator.errors().duplicate(name.path(), name.text());
@@ -53,40 +53,40 @@ final class MatchRules {
         }
     }
 
-    static void rule(Field rule, FieldValidator fieldValidator) {
+    static void validateRule(Field rule, FieldValidator fieldValidator) {
         Field operations = rule.get("operations");
-        given(operations, fieldValidator);
-        alone(operations, "operations", fieldValidator);
+        requireNonEmpty(operations, fieldValidator);
+        validateWildcardIsAlone(operations, "operations", fieldValidator);
         for (Field operation : operations.items()) {
             fieldValidator.oneOf(operation, "*", "CONNECT", "CREATE", "DELETE", "UPDATE");
         }
-        given(rule.get("apiGroups"), fieldValidator);
-        alone(rule.get("apiGroups"), "API groups", fieldValidator);
-        given(rule.get("apiVersions"), fieldValidator);
-        alone(rule.get("apiVersions"), "API versions", fieldValidator);
+        requireNonEmpty(rule.get("apiGroups"), fieldValidator);
+        validateWildcardIsAlone(rule.get("apiGroups"), "API groups", fieldValidator);
+        requireNonEmpty(rule.get("apiVersions"), fieldValidator);
+        validateWildcardIsAlone(rule.get("apiVersions"), "API versions", fieldValidator);
         rule.get("apiVersions").items().forEach(fieldValidator::requireNonEmpty);
-        resourceNames(rule.get("resources"), fieldValidator);
+        validateResourceNames(rule.get("resources"), fieldValidator);
         if (rule.get("scope").isPresent()) {
             fieldValidator.oneOf(rule.get("scope"), "*", "Cluster", "Namespaced");
         }
     }
 
-    private static void given(Field list, FieldValidator fieldValidator) {
+    private static void requireNonEmpty(Field list, FieldValidator fieldValidator) {
         if (list.size() == 0) {
             fieldValidator.required(list);
         }
     }
 
-    private static void alone(Field list, String what, FieldValidator fieldValidator) {
+    private static void validateWildcardIsAlone(Field list, String description, FieldValidator fieldValidator) {
         if (list.size() > 1 && list.texts().contains("*")) {
-            fieldValidator.invalid(list, "if '*' is present, must not specify other " + what);
+            fieldValidator.invalid(list, "if '*' is present, must not specify other " + description);
         }
     }
 
-    private static void resourceNames(Field resources, FieldValidator fieldValidator) {
-        given(resources, fieldValidator);
-        Set<String> wholeResources = new HashSet<>();
-        Set<String> wholeSubresources = new HashSet<>();
+    private static void validateResourceNames(Field resources, FieldValidator fieldValidator) {
+        requireNonEmpty(resources, fieldValidator);
+        Set<String> wildcardResources = new HashSet<>();
+        Set<String> wildcardSubresources = new HashSet<>();
         boolean plain = false;
         for (Field resource : resources.items()) {
             String[] parts = resource.text().split("/", 2);
@@ -98,17 +98,17 @@ final class MatchRules {
                 continue;
             }
             String less = ", must not specify " + resource.text();
-            if (wholeResources.contains(parts[0])) {
+            if (wildcardResources.contains(parts[0])) {
                 fieldValidator.invalidText(resource, "if '" + parts[0] + "/*' is present" + less);
             }
-            if (wholeSubresources.contains(parts[1])) {
+            if (wildcardSubresources.contains(parts[1])) {
                 fieldValidator.invalidText(resource, "if '*/" + parts[1] + "' is present" + less);
             }
             if (parts[1].equals("*")) {
-                wholeResources.add(parts[0]);
+                wildcardResources.add(parts[0]);
             }
             if (parts[0].equals("*")) {
-                wholeSubresources.add(parts[1]);
+                wildcardSubresources.add(parts[1]);
             }
         }
         if (resources.size() > 1 && resources.texts().contains("*/*")) {
@@ -121,12 +121,12 @@ final class MatchRules {
     }
 
     /** Rejects DELETE, which has no object to change. Errors are reported for the rules as a whole. */
-    static void mutatingOperations(Field match, FieldValidator fieldValidator) {
+    static void validateMutatingOperations(Field match, FieldValidator fieldValidator) {
         Field rulesOf = match.get("resourceRules");
         for (Field rule : rulesOf.items()) {
             for (Field operation : rule.get("operations").items()) {
                 fieldValidator.oneOf(
-                        operation.as(rulesOf.path().child("operations")), "*", "CONNECT", "CREATE", "UPDATE");
+                        operation.withPath(rulesOf.path().child("operations")), "*", "CONNECT", "CREATE", "UPDATE");
             }
         }
     }
@@ -134,9 +134,9 @@ final class MatchRules {
     /**
      * @param expressions compiles the conditions, with the CEL variables that they may use
      */
-    static void conditions(Field conditions, PolicyExpressions expressions, FieldValidator fieldValidator) {
-        if (conditions.size() > MOST_CONDITIONS) {
-            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), MOST_CONDITIONS);
+    static void validateConditions(Field conditions, PolicyExpressions expressions, FieldValidator fieldValidator) {
+        if (conditions.size() > MAX_CONDITIONS) {
+            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), MAX_CONDITIONS);
         }
         Set<String> names = new HashSet<>();
         for (Field condition : conditions.items()) {
@@ -158,12 +158,12 @@ final class MatchRules {
     }
 
     /** Reports the compile error of an expression, if there is one. */
-    static void check(Field at, String shown, PolicyExpression compiled, FieldValidator fieldValidator) {
-        if (compiled instanceof PolicyExpression.Refused(String why, boolean internal)) {
+    static void check(Field at, String badValue, PolicyExpression compiled, FieldValidator fieldValidator) {
+        if (compiled instanceof PolicyExpression.Invalid(String reason, boolean internal)) {
             if (internal) {
-                fieldValidator.errors().internal(at.path(), why);
+                fieldValidator.errors().internal(at.path(), reason);
             } else {
-                fieldValidator.errors().invalid(at.path(), shown, why);
+                fieldValidator.errors().invalid(at.path(), badValue, reason);
             }
         }
     }

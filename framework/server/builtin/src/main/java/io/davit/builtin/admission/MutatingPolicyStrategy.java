@@ -23,25 +23,25 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
         if (spec.get("mutations").size() == 0) {
             fieldValidator.required(spec.get("mutations"), "mutations must contain at least one item");
         }
-        spec.get("mutations").items().forEach(mutation -> mutation(mutation, expressions, fieldValidator));
+        spec.get("mutations").items().forEach(mutation -> validateMutation(mutation, expressions, fieldValidator));
         if (fieldValidator.requireNonEmpty(spec.get("reinvocationPolicy"))) {
             fieldValidator.oneOf(spec.get("reinvocationPolicy"), "IfNeeded", "Never");
         }
     }
 
-    private static void mutation(Field mutation, PolicyExpressions expressions, FieldValidator fieldValidator) {
+    private static void validateMutation(Field mutation, PolicyExpressions expressions, FieldValidator fieldValidator) {
         Field type = mutation.get("patchType");
         if (!fieldValidator.requireNonEmpty(type) || !fieldValidator.oneOf(type, "ApplyConfiguration", "JSONPatch")) {
             return;
         }
         boolean applies = type.is("ApplyConfiguration");
-        String own = applies ? "applyConfiguration" : "jsonPatch";
+        String patchField = applies ? "applyConfiguration" : "jsonPatch";
         String other = applies ? "jsonPatch" : "applyConfiguration";
-        Field patch = mutation.get(own);
+        Field patch = mutation.get(patchField);
         if (patch.isAbsent()) {
             fieldValidator.required(patch, "must be specified when patchType is " + type.text());
         } else {
-            expression(patch.get("expression"), applies, expressions, fieldValidator);
+            validateExpression(patch.get("expression"), applies, expressions, fieldValidator);
         }
         if (mutation.get(other).isPresent()) {
             fieldValidator
@@ -53,7 +53,7 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
         }
     }
 
-    private static void expression(
+    private static void validateExpression(
             Field expression, boolean applies, PolicyExpressions expressions, FieldValidator fieldValidator) {
         String text = expression.text().strip();
         if (text.isEmpty()) {

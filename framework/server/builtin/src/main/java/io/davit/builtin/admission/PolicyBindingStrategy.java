@@ -35,20 +35,20 @@ final class PolicyBindingStrategy extends KindStrategy {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         fieldValidator.neededText(spec.get("policyName"), Names::dns1123Subdomain);
         if (spec.get("paramRef").isPresent()) {
-            parameters(spec.get("paramRef"), fieldValidator);
+            validateParameters(spec.get("paramRef"), fieldValidator);
         }
         if (spec.get("matchResources").isPresent()) {
-            MatchRules.resources(spec.get("matchResources"), fieldValidator);
+            MatchRules.validateResources(spec.get("matchResources"), fieldValidator);
             if (!validating) {
-                MatchRules.mutatingOperations(spec.get("matchResources"), fieldValidator);
+                MatchRules.validateMutatingOperations(spec.get("matchResources"), fieldValidator);
             }
         }
         if (validating) {
-            actions(spec.get("validationActions"), fieldValidator);
+            validateActions(spec.get("validationActions"), fieldValidator);
         }
     }
 
-    private static void parameters(Field reference, FieldValidator fieldValidator) {
+    private static void validateParameters(Field reference, FieldValidator fieldValidator) {
         Field name = reference.get("name");
         Field selector = reference.get("selector");
         if (!name.isZero()) {
@@ -66,7 +66,7 @@ final class PolicyBindingStrategy extends KindStrategy {
         }
     }
 
-    private static void actions(Field actions, FieldValidator fieldValidator) {
+    private static void validateActions(Field actions, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field action : actions.items()) {
             fieldValidator.oneOf(action, "Audit", "Deny", "Warn");

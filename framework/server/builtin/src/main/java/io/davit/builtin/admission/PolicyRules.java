@@ -33,30 +33,30 @@ final class PolicyRules {
     static void check(Field spec, Field old, PolicyExpressions expressions, FieldValidator fieldValidator) {
         fieldValidator.oneOf(spec.get("failurePolicy"), "Fail", "Ignore");
         if (spec.get("paramKind").isPresent()) {
-            parameters(spec.get("paramKind"), fieldValidator);
+            validateParameters(spec.get("paramKind"), fieldValidator);
         }
         Field match = spec.get("matchConstraints");
         if (match.isAbsent()) {
             fieldValidator.required(match);
         } else {
-            MatchRules.resources(match, fieldValidator);
+            MatchRules.validateResources(match, fieldValidator);
             if (match.get("resourceRules").size() == 0) {
                 fieldValidator.required(match.get("resourceRules"));
             }
             if (expressions.mutates()) {
-                MatchRules.mutatingOperations(match, fieldValidator);
+                MatchRules.validateMutatingOperations(match, fieldValidator);
             }
         }
-        boolean known = old.isPresent()
-                && spec.get("paramKind").same(old.get("paramKind"))
-                && spec.get("matchConditions").same(old.get("matchConditions"));
-        if (!known) {
-            MatchRules.conditions(spec.get("matchConditions"), expressions, fieldValidator);
+        boolean unchanged = old.isPresent()
+                && spec.get("paramKind").semanticallyEquals(old.get("paramKind"))
+                && spec.get("matchConditions").semanticallyEquals(old.get("matchConditions"));
+        if (!unchanged) {
+            MatchRules.validateConditions(spec.get("matchConditions"), expressions, fieldValidator);
         }
-        spec.get("variables").items().forEach(variable -> variable(variable, expressions, fieldValidator));
+        spec.get("variables").items().forEach(variable -> validateVariable(variable, expressions, fieldValidator));
     }
 
-    private static void variable(Field variable, PolicyExpressions expressions, FieldValidator fieldValidator) {
+    private static void validateVariable(Field variable, PolicyExpressions expressions, FieldValidator fieldValidator) {
         Field name = variable.get("name");
         if (name.text().isBlank()) {
             fieldValidator.required(name, "name is not specified");
@@ -75,31 +75,31 @@ final class PolicyRules {
         }
     }
 
-    private static void parameters(Field kind, FieldValidator fieldValidator) {
+    private static void validateParameters(Field kind, FieldValidator fieldValidator) {
         Field version = kind.get("apiVersion");
         if (fieldValidator.requireNonEmpty(version)) {
             String[] parts = version.text().split("/", -1);
             if (parts.length > 2) {
                 fieldValidator.invalidText(version, "unexpected GroupVersion string: " + version.text());
             } else {
-                groupAndVersion(version, parts, fieldValidator);
+                validateGroupAndVersion(version, parts, fieldValidator);
             }
         }
         if (fieldValidator.requireNonEmpty(kind.get("kind"))) {
-            List<String> wrong = Names.dns1035Label(kind.get("kind").text().toLowerCase(Locale.ROOT));
-            if (!wrong.isEmpty()) {
+            List<String> problems = Names.dns1035Label(kind.get("kind").text().toLowerCase(Locale.ROOT));
+            if (!problems.isEmpty()) {
                 fieldValidator.invalidText(
                         kind.get("kind"),
-                        "may have mixed case, but should otherwise match: " + String.join(", ", wrong));
+                        "may have mixed case, but should otherwise match: " + String.join(", ", problems));
             }
         }
     }
 
-    private static void groupAndVersion(Field version, String[] parts, FieldValidator fieldValidator) {
+    private static void validateGroupAndVersion(Field version, String[] parts, FieldValidator fieldValidator) {
         if (parts.length == 2 && !parts[0].isEmpty()) {
-            List<String> wrong = Names.dns1123Subdomain(parts[0]);
-            if (!wrong.isEmpty()) {
-                fieldValidator.errors().invalid(version.path(), parts[0], String.join(",", wrong));
+            List<String> problems = Names.dns1123Subdomain(parts[0]);
+            if (!problems.isEmpty()) {
+                fieldValidator.errors().invalid(version.path(), parts[0], String.join(",", problems));
             }
         }
         String last = parts[parts.length - 1];
@@ -107,9 +107,9 @@ final class PolicyRules {
             fieldValidator.invalidText(version, "version must be specified");
             return;
         }
-        List<String> wrong = Names.dns1035Label(last);
-        if (!wrong.isEmpty()) {
-            fieldValidator.errors().invalid(version.path(), last, String.join(",", wrong));
+        List<String> problems = Names.dns1035Label(last);
+        if (!problems.isEmpty()) {
+            fieldValidator.errors().invalid(version.path(), last, String.join(",", problems));
         }
     }
 }

@@ -16,9 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for ValidatingAdmissionPolicies. */
 final class ValidatingPolicyStrategy extends PolicyStrategy {
 
-    private static final String NOTHING = "validations or auditAnnotations must contain at least one item";
-    private static final int MOST_ANNOTATIONS = 20;
-    private static final int LONGEST_VALUE_EXPRESSION = 5 * 1024;
+    private static final String EMPTY_POLICY_MESSAGE = "validations or auditAnnotations must contain at least one item";
+    private static final int MAX_ANNOTATIONS = 20;
+    private static final int MAX_VALUE_EXPRESSION_LENGTH = 5 * 1024;
 
     ValidatingPolicyStrategy() {
         super(Trait.STATUS, Trait.GENERATION);
@@ -34,22 +34,22 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
         Field validations = spec.get("validations");
         Field annotations = spec.get("auditAnnotations");
         if (validations.size() + annotations.size() == 0) {
-            fieldValidator.required(validations, NOTHING);
-            fieldValidator.required(annotations, NOTHING);
+            fieldValidator.required(validations, EMPTY_POLICY_MESSAGE);
+            fieldValidator.required(annotations, EMPTY_POLICY_MESSAGE);
             return;
         }
-        validations.items().forEach(validation -> validation(validation, expressions, fieldValidator));
-        if (annotations.size() > MOST_ANNOTATIONS) {
+        validations.items().forEach(validation -> validateValidation(validation, expressions, fieldValidator));
+        if (annotations.size() > MAX_ANNOTATIONS) {
             fieldValidator
                     .errors()
                     .invalid(
                             annotations.path(),
-                            shown(annotations),
-                            "must not have more than " + MOST_ANNOTATIONS + " auditAnnotations");
+                            toErrorValue(annotations),
+                            "must not have more than " + MAX_ANNOTATIONS + " auditAnnotations");
         }
         Set<String> keys = new HashSet<>();
         for (Field annotation : annotations.items()) {
-            annotation(Meta.of(object).name(), annotation, expressions, fieldValidator);
+            validateAnnotation(Meta.of(object).name(), annotation, expressions, fieldValidator);
             if (!keys.add(annotation.get("key").text())) {
                 errors.duplicate(
                         annotation.get("key").path(), annotation.get("key").text());
@@ -60,17 +60,18 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
     /**
      * Formats audit annotations for error messages as kube-apiserver does, with Go field names instead of JSON names.
      */
-    private static ArrayNode shown(Field annotations) {
-        ArrayNode shown = Json.array();
+    private static ArrayNode toErrorValue(Field annotations) {
+        ArrayNode result = Json.array();
         for (Field annotation : annotations.items()) {
-            shown.addObject()
+            result.addObject()
                     .put("Key", annotation.get("key").text())
                     .put("ValueExpression", annotation.get("valueExpression").text());
         }
-        return shown;
+        return result;
     }
 
-    private static void validation(Field validation, PolicyExpressions expressions, FieldValidator fieldValidator) {
+    private static void validateValidation(
+            Field validation, PolicyExpressions expressions, FieldValidator fieldValidator) {
         Field expression = validation.get("expression");
         if (expression.text().isBlank()) {
             fieldValidator.required(expression, PolicyRules.NO_EXPRESSION);
@@ -78,12 +79,12 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
             MatchRules.check(expression, expression.text(), expressions.validation(expression.text()), fieldValidator);
         }
         Field computed = validation.get("messageExpression");
-        notBlank(computed, fieldValidator);
+        validateNotBlank(computed, fieldValidator);
         if (!computed.text().isBlank()) {
             MatchRules.check(computed, computed.text(), expressions.message(computed.text()), fieldValidator);
         }
         Field message = validation.get("message");
-        notBlank(message, fieldValidator);
+        validateNotBlank(message, fieldValidator);
         if (message.text().strip().indexOf('\n') >= 0) {
             fieldValidator.invalid(message, "must not contain line breaks");
         }
@@ -92,24 +93,24 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
         }
     }
 
-    private static void notBlank(Field text, FieldValidator fieldValidator) {
+    private static void validateNotBlank(Field text, FieldValidator fieldValidator) {
         if (!text.isZero() && text.text().isBlank()) {
             fieldValidator.invalid(text, "must be non-empty if specified");
         }
     }
 
-    private static void annotation(
+    private static void validateAnnotation(
             String policy, Field annotation, PolicyExpressions expressions, FieldValidator fieldValidator) {
         String key = policy + "/" + annotation.get("key").text();
         Labels.key(key)
-                .forEach(wrong ->
-                        fieldValidator.errors().invalid(annotation.get("key").path(), key, wrong));
+                .forEach(problem ->
+                        fieldValidator.errors().invalid(annotation.get("key").path(), key, problem));
         Field value = annotation.get("valueExpression");
         String text = value.text().strip();
         if (text.isEmpty()) {
             fieldValidator.required(value, "valueExpression is not specified");
-        } else if (text.getBytes(StandardCharsets.UTF_8).length > LONGEST_VALUE_EXPRESSION) {
-            fieldValidator.required(value, "must not exceed " + LONGEST_VALUE_EXPRESSION + " bytes in length");
+        } else if (text.getBytes(StandardCharsets.UTF_8).length > MAX_VALUE_EXPRESSION_LENGTH) {
+            fieldValidator.required(value, "must not exceed " + MAX_VALUE_EXPRESSION_LENGTH + " bytes in length");
         } else {
             MatchRules.check(value, value.text(), expressions.auditAnnotation(text), fieldValidator);
         }

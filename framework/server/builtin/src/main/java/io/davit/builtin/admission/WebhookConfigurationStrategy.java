@@ -68,18 +68,19 @@ final class WebhookConfigurationStrategy extends KindStrategy {
                 && IntStream.range(0, now.size())
                         .allMatch(i -> now.get(i)
                                 .get("matchConditions")
-                                .same(before.get(i).get("matchConditions")));
+                                .semanticallyEquals(before.get(i).get("matchConditions")));
     }
 
     private void validate(ObjectNode object, boolean conditions, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Set<String> names = new HashSet<>();
         for (Field hook : Field.of(object).get("webhooks").items()) {
-            hook(hook, fieldValidator);
+            validateHook(hook, fieldValidator);
             if (conditions) {
-                MatchRules.conditions(hook.get("matchConditions"), PolicyExpressions.ofWebhook(), fieldValidator);
+                MatchRules.validateConditions(
+                        hook.get("matchConditions"), PolicyExpressions.ofWebhook(), fieldValidator);
             }
-            reviewVersions(hook.get("admissionReviewVersions"), fieldValidator);
+            validateReviewVersions(hook.get("admissionReviewVersions"), fieldValidator);
             Field name = hook.get("name");
             if (!name.isZero() && !names.add(name.text())) {
                 errors.duplicate(name.path(), name.text());
@@ -87,9 +88,9 @@ final class WebhookConfigurationStrategy extends KindStrategy {
         }
     }
 
-    private void hook(Field hook, FieldValidator fieldValidator) {
+    private void validateHook(Field hook, FieldValidator fieldValidator) {
         name(hook.get("name"), fieldValidator);
-        hook.get("rules").items().forEach(rule -> MatchRules.rule(rule, fieldValidator));
+        hook.get("rules").items().forEach(rule -> MatchRules.validateRule(rule, fieldValidator));
         fieldValidator.oneOf(hook.get("failurePolicy"), "Fail", "Ignore");
         fieldValidator.oneOf(hook.get("matchPolicy"), "Equivalent", "Exact");
         if (hook.get("sideEffects").isAbsent()) {
@@ -113,18 +114,18 @@ final class WebhookConfigurationStrategy extends KindStrategy {
         if (!fieldValidator.requireNonEmpty(name)) {
             return;
         }
-        List<String> wrong = Names.dns1123Subdomain(name.text());
-        if (!wrong.isEmpty()) {
-            fieldValidator.invalidText(name, String.join(",", wrong));
+        List<String> problems = Names.dns1123Subdomain(name.text());
+        if (!problems.isEmpty()) {
+            fieldValidator.invalidText(name, String.join(",", problems));
         } else if (name.text().split("\\.").length < 3) {
             fieldValidator.invalidText(name, "should be a domain with at least three segments separated by dots");
         }
     }
 
-    private static void reviewVersions(Field versions, FieldValidator fieldValidator) {
-        String known = String.join(", ", REVIEWS);
+    private static void validateReviewVersions(Field versions, FieldValidator fieldValidator) {
+        String supported = String.join(", ", REVIEWS);
         if (versions.size() == 0) {
-            fieldValidator.required(versions, "must specify one of " + known);
+            fieldValidator.required(versions, "must specify one of " + supported);
             return;
         }
         Set<String> seen = new HashSet<>();
@@ -136,7 +137,7 @@ final class WebhookConfigurationStrategy extends KindStrategy {
             }
         }
         if (REVIEWS.stream().noneMatch(seen::contains)) {
-            fieldValidator.invalid(versions, "must include at least one of " + known);
+            fieldValidator.invalid(versions, "must include at least one of " + supported);
         }
     }
 }

@@ -12,7 +12,7 @@ final class ApiServiceColumns {
     private ApiServiceColumns() {}
 
     static TablePrinter apiServices() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Service", "The Service that serves the group version, or Local.", ApiServiceColumns::servedBy)
                 .text("Available", "Whether the API service is available.", ApiServiceColumns::available)
                 .age()

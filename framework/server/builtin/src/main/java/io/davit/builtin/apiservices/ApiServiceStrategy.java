@@ -36,7 +36,7 @@ public final class ApiServiceStrategy extends KindStrategy {
     }
 
     @Override
-    protected void created(ObjectNode object) {
+    protected void beforeCreate(ObjectNode object) {
         if (Field.of(object).get("spec", "service").isAbsent()) {
             ObjectNode available = Json.object()
                     .put("type", "Available")
@@ -65,23 +65,23 @@ public final class ApiServiceStrategy extends KindStrategy {
                     "must be `spec.version+\".\"+spec.group`: " + Json.quote(expected));
         }
         if (!group.isZero()) {
-            joined(group, Names.dns1123Subdomain(group.text()), fieldValidator);
+            reportProblems(group, Names.dns1123Subdomain(group.text()), fieldValidator);
         } else if (!version.is("v1")) {
             fieldValidator.required(group, "only v1 may have an empty group and it better be legacy kube");
         }
-        joined(version, Names.dns1035Label(version.text()), fieldValidator);
-        priority(spec.get("groupPriorityMinimum"), HIGHEST_GROUP, fieldValidator);
-        priority(spec.get("versionPriority"), HIGHEST_VERSION, fieldValidator);
-        where(spec, fieldValidator);
+        reportProblems(version, Names.dns1035Label(version.text()), fieldValidator);
+        validatePriority(spec.get("groupPriorityMinimum"), HIGHEST_GROUP, fieldValidator);
+        validatePriority(spec.get("versionPriority"), HIGHEST_VERSION, fieldValidator);
+        validateService(spec, fieldValidator);
     }
 
-    private static void joined(Field text, List<String> wrong, FieldValidator fieldValidator) {
-        if (!wrong.isEmpty()) {
-            fieldValidator.invalidText(text, String.join(",", wrong));
+    private static void reportProblems(Field text, List<String> problems, FieldValidator fieldValidator) {
+        if (!problems.isEmpty()) {
+            fieldValidator.invalidText(text, String.join(",", problems));
         }
     }
 
-    private static void priority(Field priority, int highest, FieldValidator fieldValidator) {
+    private static void validatePriority(Field priority, int highest, FieldValidator fieldValidator) {
         if (priority.number() <= 0 || priority.number() > highest) {
             fieldValidator
                     .errors()
@@ -89,7 +89,7 @@ public final class ApiServiceStrategy extends KindStrategy {
         }
     }
 
-    private static void where(Field spec, FieldValidator fieldValidator) {
+    private static void validateService(Field spec, FieldValidator fieldValidator) {
         Field service = spec.get("service");
         Field bundle = spec.get("caBundle");
         Field insecure = spec.get("insecureSkipTLSVerify");
@@ -107,7 +107,7 @@ public final class ApiServiceStrategy extends KindStrategy {
         }
         fieldValidator.requireNonEmpty(service.get("namespace"));
         fieldValidator.requireNonEmpty(service.get("name"));
-        WebhookClientRules.port(service.get("port"), fieldValidator);
+        WebhookClientRules.validatePort(service.get("port"), fieldValidator);
         if (insecure.isTrue() && !bundle.isZero()) {
             fieldValidator.invalid(insecure, "may not be true if caBundle is present");
         }

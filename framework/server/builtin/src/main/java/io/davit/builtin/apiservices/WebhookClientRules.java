@@ -26,18 +26,18 @@ public final class WebhookClientRules {
             if (service.get("name").isZero()) {
                 fieldValidator.required(service.get("namespace"));
             }
-            port(service.get("port"), fieldValidator);
-            path(service.get("path"), fieldValidator);
+            validatePort(service.get("port"), fieldValidator);
+            validatePath(service.get("path"), fieldValidator);
         }
     }
 
-    static void port(Field port, FieldValidator fieldValidator) {
+    static void validatePort(Field port, FieldValidator fieldValidator) {
         Names.portNumber(port.number())
-                .forEach(wrong ->
-                        fieldValidator.errors().invalid(port.path(), port.number(), "port is not valid: " + wrong));
+                .forEach(problem ->
+                        fieldValidator.errors().invalid(port.path(), port.number(), "port is not valid: " + problem));
     }
 
-    private static void path(Field path, FieldValidator fieldValidator) {
+    private static void validatePath(Field path, FieldValidator fieldValidator) {
         String text = path.text();
         if (text.isEmpty() || text.equals("/")) {
             return;
@@ -57,7 +57,8 @@ public final class WebhookClientRules {
             if (segments[i].isEmpty()) {
                 fieldValidator.invalid(path, at + " may not be empty");
             } else {
-                Names.dns1123Subdomain(segments[i]).forEach(wrong -> fieldValidator.invalid(path, at + ": " + wrong));
+                Names.dns1123Subdomain(segments[i])
+                        .forEach(problem -> fieldValidator.invalid(path, at + ": " + problem));
             }
         }
     }

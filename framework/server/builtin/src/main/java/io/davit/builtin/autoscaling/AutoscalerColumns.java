@@ -16,7 +16,7 @@ final class AutoscalerColumns {
     private AutoscalerColumns() {}
 
     static TablePrinter autoscalers() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text(
                         "Reference",
                         "The resource that is scaled.",
@@ -38,13 +38,13 @@ final class AutoscalerColumns {
     }
 
     private static String targets(ObjectNode autoscaler) {
-        JsonNode wanted = metrics(autoscaler, "spec", "metrics", "targetCPUUtilizationPercentage");
-        JsonNode present = metrics(autoscaler, "status", "currentMetrics", "currentCPUUtilizationPercentage");
+        JsonNode desired = metrics(autoscaler, "spec", "metrics", "targetCPUUtilizationPercentage");
+        JsonNode existing = metrics(autoscaler, "status", "currentMetrics", "currentCPUUtilizationPercentage");
         List<String> all = new ArrayList<>();
-        for (int i = 0; i < wanted.size(); i++) {
-            all.add(target(wanted.get(i), present.path(i)));
+        for (int i = 0; i < desired.size(); i++) {
+            all.add(target(desired.get(i), existing.path(i)));
         }
-        return all.isEmpty() ? Cells.NONE : Cells.some(all, 2, ", ");
+        return all.isEmpty() ? Cells.NONE : Cells.joinTruncated(all, 2, ", ");
     }
 
     /** Returns the metrics. For an {@code autoscaling/v1} object, that is its single CPU metric. */
@@ -60,36 +60,36 @@ final class AutoscalerColumns {
         return Json.array().add(metric);
     }
 
-    private static String target(JsonNode wanted, JsonNode present) {
-        return switch (Cells.text(wanted, "type")) {
-            case "External" -> averageOrValue(wanted.path("external"), present.path("external"));
-            case "Object" -> averageOrValue(wanted.path("object"), present.path("object"));
+    private static String target(JsonNode desired, JsonNode existing) {
+        return switch (Cells.text(desired, "type")) {
+            case "External" -> averageOrValue(desired.path("external"), existing.path("external"));
+            case "Object" -> averageOrValue(desired.path("object"), existing.path("object"));
             case "Pods" -> {
-                String now = present.has("pods")
-                        ? Cells.textOr("0", present, "pods", "current", "averageValue")
+                String now = existing.has("pods")
+                        ? Cells.textOr("0", existing, "pods", "current", "averageValue")
                         : Ages.UNKNOWN;
-                yield now + "/" + Cells.text(wanted, "pods", "target", "averageValue");
+                yield now + "/" + Cells.text(desired, "pods", "target", "averageValue");
             }
-            case "Resource" -> resource(wanted.path("resource"), present.path("resource"));
-            case "ContainerResource" -> resource(wanted.path("containerResource"), present.path("containerResource"));
+            case "Resource" -> resource(desired.path("resource"), existing.path("resource"));
+            case "ContainerResource" -> resource(desired.path("containerResource"), existing.path("containerResource"));
             default -> "<unknown type>";
         };
     }
 
-    private static String averageOrValue(JsonNode wanted, JsonNode present) {
-        boolean average = Cells.has(wanted, "target", "averageValue");
+    private static String averageOrValue(JsonNode desired, JsonNode existing) {
+        boolean average = Cells.has(desired, "target", "averageValue");
         String field = average ? "averageValue" : "value";
-        String now = Cells.textOr(Ages.UNKNOWN, present, "current", field);
-        return now + "/" + Cells.text(wanted, "target", field) + (average ? " (avg)" : "");
+        String now = Cells.textOr(Ages.UNKNOWN, existing, "current", field);
+        return now + "/" + Cells.text(desired, "target", field) + (average ? " (avg)" : "");
     }
 
-    private static String resource(JsonNode wanted, JsonNode present) {
-        String name = Cells.text(wanted, "name") + ": ";
-        if (Cells.has(wanted, "target", "averageValue")) {
-            String now = present.isObject() ? Cells.textOr("0", present, "current", "averageValue") : Ages.UNKNOWN;
-            return name + now + "/" + Cells.text(wanted, "target", "averageValue");
+    private static String resource(JsonNode desired, JsonNode existing) {
+        String name = Cells.text(desired, "name") + ": ";
+        if (Cells.has(desired, "target", "averageValue")) {
+            String now = existing.isObject() ? Cells.textOr("0", existing, "current", "averageValue") : Ages.UNKNOWN;
+            return name + now + "/" + Cells.text(desired, "target", "averageValue");
         }
-        return name + percent(present.path("current"), Ages.UNKNOWN) + "/" + percent(wanted.path("target"), "<auto>");
+        return name + percent(existing.path("current"), Ages.UNKNOWN) + "/" + percent(desired.path("target"), "<auto>");
     }
 
     private static String percent(JsonNode from, String none) {

@@ -40,8 +40,8 @@ public final class AutoscalerConverter implements Converter {
             metrics.add(cpu(cpu.intValue()));
         }
         spec.set("metrics", metrics);
-        if (parsed(annotations.get(BEHAVIOR)) instanceof ObjectNode behavior) {
-            spec.set("behavior", uncapitalised(behavior));
+        if (parse(annotations.get(BEHAVIOR)) instanceof ObjectNode behavior) {
+            spec.set("behavior", uncapitalizeKeys(behavior));
         }
         status(served, annotations);
         dropAnnotations(served);
@@ -133,8 +133,8 @@ public final class AutoscalerConverter implements Converter {
     }
 
     static void dropAnnotations(ObjectNode object) {
-        ObjectNode metadata = Defaulting.existing(object, "metadata");
-        ObjectNode annotations = Defaulting.existing(metadata, "annotations");
+        ObjectNode metadata = Defaulting.objectOrNull(object, "metadata");
+        ObjectNode annotations = Defaulting.objectOrNull(metadata, "annotations");
         if (metadata != null && annotations != null) {
             annotations.remove(List.of(METRICS, CURRENT, CONDITIONS, BEHAVIOR));
             if (annotations.isEmpty()) {
@@ -144,7 +144,7 @@ public final class AutoscalerConverter implements Converter {
     }
 
     /** Parses the JSON in an annotation; returns null if it is malformed. */
-    private static @Nullable JsonNode parsed(Field annotation) {
+    private static @Nullable JsonNode parse(Field annotation) {
         if (annotation.isZero()) {
             return null;
         }
@@ -157,7 +157,7 @@ public final class AutoscalerConverter implements Converter {
     }
 
     private static List<ObjectNode> objects(Field annotation) {
-        JsonNode parsed = parsed(annotation);
+        JsonNode parsed = parse(annotation);
         List<ObjectNode> all = new ArrayList<>();
         if (parsed != null && parsed.isArray()) {
             parsed.forEach(each -> {
@@ -169,7 +169,7 @@ public final class AutoscalerConverter implements Converter {
         return all;
     }
 
-    private static JsonNode uncapitalised(JsonNode node) {
+    private static JsonNode uncapitalizeKeys(JsonNode node) {
         if (node instanceof ObjectNode object) {
             ObjectNode lower = Json.object();
             object.properties().stream()
@@ -177,12 +177,12 @@ public final class AutoscalerConverter implements Converter {
                     .forEach(field -> lower.set(
                             field.getKey().substring(0, 1).toLowerCase(Locale.ROOT)
                                     + field.getKey().substring(1),
-                            uncapitalised(field.getValue())));
+                            uncapitalizeKeys(field.getValue())));
             return lower;
         }
         if (node.isArray()) {
             ArrayNode list = Json.array();
-            node.forEach(each -> list.add(uncapitalised(each)));
+            node.forEach(each -> list.add(uncapitalizeKeys(each)));
             return list;
         }
         return node;

@@ -22,12 +22,12 @@ final class AutoscalerStrategy extends KindStrategy {
     }
 
     @Override
-    protected void created(ObjectNode object) {
+    protected void beforeCreate(ObjectNode object) {
         AutoscalerConverter.dropAnnotations(object);
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         AutoscalerConverter.dropAnnotations(object);
     }
 
@@ -39,7 +39,8 @@ final class AutoscalerStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         check(object, false, errors);
-        MetricRules.containerNames(Field.of(object).get("spec", "metrics"), List.of(), FieldValidator.into(errors));
+        MetricRules.validateContainerNames(
+                Field.of(object).get("spec", "metrics"), List.of(), FieldValidator.into(errors));
     }
 
     @Override
@@ -47,9 +48,9 @@ final class AutoscalerStrategy extends KindStrategy {
         Field before = Field.of(old).get("spec", "scaleTargetRef", "apiVersion");
         check(
                 object,
-                Field.of(object).get("spec", "scaleTargetRef", "apiVersion").same(before),
+                Field.of(object).get("spec", "scaleTargetRef", "apiVersion").semanticallyEquals(before),
                 errors);
-        MetricRules.containerNames(
+        MetricRules.validateContainerNames(
                 Field.of(object).get("spec", "metrics"),
                 Field.of(old).get("spec", "metrics").items(),
                 FieldValidator.into(errors));
@@ -58,22 +59,22 @@ final class AutoscalerStrategy extends KindStrategy {
     private static void check(ObjectNode object, boolean knownTarget, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        replicas(spec.get("minReplicas"), spec.get("maxReplicas"), fieldValidator);
+        validateReplicas(spec.get("minReplicas"), spec.get("maxReplicas"), fieldValidator);
         Field target = spec.get("scaleTargetRef");
-        reference(target, fieldValidator);
+        validateReference(target, fieldValidator);
         if (!knownTarget) {
-            apiVersion(target, fieldValidator);
+            validateApiVersion(target, fieldValidator);
         }
         MetricRules.check(spec, fieldValidator);
         for (String direction : List.of("scaleUp", "scaleDown")) {
             Field scaling = spec.get("behavior", direction);
             if (scaling.isPresent()) {
-                scaling(scaling, fieldValidator);
+                validateScalingRules(scaling, fieldValidator);
             }
         }
     }
 
-    private static void replicas(Field min, Field max, FieldValidator fieldValidator) {
+    private static void validateReplicas(Field min, Field max, FieldValidator fieldValidator) {
         if (min.isPresent() && min.number() < 1) {
             fieldValidator.invalid(min, "must be greater than or equal to 1");
         }
@@ -87,13 +88,13 @@ final class AutoscalerStrategy extends KindStrategy {
         }
     }
 
-    static void reference(Field reference, FieldValidator fieldValidator) {
+    static void validateReference(Field reference, FieldValidator fieldValidator) {
         fieldValidator.neededText(reference.get("kind"), Names::pathSegment);
         fieldValidator.neededText(reference.get("name"), Names::pathSegment);
     }
 
     /** Validates the target's API version. Only a ReplicationController may be in the core group. */
-    private static void apiVersion(Field target, FieldValidator fieldValidator) {
+    private static void validateApiVersion(Field target, FieldValidator fieldValidator) {
         Field version = target.get("apiVersion");
         int slashes = version.text().length() - version.text().replace("/", "").length();
         boolean controller = version.is("v1") && target.get("kind").is("ReplicationController");
@@ -104,7 +105,7 @@ final class AutoscalerStrategy extends KindStrategy {
         }
     }
 
-    private static void scaling(Field scaling, FieldValidator fieldValidator) {
+    private static void validateScalingRules(Field scaling, FieldValidator fieldValidator) {
         Field window = scaling.get("stabilizationWindowSeconds");
         if (window.number() < 0) {
             fieldValidator.invalid(window, "must be greater than or equal to zero");
@@ -121,8 +122,8 @@ final class AutoscalerStrategy extends KindStrategy {
         }
         for (Field policy : policies.items()) {
             fieldValidator.oneOf(policy.get("type"), "Percent", "Pods");
-            positive(policy.get("value"), fieldValidator);
-            positive(policy.get("periodSeconds"), fieldValidator);
+            validatePositive(policy.get("value"), fieldValidator);
+            validatePositive(policy.get("periodSeconds"), fieldValidator);
             if (policy.get("periodSeconds").number() > 1800) {
                 fieldValidator.invalid(policy.get("periodSeconds"), "must be less than or equal to 1800");
             }
@@ -130,7 +131,7 @@ final class AutoscalerStrategy extends KindStrategy {
         fieldValidator.notNegativeQuantity(scaling.get("tolerance"));
     }
 
-    private static void positive(Field number, FieldValidator fieldValidator) {
+    private static void validatePositive(Field number, FieldValidator fieldValidator) {
         if (number.number() <= 0) {
             fieldValidator.errors().invalid(number.path(), number.number(), "must be greater than zero");
         }

@@ -17,7 +17,7 @@ final class MetricRules {
 
     static void check(Field spec, FieldValidator fieldValidator) {
         Field metrics = spec.get("metrics");
-        metrics.items().forEach(metric -> metric(metric, fieldValidator));
+        metrics.items().forEach(metric -> validateMetric(metric, fieldValidator));
         Field min = spec.get("minReplicas");
         boolean outside = metrics.items().stream()
                 .anyMatch(metric ->
@@ -29,7 +29,7 @@ final class MetricRules {
     }
 
     /** Validates the resource and container names of ContainerResource metrics, except those that a stored metric already has. */
-    static void containerNames(Field metrics, List<Field> stored, FieldValidator fieldValidator) {
+    static void validateContainerNames(Field metrics, List<Field> stored, FieldValidator fieldValidator) {
         for (Field metric : metrics.items()) {
             Field resource = metric.get("containerResource", "name");
             if (isNew(resource, "name", stored)) {
@@ -44,54 +44,55 @@ final class MetricRules {
 
     private static boolean isNew(Field value, String field, List<Field> stored) {
         return !value.isZero()
-                && stored.stream().noneMatch(metric -> value.same(metric.get("containerResource", field)));
+                && stored.stream()
+                        .noneMatch(metric -> value.semanticallyEquals(metric.get("containerResource", field)));
     }
 
-    private static void metric(Field metric, FieldValidator fieldValidator) {
+    private static void validateMetric(Field metric, FieldValidator fieldValidator) {
         Field type = metric.get("type");
         if (type.isZero()) {
             fieldValidator.required(type, "must specify a metric source type");
         }
-        boolean known = fieldValidator.oneOf(type, TYPES);
-        List<Field> present =
+        boolean supported = fieldValidator.oneOf(type, TYPES);
+        List<Field> existing =
                 SOURCES.stream().map(metric::get).filter(Field::isPresent).toList();
-        if (!present.isEmpty()) {
-            source(present.getFirst(), fieldValidator);
+        if (!existing.isEmpty()) {
+            validateSource(existing.getFirst(), fieldValidator);
         }
-        String expected = known
+        String expected = supported
                 ? type.text().substring(0, 1).toLowerCase(Locale.ROOT)
                         + type.text().substring(1)
                 : "";
-        if (!known) {
+        if (!supported) {
             fieldValidator.oneOf(type, TYPES);
         } else if (metric.get(expected).isAbsent()) {
             fieldValidator.required(metric.get(expected), "must populate information for the given metric source");
         }
-        if (present.size() > 1) {
-            present.stream()
+        if (existing.size() > 1) {
+            existing.stream()
                     .filter(each -> !each.path().toString().endsWith("." + expected))
                     .forEach(each -> fieldValidator.forbidden(each, "must populate the given metric source only"));
         }
     }
 
-    private static void source(Field source, FieldValidator fieldValidator) {
+    private static void validateSource(Field source, FieldValidator fieldValidator) {
         String path = source.path().toString();
         Field target = source.get("target");
         boolean value = target.get("value").isPresent();
         boolean average = target.get("averageValue").isPresent();
         switch (path.substring(path.lastIndexOf('.') + 1)) {
             case "object" -> {
-                AutoscalerStrategy.reference(source.get("describedObject"), fieldValidator);
-                named(source, fieldValidator);
-                target(target, fieldValidator);
+                AutoscalerStrategy.validateReference(source.get("describedObject"), fieldValidator);
+                validateMetricName(source, fieldValidator);
+                validateTarget(target, fieldValidator);
                 if (!value && !average) {
                     fieldValidator.required(
                             target.get("averageValue"), "must set either a target value or averageValue");
                 }
             }
             case "external" -> {
-                named(source, fieldValidator);
-                target(target, fieldValidator);
+                validateMetricName(source, fieldValidator);
+                validateTarget(target, fieldValidator);
                 if (!value && !average) {
                     fieldValidator.required(
                             target.get("averageValue"),
@@ -103,17 +104,17 @@ final class MetricRules {
                 }
             }
             case "pods" -> {
-                named(source, fieldValidator);
-                target(target, fieldValidator);
+                validateMetricName(source, fieldValidator);
+                validateTarget(target, fieldValidator);
                 if (target.get("averageValue").quantity().signum() <= 0) {
                     fieldValidator.required(target.get("averageValue"), "must specify a positive target averageValue");
                 }
             }
-            default -> resource(source, path.endsWith(".containerResource"), fieldValidator);
+            default -> validateResource(source, path.endsWith(".containerResource"), fieldValidator);
         }
     }
 
-    private static void resource(Field source, boolean ofContainer, FieldValidator fieldValidator) {
+    private static void validateResource(Field source, boolean ofContainer, FieldValidator fieldValidator) {
         Field target = source.get("target");
         if (source.get("name").isZero()) {
             fieldValidator.required(source.get("name"), "must specify a resource name");
@@ -121,7 +122,7 @@ final class MetricRules {
         if (ofContainer && source.get("container").isZero()) {
             fieldValidator.required(source.get("container"), "must specify a container");
         }
-        target(target, fieldValidator);
+        validateTarget(target, fieldValidator);
         boolean utilization = target.get("averageUtilization").isPresent();
         boolean average = target.get("averageValue").isPresent();
         if (!utilization && !average) {
@@ -134,7 +135,7 @@ final class MetricRules {
         }
     }
 
-    private static void named(Field source, FieldValidator fieldValidator) {
+    private static void validateMetricName(Field source, FieldValidator fieldValidator) {
         Field name = source.get("metric", "name");
         if (name.isZero()) {
             fieldValidator.required(name, "must specify a metric name");
@@ -143,7 +144,7 @@ final class MetricRules {
         }
     }
 
-    private static void target(Field target, FieldValidator fieldValidator) {
+    private static void validateTarget(Field target, FieldValidator fieldValidator) {
         Field type = target.get("type");
         if (type.isZero()) {
             fieldValidator.required(type, "must specify a metric target type");

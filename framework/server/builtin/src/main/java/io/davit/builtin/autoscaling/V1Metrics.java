@@ -16,10 +16,10 @@ final class V1Metrics {
         return type.isEmpty() ? "" : type.substring(0, 1).toLowerCase(Locale.ROOT) + type.substring(1);
     }
 
-    private static ObjectNode wrapped(Field metric, String source, ObjectNode content) {
-        ObjectNode whole = Json.object().put("type", metric.get("type").text());
-        whole.set(source, content);
-        return whole;
+    private static ObjectNode wrap(Field metric, String source, ObjectNode content) {
+        ObjectNode result = Json.object().put("type", metric.get("type").text());
+        result.set(source, content);
+        return result;
     }
 
     /** Converts a metric in the spec, whose v1 field names start with {@code target}. */
@@ -61,7 +61,7 @@ final class V1Metrics {
                         .amount(amounts + "AverageValue", average, zeroWhenAbsent)
                         .maybe("container", source.get("container"));
         }
-        return wrapped(from, name, flat.object);
+        return wrap(from, name, flat.object);
     }
 
     static ObjectNode condition(ObjectNode condition) {
@@ -86,25 +86,25 @@ final class V1Metrics {
             case "object" -> {
                 content.maybe("describedObject", source.get("target"));
                 boolean average = source.get("averageValue").isPresent();
-                target.plain("type", average ? "AverageValue" : "Value");
+                target.put("type", average ? "AverageValue" : "Value");
                 target.maybe(average ? "averageValue" : "value", source.get(average ? "averageValue" : "targetValue"));
             }
-            case "pods" -> target.plain("type", "AverageValue").maybe("averageValue", source.get("targetAverageValue"));
+            case "pods" -> target.put("type", "AverageValue").maybe("averageValue", source.get("targetAverageValue"));
             case "external" ->
-                target.plain("type", source.get("targetValue").isPresent() ? "Value" : "AverageValue")
+                target.put("type", source.get("targetValue").isPresent() ? "Value" : "AverageValue")
                         .maybe("value", source.get("targetValue"))
                         .maybe("averageValue", source.get("targetAverageValue"));
             default -> {
                 Field utilization = source.get("targetAverageUtilization");
                 content.text("name", source.get("name")).maybe("container", source.get("container"));
-                target.plain("type", utilization.isPresent() ? "Utilization" : "AverageValue")
+                target.put("type", utilization.isPresent() ? "Utilization" : "AverageValue")
                         .maybe("averageUtilization", utilization)
                         .maybe("averageValue", source.get("targetAverageValue"));
             }
         }
         identifier(name, source, content);
         content.object.set("target", target.object);
-        return wrapped(from, name, content.object);
+        return wrap(from, name, content.object);
     }
 
     static ObjectNode toStatus(ObjectNode old) {
@@ -130,7 +130,7 @@ final class V1Metrics {
         }
         identifier(name, source, content);
         content.object.set("current", current.object);
-        return wrapped(from, name, content.object);
+        return wrap(from, name, content.object);
     }
 
     private static void identifier(String name, Field source, Flat content) {
@@ -147,7 +147,7 @@ final class V1Metrics {
 
         private final ObjectNode object = Json.object();
 
-        Flat plain(String name, String value) {
+        Flat put(String name, String value) {
             object.put(name, value);
             return this;
         }

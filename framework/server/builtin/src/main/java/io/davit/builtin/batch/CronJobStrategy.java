@@ -42,16 +42,16 @@ final class CronJobStrategy extends KindStrategy {
         Defaulting.flag(spec, "suspend", false);
         Defaulting.number(spec, "successfulJobsHistoryLimit", 3);
         Defaulting.number(spec, "failedJobsHistoryLimit", 1);
-        JobDefaults.template(Defaulting.object(Defaulting.object(spec, "jobTemplate"), "spec"));
+        JobDefaults.defaultTemplate(Defaulting.object(Defaulting.object(spec, "jobTemplate"), "spec"));
     }
 
     @Override
-    protected void created(ObjectNode object) {
+    protected void beforeCreate(ObjectNode object) {
         AlphaFields.dropFromTemplate(job(object), null);
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         AlphaFields.dropFromTemplate(job(object), job(old));
     }
 
@@ -61,7 +61,7 @@ final class CronJobStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        spec(Field.of(object).get("spec"), null, FieldValidator.into(errors));
+        validateSpec(Field.of(object).get("spec"), null, FieldValidator.into(errors));
         String name = Meta.of(object).name();
         if (name.length() > NAME_MAX) {
             errors.invalid(
@@ -73,18 +73,18 @@ final class CronJobStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        spec(Field.of(object).get("spec"), Field.of(old).get("spec"), FieldValidator.into(errors));
+        validateSpec(Field.of(object).get("spec"), Field.of(old).get("spec"), FieldValidator.into(errors));
     }
 
-    private static void spec(Field spec, @Nullable Field old, FieldValidator fieldValidator) {
+    private static void validateSpec(Field spec, @Nullable Field old, FieldValidator fieldValidator) {
         Field zone = spec.get("timeZone");
         if (fieldValidator.requireNonEmpty(spec.get("schedule"))) {
             boolean hadZone = old != null && old.get("schedule").text().contains("TZ");
-            schedule(spec.get("schedule"), hadZone, zone, fieldValidator);
+            validateSchedule(spec.get("schedule"), hadZone, zone, fieldValidator);
         }
         fieldValidator.notNegative(spec.get("startingDeadlineSeconds"));
-        if (old == null || !zone.same(old.get("timeZone"))) {
-            zone(zone, fieldValidator);
+        if (old == null || !zone.semanticallyEquals(old.get("timeZone"))) {
+            validateZone(zone, fieldValidator);
         }
         if (fieldValidator.requireNonEmpty(spec.get("concurrencyPolicy"))) {
             fieldValidator.oneOf(spec.get("concurrencyPolicy"), "Allow", "Forbid", "Replace");
@@ -101,7 +101,7 @@ final class CronJobStrategy extends KindStrategy {
         fieldValidator.notNegative(spec.get("failedJobsHistoryLimit"));
     }
 
-    private static void schedule(Field schedule, boolean hadZone, Field zone, FieldValidator fieldValidator) {
+    private static void validateSchedule(Field schedule, boolean hadZone, Field zone, FieldValidator fieldValidator) {
         try {
             CronSchedule.parse(schedule.text(), ZoneOffset.UTC);
         } catch (IllegalArgumentException e) {
@@ -117,7 +117,7 @@ final class CronJobStrategy extends KindStrategy {
         }
     }
 
-    private static void zone(Field zone, FieldValidator fieldValidator) {
+    private static void validateZone(Field zone, FieldValidator fieldValidator) {
         if (zone.isAbsent()) {
             return;
         }
@@ -127,8 +127,8 @@ final class CronJobStrategy extends KindStrategy {
             return;
         }
         for (String part : name.split("/", -1)) {
-            boolean odd = part.equals(".") || part.equals("..") || part.startsWith("-");
-            if (odd || !ZONE_PART.matcher(part).matches()) {
+            boolean invalid = part.equals(".") || part.equals("..") || part.startsWith("-");
+            if (invalid || !ZONE_PART.matcher(part).matches()) {
                 fieldValidator.invalid(zone, "unknown time zone " + name);
                 return;
             }
@@ -154,7 +154,7 @@ final class CronJobStrategy extends KindStrategy {
                     + " for more details");
         }
         if (old == null || Meta.of(object).generation() != Meta.of(old).generation()) {
-            PodWarnings.template(spec.get("jobTemplate").get("spec").get("template"), warn);
+            PodWarnings.checkTemplate(spec.get("jobTemplate").get("spec").get("template"), warn);
         }
     }
 }

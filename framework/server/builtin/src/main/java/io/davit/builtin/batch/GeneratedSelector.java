@@ -35,8 +35,9 @@ final class GeneratedSelector {
             return;
         }
         ObjectNode template = Defaulting.object(Defaulting.object(spec, "template"), "metadata");
-        JsonNode own = job.path("metadata").get("labels");
-        boolean follows = own == null || own.isEmpty() || SemanticEquality.same(own, template.get("labels"));
+        JsonNode jobLabels = job.path("metadata").get("labels");
+        boolean follows =
+                jobLabels == null || jobLabels.isEmpty() || SemanticEquality.equal(jobLabels, template.get("labels"));
         ObjectNode labels = Defaulting.object(template, "labels");
         expected(job).forEach((key, value) -> Defaulting.pointer(labels, key, value));
         // A name that is not a valid label value is reported only once, for the template.
@@ -51,7 +52,7 @@ final class GeneratedSelector {
     }
 
     /** Returns whether a Job has only the labels that were generated for its template. */
-    static boolean isFollowed(ObjectNode job) {
+    static boolean hasOnlyGeneratedLabels(ObjectNode job) {
         JsonNode labels = job.path("metadata").path("labels");
         return labels.has(UID)
                 && labels.equals(
@@ -89,7 +90,7 @@ final class GeneratedSelector {
             if (label.isAbsent()) {
                 fieldValidator.required(label, "must be '" + value + "'");
             } else if (!label.text().equals(value)) {
-                fieldValidator.errors().invalid(label.path(), labels.shown(), "must be '" + value + "'");
+                fieldValidator.errors().invalid(label.path(), labels.errorValue(), "must be '" + value + "'");
             }
         });
         try {

@@ -17,23 +17,23 @@ final class JobColumns {
     private JobColumns() {}
 
     static TablePrinter jobs() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Status", "The status of the job.", JobColumns::status)
                 .text(
                         "Completions",
                         "The number of succeeded pods and of required completions.",
                         JobColumns::completions)
-                .timed("Duration", "How long the job has run.", JobColumns::duration)
+                .timeColumn("Duration", "How long the job has run.", JobColumns::duration)
                 .age()
                 .wide()
                 .text(
                         "Containers",
                         "The names of the containers in the template.",
-                        j -> Cells.joined(Cells.at(j, "spec", "template", "spec", "containers"), "name"))
+                        j -> Cells.join(Cells.at(j, "spec", "template", "spec", "containers"), "name"))
                 .text(
                         "Images",
                         "The images of the containers in the template.",
-                        j -> Cells.joined(Cells.at(j, "spec", "template", "spec", "containers"), "image"))
+                        j -> Cells.join(Cells.at(j, "spec", "template", "spec", "containers"), "image"))
                 .text(
                         "Selector",
                         "The label selector for the job's pods.",
@@ -43,7 +43,7 @@ final class JobColumns {
 
     static TablePrinter cronJobs() {
         String[] template = {"spec", "jobTemplate", "spec", "template", "spec", "containers"};
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Schedule", "The schedule in cron format.", c -> Cells.text(c, "spec", "schedule"))
                 .text(
                         "Timezone",
@@ -54,22 +54,22 @@ final class JobColumns {
                         "boolean",
                         "",
                         "Whether the creation of jobs is suspended.",
-                        (c, now) -> StringNode.valueOf(Cells.word(Cells.at(c, "spec", "suspend"))))
+                        (c, now) -> StringNode.valueOf(Cells.formatBoolean(Cells.at(c, "spec", "suspend"))))
                 .integer(
                         "Active",
                         "The number of running jobs.",
                         c -> Cells.at(c, "status", "active").size())
-                .timed("Last Schedule", "The time since a job was last scheduled.", JobColumns::lastSchedule)
+                .timeColumn("Last Schedule", "The time since a job was last scheduled.", JobColumns::lastSchedule)
                 .age()
                 .wide()
                 .text(
                         "Containers",
                         "The names of the containers in the template.",
-                        c -> Cells.joined(Cells.at(c, template), "name"))
+                        c -> Cells.join(Cells.at(c, template), "name"))
                 .text(
                         "Images",
                         "The images of the containers in the template.",
-                        c -> Cells.joined(Cells.at(c, template), "image"))
+                        c -> Cells.join(Cells.at(c, template), "image"))
                 .text(
                         "Selector",
                         "The label selector of the job template.",
@@ -83,7 +83,7 @@ final class JobColumns {
                 return end;
             }
         }
-        if (Cells.terminating(job)) {
+        if (Cells.isTerminating(job)) {
             return "Terminating";
         }
         for (String state : List.of("Suspended", "FailureTarget", "SuccessCriteriaMet")) {

@@ -18,17 +18,17 @@ final class JobDefaults {
         }
         Defaulting.number(spec, "parallelism", 1);
         Defaulting.number(spec, "backoffLimit", isSet(spec, "backoffLimitPerIndex") ? Integer.MAX_VALUE : 6);
-        labels(job, spec);
+        defaultLabels(job, spec);
         Defaulting.pointer(spec, "completionMode", "NonIndexed");
         Defaulting.flag(spec, "suspend", false);
         Defaulting.flag(spec, "manualSelector", false);
         Defaulting.pointer(
                 spec, "podReplacementPolicy", isSet(spec, "podFailurePolicy") ? "Failed" : "TerminatingOrFailed");
-        template(spec);
+        defaultTemplate(spec);
     }
 
     /** Sets the defaults that also apply to a Job template. The others are set when a Job is created from it. */
-    static void template(ObjectNode spec) {
+    static void defaultTemplate(ObjectNode spec) {
         for (ObjectNode rule : Defaulting.objects(spec.path("podFailurePolicy"), "rules")) {
             Defaulting.objects(rule, "onPodConditions").forEach(pattern -> Defaulting.text(pattern, "status", "True"));
         }
@@ -36,7 +36,7 @@ final class JobDefaults {
     }
 
     /** Copies the pod template's labels to a Job that has none. */
-    static void labels(ObjectNode job, ObjectNode spec) {
+    static void defaultLabels(ObjectNode job, ObjectNode spec) {
         JsonNode labels = spec.path("template").path("metadata").path("labels");
         if (labels.isObject() && !labels.isEmpty() && Meta.of(job).labels().isEmpty()) {
             Meta.of(job).node().set("labels", labels.deepCopy());

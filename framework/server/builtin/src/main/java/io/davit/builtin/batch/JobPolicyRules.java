@@ -40,10 +40,11 @@ final class JobPolicyRules {
         template.get("initContainers")
                 .items()
                 .forEach(each -> containers.add(each.get("name").text()));
-        list.items().forEach(rule -> failureRule(spec, rule, containers, fieldValidator));
+        list.items().forEach(rule -> validateFailureRule(spec, rule, containers, fieldValidator));
     }
 
-    private static void failureRule(Field spec, Field rule, Set<String> containers, FieldValidator fieldValidator) {
+    private static void validateFailureRule(
+            Field spec, Field rule, Set<String> containers, FieldValidator fieldValidator) {
         Field action = rule.get("action");
         if (action.text().isEmpty()) {
             fieldValidator.required(action, valid(ACTIONS));
@@ -57,10 +58,10 @@ final class JobPolicyRules {
         Field codes = rule.get("onExitCodes");
         Field conditions = rule.get("onPodConditions");
         if (codes.isPresent()) {
-            exitCodes(codes, containers, fieldValidator);
+            validateExitCodes(codes, containers, fieldValidator);
         }
         if (conditions.size() > 0) {
-            conditions(conditions, fieldValidator);
+            validateConditions(conditions, fieldValidator);
         }
         if (codes.isPresent() && conditions.size() > 0) {
             fieldValidator
@@ -80,7 +81,7 @@ final class JobPolicyRules {
                         " ", values.stream().map(each -> "\"" + each + "\"").toList()) + "]";
     }
 
-    private static void exitCodes(Field codes, Set<String> containers, FieldValidator fieldValidator) {
+    private static void validateExitCodes(Field codes, Set<String> containers, FieldValidator fieldValidator) {
         Field operator = codes.get("operator");
         if (operator.text().isEmpty()) {
             fieldValidator.required(operator, valid(List.of("In", "NotIn")));
@@ -116,7 +117,7 @@ final class JobPolicyRules {
         }
     }
 
-    private static void conditions(Field conditions, FieldValidator fieldValidator) {
+    private static void validateConditions(Field conditions, FieldValidator fieldValidator) {
         List<String> statuses = List.of("False", "True", "Unknown");
         if (conditions.size() > PATTERNS_MAX) {
             fieldValidator.errors().tooMany(conditions.path(), conditions.size(), PATTERNS_MAX);
@@ -132,7 +133,7 @@ final class JobPolicyRules {
         }
     }
 
-    static void success(Field spec, FieldValidator fieldValidator) {
+    static void validateSuccess(Field spec, FieldValidator fieldValidator) {
         Field list = spec.get("successPolicy").get("rules");
         if (list.size() == 0) {
             fieldValidator.required(list, "at least one rules must be specified when the successPolicy is specified");
@@ -140,10 +141,10 @@ final class JobPolicyRules {
         if (list.size() > RULES_MAX) {
             fieldValidator.errors().tooMany(list.path(), list.size(), RULES_MAX);
         }
-        list.items().forEach(rule -> successRule(spec.get("completions").number(), rule, fieldValidator));
+        list.items().forEach(rule -> validateSuccessRule(spec.get("completions").number(), rule, fieldValidator));
     }
 
-    private static void successRule(long completions, Field rule, FieldValidator fieldValidator) {
+    private static void validateSuccessRule(long completions, Field rule, FieldValidator fieldValidator) {
         Field indexes = rule.get("succeededIndexes");
         Field count = rule.get("succeededCount");
         if (indexes.isAbsent() && count.isAbsent()) {

@@ -21,8 +21,8 @@ final class JobSpecRules {
     private static final int MANAGED_BY_MAX = 63;
     private static final int PARALLELISM_MAX = 100_000;
     private static final int FAILED_INDEXES_MAX = 100_000;
-    private static final int MANY_COMPLETIONS = 100_000;
-    private static final int WITH_MANY = 10_000;
+    private static final int COMPLETIONS_SOFT_LIMIT = 100_000;
+    private static final int LIMIT_FOR_HIGH_COMPLETIONS = 10_000;
     private static final Pattern PATH = Pattern.compile("[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+");
 
     private JobSpecRules() {}
@@ -64,12 +64,12 @@ final class JobSpecRules {
                 && spec.get("backoffLimitPerIndex").isAbsent()) {
             fieldValidator.required(spec.get("backoffLimitPerIndex"), "when maxFailedIndexes is specified");
         }
-        managedBy(spec.get("managedBy"), fieldValidator);
-        completionMode(spec, fieldValidator);
+        validateManagedBy(spec.get("managedBy"), fieldValidator);
+        validateCompletionMode(spec, fieldValidator);
         JobPolicyRules.failure(spec, fieldValidator);
         if (spec.get("successPolicy").isPresent()) {
             if (spec.get("completionMode").is("Indexed")) {
-                JobPolicyRules.success(spec, fieldValidator);
+                JobPolicyRules.validateSuccess(spec, fieldValidator);
             } else {
                 fieldValidator
                         .errors()
@@ -81,12 +81,12 @@ final class JobSpecRules {
                                 "requires indexed completion mode");
             }
         }
-        replacement(spec, fieldValidator);
+        validateReplacement(spec, fieldValidator);
         PodTemplateRules.check(spec.get("template"), fieldValidator.errors());
-        restartPolicy(spec, fieldValidator);
+        validateRestartPolicy(spec, fieldValidator);
     }
 
-    private static void managedBy(Field managedBy, FieldValidator fieldValidator) {
+    private static void validateManagedBy(Field managedBy, FieldValidator fieldValidator) {
         if (managedBy.isAbsent()) {
             return;
         }
@@ -100,7 +100,7 @@ final class JobSpecRules {
             String host = text.substring(0, slash);
             String path = text.substring(slash + 1);
             Names.dns1123Subdomain(host)
-                    .forEach(wrong -> fieldValidator.errors().invalid(managedBy.path(), host, wrong));
+                    .forEach(problem -> fieldValidator.errors().invalid(managedBy.path(), host, problem));
             if (!PATH.matcher(path).matches()) {
                 fieldValidator
                         .errors()
@@ -113,13 +113,13 @@ final class JobSpecRules {
         fieldValidator.tooLong(managedBy, MANAGED_BY_MAX);
     }
 
-    private static void completionMode(Field spec, FieldValidator fieldValidator) {
+    private static void validateCompletionMode(Field spec, FieldValidator fieldValidator) {
         Field mode = spec.get("completionMode");
         if (mode.isPresent()) {
             fieldValidator.oneOf(mode, "NonIndexed", "Indexed");
         }
         if (mode.is("Indexed")) {
-            indexed(spec, fieldValidator);
+            validateIndexed(spec, fieldValidator);
         } else if (mode.isAbsent() || mode.is("NonIndexed")) {
             for (String field : List.of("backoffLimitPerIndex", "maxFailedIndexes")) {
                 if (spec.get(field).isPresent()) {
@@ -129,36 +129,38 @@ final class JobSpecRules {
         }
     }
 
-    private static void indexed(Field spec, FieldValidator fieldValidator) {
+    private static void validateIndexed(Field spec, FieldValidator fieldValidator) {
         Field completions = spec.get("completions");
         Field parallelism = spec.get("parallelism");
         Field failed = spec.get("maxFailedIndexes");
         if (completions.isAbsent()) {
             fieldValidator.required(completions, "when completion mode is Indexed");
         }
-        atMost(parallelism, PARALLELISM_MAX, " when completion mode is Indexed", fieldValidator);
+        validateMaximum(parallelism, PARALLELISM_MAX, " when completion mode is Indexed", fieldValidator);
         if (completions.isPresent() && failed.isPresent() && failed.number() > completions.number()) {
             fieldValidator.invalid(failed, "must be less than or equal to completions");
         }
-        atMost(failed, FAILED_INDEXES_MAX, "", fieldValidator);
-        if (completions.number() > MANY_COMPLETIONS
+        validateMaximum(failed, FAILED_INDEXES_MAX, "", fieldValidator);
+        if (completions.number() > COMPLETIONS_SOFT_LIMIT
                 && spec.get("backoffLimitPerIndex").isPresent()) {
-            String when = " when completions are above " + MANY_COMPLETIONS + " and used with backoff limit per index";
+            String qualifier =
+                    " when completions are above " + COMPLETIONS_SOFT_LIMIT + " and used with backoff limit per index";
             if (failed.isAbsent()) {
-                fieldValidator.required(failed, "must be specified when completions is above " + MANY_COMPLETIONS);
+                fieldValidator.required(
+                        failed, "must be specified when completions is above " + COMPLETIONS_SOFT_LIMIT);
             }
-            atMost(parallelism, WITH_MANY, when, fieldValidator);
-            atMost(failed, WITH_MANY, when, fieldValidator);
+            validateMaximum(parallelism, LIMIT_FOR_HIGH_COMPLETIONS, qualifier, fieldValidator);
+            validateMaximum(failed, LIMIT_FOR_HIGH_COMPLETIONS, qualifier, fieldValidator);
         }
     }
 
-    private static void atMost(Field number, int most, String when, FieldValidator fieldValidator) {
-        if (number.number() > most) {
-            fieldValidator.invalid(number, "must be less than or equal to " + most + when);
+    private static void validateMaximum(Field number, int max, String qualifier, FieldValidator fieldValidator) {
+        if (number.number() > max) {
+            fieldValidator.invalid(number, "must be less than or equal to " + max + qualifier);
         }
     }
 
-    private static void replacement(Field spec, FieldValidator fieldValidator) {
+    private static void validateReplacement(Field spec, FieldValidator fieldValidator) {
         Field policy = spec.get("podReplacementPolicy");
         if (policy.isAbsent()) {
             return;
@@ -170,7 +172,7 @@ final class JobSpecRules {
         }
     }
 
-    private static void restartPolicy(Field spec, FieldValidator fieldValidator) {
+    private static void validateRestartPolicy(Field spec, FieldValidator fieldValidator) {
         Field policy = spec.get("template").get("spec").get("restartPolicy");
         if (policy.text().isEmpty() || policy.is("Always")) {
             fieldValidator.required(policy, "valid values: \"OnFailure\", \"Never\"");

@@ -21,16 +21,16 @@ final class JobStatusRules {
         for (String count : List.of("active", "succeeded", "failed", "ready", "terminating")) {
             fieldValidator.notNegative(status.get(count));
         }
-        uncounted(status.get("uncountedTerminatedPods"), fieldValidator);
+        validateUncountedPods(status.get("uncountedTerminatedPods"), fieldValidator);
         if (changesOutcome(status, before)) {
-            finished(job, status, fieldValidator);
+            validateFinished(job, status, fieldValidator);
         }
-        indexes(job.get("spec"), status, before, fieldValidator);
-        criteria(status, fieldValidator);
-        changes(job, status, before, fieldValidator);
+        validateIndexes(job.get("spec"), status, before, fieldValidator);
+        validateCriteria(status, fieldValidator);
+        validateChanges(job, status, before, fieldValidator);
     }
 
-    private static void uncounted(Field pods, FieldValidator fieldValidator) {
+    private static void validateUncountedPods(Field pods, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (String list : List.of("succeeded", "failed")) {
             for (Field uid : pods.get(list).items()) {
@@ -51,20 +51,20 @@ final class JobStatusRules {
     }
 
     private static boolean differs(Field status, Field before, String... fields) {
-        return Stream.of(fields).anyMatch(field -> !status.get(field).same(before.get(field)));
+        return Stream.of(fields).anyMatch(field -> !status.get(field).semanticallyEquals(before.get(field)));
     }
 
-    private static void finished(Field job, Field status, FieldValidator fieldValidator) {
+    private static void validateFinished(Field job, Field status, FieldValidator fieldValidator) {
         boolean complete = isTrue(status, "Complete");
         boolean failed = isTrue(status, "Failed");
         Field conditions = status.get("conditions");
         Field completion = status.get("completionTime");
         Field start = status.get("startTime");
         if (complete && failed) {
-            condition(conditions, "cannot set Complete=True and Failed=true conditions", fieldValidator);
+            validateCondition(conditions, "cannot set Complete=True and Failed=true conditions", fieldValidator);
         }
         if (complete && isTrue(status, "FailureTarget")) {
-            condition(conditions, "cannot set Complete=True and FailureTarget=true conditions", fieldValidator);
+            validateCondition(conditions, "cannot set Complete=True and FailureTarget=true conditions", fieldValidator);
         }
         if (completion.isPresent() && !complete) {
             fieldValidator.invalid(completion, "cannot set completionTime when there is no Complete=True condition");
@@ -76,23 +76,23 @@ final class JobStatusRules {
             fieldValidator.invalid(completion, "must be equal to or after `startTime`");
         }
         if (failed && !isTrue(status, "FailureTarget")) {
-            condition(
+            validateCondition(
                     conditions,
                     "cannot set Failed=True condition without the FailureTarget=true condition",
                     fieldValidator);
         }
         if (complete && !isTrue(status, "SuccessCriteriaMet")) {
-            condition(
+            validateCondition(
                     conditions,
                     "cannot set Complete=True condition without the SuccessCriteriaMet=true condition",
                     fieldValidator);
         }
         if (complete || failed) {
-            nothingLeft(job, status, fieldValidator);
+            validateNoPodsRemain(job, status, fieldValidator);
         }
     }
 
-    private static void nothingLeft(Field job, Field status, FieldValidator fieldValidator) {
+    private static void validateNoPodsRemain(Field job, Field status, FieldValidator fieldValidator) {
         if (status.get("active").number() > 0) {
             fieldValidator.invalid(status.get("active"), "active>0 is invalid for finished job");
         }
@@ -113,23 +113,26 @@ final class JobStatusRules {
         }
     }
 
-    private static void indexes(Field spec, Field status, Field before, FieldValidator fieldValidator) {
+    private static void validateIndexes(Field spec, Field status, Field before, FieldValidator fieldValidator) {
         Field completed = status.get("completedIndexes");
         Field failed = status.get("failedIndexes");
-        boolean known = spec.get("completions").isPresent();
+        boolean hasCompletions = spec.get("completions").isPresent();
         long completions = spec.get("completions").number();
         IndexRanges done = IndexRanges.parse(completed.text(), completions);
         IndexRanges lost = IndexRanges.parse(failed.text(), completions);
         boolean indexed = spec.get("completionMode").is("Indexed");
-        if (indexed && known && !done.problem().isEmpty() && !completed.same(before.get("completedIndexes"))) {
+        if (indexed
+                && hasCompletions
+                && !done.problem().isEmpty()
+                && !completed.semanticallyEquals(before.get("completedIndexes"))) {
             fieldValidator.invalid(completed, "error parsing completedIndexes: " + done.problem());
         }
         boolean perIndex = spec.get("backoffLimitPerIndex").isPresent();
-        if (known
+        if (hasCompletions
                 && perIndex
                 && failed.isPresent()
                 && !lost.problem().isEmpty()
-                && !failed.same(before.get("failedIndexes"))) {
+                && !failed.semanticallyEquals(before.get("failedIndexes"))) {
             fieldValidator.invalid(failed, "error parsing failedIndexes: " + lost.problem());
         }
         if (!completed.text().isEmpty() && !indexed) {
@@ -138,7 +141,7 @@ final class JobStatusRules {
         if (!perIndex && failed.isPresent()) {
             fieldValidator.invalid(failed, "cannot set non-null failedIndexes when backoffLimitPerIndex is null");
         }
-        if (known && failed.isPresent() && done.overlap(lost) >= 0) {
+        if (hasCompletions && failed.isPresent() && done.overlap(lost) >= 0) {
             fieldValidator.invalid(
                     failed, "failedIndexes and completedIndexes overlap at index: " + done.overlap(lost));
         }
@@ -156,31 +159,33 @@ final class JobStatusRules {
         }
     }
 
-    private static void criteria(Field status, FieldValidator fieldValidator) {
+    private static void validateCriteria(Field status, FieldValidator fieldValidator) {
         Field conditions = status.get("conditions");
         if (!isTrue(status, "SuccessCriteriaMet")) {
             return;
         }
         if (isTrue(status, "Failed")) {
-            condition(conditions, "cannot set SuccessCriteriaMet=True and Failed=true conditions", fieldValidator);
+            validateCondition(
+                    conditions, "cannot set SuccessCriteriaMet=True and Failed=true conditions", fieldValidator);
         }
         if (isTrue(status, "FailureTarget")) {
-            condition(
+            validateCondition(
                     conditions, "cannot set SuccessCriteriaMet=True and FailureTarget=true conditions", fieldValidator);
         }
     }
 
-    private static void changes(Field job, Field status, Field before, FieldValidator fieldValidator) {
+    private static void validateChanges(Field job, Field status, Field before, FieldValidator fieldValidator) {
         Field conditions = status.get("conditions");
         for (String type : List.of("Failed", "Complete", "FailureTarget")) {
             if (isTrue(before, type) && !isTrue(status, type)) {
-                condition(conditions, "cannot disable the terminal " + type + "=True condition", fieldValidator);
+                validateCondition(
+                        conditions, "cannot disable the terminal " + type + "=True condition", fieldValidator);
             }
         }
         Field spec = job.get("spec");
         // Scaling an Indexed Job down drops the indexes that are cut off.
         boolean elastic = spec.get("completionMode").is("Indexed")
-                && spec.get("completions").same(spec.get("parallelism"));
+                && spec.get("completions").semanticallyEquals(spec.get("parallelism"));
         for (String counter : elastic ? List.of("failed") : List.of("failed", "succeeded")) {
             Field now = status.get(counter);
             if (now.number() < before.get(counter).number() || now.number() < 0) {
@@ -192,31 +197,31 @@ final class JobStatusRules {
         Field completion = status.get("completionTime");
         if (completion.isPresent()
                 && before.get("completionTime").isPresent()
-                && !completion.same(before.get("completionTime"))) {
+                && !completion.semanticallyEquals(before.get("completionTime"))) {
             fieldValidator.invalid(completion, "field is immutable");
         }
         Field start = status.get("startTime");
         boolean resumed = isTrue(before, "Suspended") && hasCondition(status, "Suspended", "False");
         if (before.get("startTime").isPresent()
                 && !resumed
-                && !start.same(before.get("startTime"))
+                && !start.semanticallyEquals(before.get("startTime"))
                 && !job.get("spec").get("suspend").isTrue()) {
             fieldValidator.invalid(start, "field is immutable for unsuspended job once set");
         }
         if (isTrue(before, "SuccessCriteriaMet") && !isTrue(status, "SuccessCriteriaMet")) {
-            condition(conditions, "cannot disable the SuccessCriteriaMet=True condition", fieldValidator);
+            validateCondition(conditions, "cannot disable the SuccessCriteriaMet=True condition", fieldValidator);
         }
         if (isTrue(before, "Complete")
                 && !isTrue(before, "SuccessCriteriaMet")
                 && isTrue(status, "SuccessCriteriaMet")) {
-            condition(
+            validateCondition(
                     conditions,
                     "cannot set SuccessCriteriaMet=True for Job already has Complete=true conditions",
                     fieldValidator);
         }
     }
 
-    private static void condition(Field conditions, String detail, FieldValidator fieldValidator) {
+    private static void validateCondition(Field conditions, String detail, FieldValidator fieldValidator) {
         fieldValidator.errors().invalid(conditions.path(), detail);
     }
 

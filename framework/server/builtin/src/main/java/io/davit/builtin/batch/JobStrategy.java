@@ -34,25 +34,25 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
     }
 
     @Override
-    protected void created(ObjectNode job) {
+    protected void beforeCreate(ObjectNode job) {
         GeneratedSelector.add(job);
         AlphaFields.dropFromTemplate(job, null);
     }
 
     @Override
-    protected void updated(ObjectNode job, ObjectNode old) {
+    protected void beforeUpdate(ObjectNode job, ObjectNode old) {
         AlphaFields.dropFromTemplate(job, old);
     }
 
     /** Returns whether the Job's labels were generated from its template. */
     @Override
     public boolean isCompletedByFirstUpdate(ObjectNode created) {
-        return GeneratedSelector.isFollowed(created);
+        return GeneratedSelector.hasOnlyGeneratedLabels(created);
     }
 
     @Override
     protected void statusUpdated(ObjectNode job, ObjectNode old) {
-        JobDefaults.labels(job, Defaulting.object(job, "spec"));
+        JobDefaults.defaultLabels(job, Defaulting.object(job, "spec"));
     }
 
     @Override
@@ -81,32 +81,32 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
         Field spec = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
         validate(object, errors);
-        FieldErrors again = new FieldErrors();
-        JobSpecRules.check(spec, FieldValidator.into(again));
-        errors.addAll(again.causes());
-        completions(spec, before, fieldValidator);
+        FieldErrors templateErrors = new FieldErrors();
+        JobSpecRules.check(spec, FieldValidator.into(templateErrors));
+        errors.addAll(templateErrors.causes());
+        validateCompletions(spec, before, fieldValidator);
         fieldValidator.immutable(spec.get("selector"), before.get("selector"));
-        template(spec.get("template"), Field.of(old), fieldValidator);
+        validateTemplate(spec.get("template"), Field.of(old), fieldValidator);
         fieldValidator.immutable(spec.get("completionMode"), before.get("completionMode"));
-        immutable(spec.get("podFailurePolicy"), before.get("podFailurePolicy"), "PodFailurePolicy", errors);
+        validateImmutable(spec.get("podFailurePolicy"), before.get("podFailurePolicy"), "PodFailurePolicy", errors);
         fieldValidator.immutable(spec.get("backoffLimitPerIndex"), before.get("backoffLimitPerIndex"));
         fieldValidator.immutable(spec.get("managedBy"), before.get("managedBy"));
-        immutable(spec.get("successPolicy"), before.get("successPolicy"), "SuccessPolicy", errors);
+        validateImmutable(spec.get("successPolicy"), before.get("successPolicy"), "SuccessPolicy", errors);
     }
 
-    private static void immutable(Field now, Field before, String type, FieldErrors errors) {
-        if (!now.same(before)) {
-            JsonNode shown = now.isAbsent() ? null : GoStructFormat.of(type, now.value());
-            errors.invalid(now.path(), shown, "field is immutable");
+    private static void validateImmutable(Field now, Field before, String type, FieldErrors errors) {
+        if (!now.semanticallyEquals(before)) {
+            JsonNode badValue = now.isAbsent() ? null : GoStructFormat.of(type, now.value());
+            errors.invalid(now.path(), badValue, "field is immutable");
         }
     }
 
     /** Allows {@code completions} to change only for an Indexed Job, and only together with {@code parallelism}. */
-    private static void completions(Field spec, Field before, FieldValidator fieldValidator) {
+    private static void validateCompletions(Field spec, Field before, FieldValidator fieldValidator) {
         Field now = spec.get("completions");
         if (!spec.get("completionMode").is("Indexed")) {
             fieldValidator.immutable(now, before.get("completions"));
-        } else if (!now.same(before.get("completions"))
+        } else if (!now.semanticallyEquals(before.get("completions"))
                 && now.isPresent()
                 && now.number() != spec.get("parallelism").number()) {
             fieldValidator.invalid(now, "can only be modified in tandem with spec.parallelism");
@@ -117,12 +117,12 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
      * Validates a template update. Scheduling directives and resources may change while the Job is suspended and has
      * not started.
      */
-    private static void template(Field template, Field old, FieldValidator fieldValidator) {
+    private static void validateTemplate(Field template, Field old, FieldValidator fieldValidator) {
         Field before = old.get("spec").get("template");
         boolean waits = old.get("spec").get("suspend").isTrue()
                 && old.get("status").get("startTime").isAbsent();
         if (!waits) {
-            if (!template.same(before)) {
+            if (!template.semanticallyEquals(before)) {
                 fieldValidator
                         .errors()
                         .invalid(template.path(), PodSpecPrinter.template(template.value()), "field is immutable");
@@ -132,11 +132,11 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
         ObjectNode allowed = before.get("spec").object() instanceof ObjectNode spec ? spec.deepCopy() : Json.object();
         ObjectNode now = template.get("spec").object();
         for (String field : List.of("nodeSelector", "tolerations", "schedulingGates")) {
-            Defaulting.keep(field, allowed, now);
+            Defaulting.copyField(field, allowed, now);
         }
         nodeAffinity(allowed, template.get("spec").get("affinity"));
-        resources(allowed, now);
-        if (!SemanticEquality.same(allowed, now)) {
+        validateResources(allowed, now);
+        if (!SemanticEquality.equal(allowed, now)) {
             fieldValidator
                     .errors()
                     .invalid(
@@ -147,23 +147,23 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
     }
 
     private static void nodeAffinity(ObjectNode allowed, Field affinity) {
-        ObjectNode old = Defaulting.existing(allowed, "affinity");
+        ObjectNode old = Defaulting.objectOrNull(allowed, "affinity");
         if (old == null && affinity.get("nodeAffinity").isAbsent()) {
             return;
         }
         ObjectNode changed = Defaulting.object(allowed, "affinity");
-        Defaulting.keep("nodeAffinity", changed, affinity.object());
+        Defaulting.copyField("nodeAffinity", changed, affinity.object());
         if (changed.isEmpty() && affinity.isAbsent()) {
             allowed.remove("affinity");
         }
     }
 
-    private static void resources(ObjectNode allowed, @Nullable ObjectNode now) {
+    private static void validateResources(ObjectNode allowed, @Nullable ObjectNode now) {
         for (String list : List.of("containers", "initContainers")) {
-            List<ObjectNode> mine = Defaulting.objects(allowed, list);
+            List<ObjectNode> allowedItems = Defaulting.objects(allowed, list);
             List<ObjectNode> theirs = Defaulting.objects(now, list);
-            for (int i = 0; i < Math.min(mine.size(), theirs.size()); i++) {
-                Defaulting.keep("resources", mine.get(i), theirs.get(i));
+            for (int i = 0; i < Math.min(allowedItems.size(), theirs.size()); i++) {
+                Defaulting.copyField("resources", allowedItems.get(i), theirs.get(i));
             }
         }
     }
@@ -181,7 +181,7 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
         }
         JobWarnings.spec(spec, warn);
         if (old == null || Meta.of(object).generation() != Meta.of(old).generation()) {
-            PodWarnings.template(spec.get("template"), warn);
+            PodWarnings.checkTemplate(spec.get("template"), warn);
         }
     }
 

@@ -13,10 +13,10 @@ record ApprovalStrategy(CertificateRequestStrategy main) implements Strategy {
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        Defaulting.keep("spec", object, old);
+        Defaulting.copyField("spec", object, old);
         ObjectNode status = Defaulting.object(object, "status");
-        ObjectNode before = Defaulting.existing(old, "status");
-        Defaulting.keep("certificate", status, before);
+        ObjectNode before = Defaulting.objectOrNull(old, "status");
+        Defaulting.copyField("certificate", status, before);
         CertificateConditions.stamp(status, before, main.now());
     }
 

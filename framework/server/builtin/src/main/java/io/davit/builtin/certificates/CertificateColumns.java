@@ -13,7 +13,7 @@ final class CertificateColumns {
     private CertificateColumns() {}
 
     static TablePrinter signingRequests() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .age()
                 .text("SignerName", "The requested signer.", r -> Cells.textOr(Cells.NONE, r, "spec", "signerName"))
                 .text("Requestor", "The user who created the request.", r -> Cells.text(r, "spec", "username"))

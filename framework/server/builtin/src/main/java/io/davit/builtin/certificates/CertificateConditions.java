@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class CertificateConditions {
 
     private static final List<String> DECISIONS = List.of("Approved", "Denied");
-    private static final List<String> KEPT = List.of("Approved", "Denied", "Failed");
+    private static final List<String> PERMANENT_TYPES = List.of("Approved", "Denied", "Failed");
 
     private CertificateConditions() {}
 
@@ -32,8 +32,8 @@ final class CertificateConditions {
                                 Field.of(old, FieldPath.root()),
                                 Field.of(condition).get("type").text())
                         .stream()
-                        .filter(before ->
-                                before.get("status").same(Field.of(condition).get("status")))
+                        .filter(before -> before.get("status")
+                                .semanticallyEquals(Field.of(condition).get("status")))
                         .filter(before -> !before.get("lastTransitionTime").isZero())
                         .findFirst()
                         .orElse(null);
@@ -67,7 +67,7 @@ final class CertificateConditions {
             Field status = condition.get("status");
             if (status.isZero()) {
                 fieldValidator.required(status);
-            } else if (KEPT.contains(type.text())) {
+            } else if (PERMANENT_TYPES.contains(type.text())) {
                 fieldValidator.oneOf(status, "True");
             } else {
                 fieldValidator.oneOf(status, "False", "True", "Unknown");
@@ -88,7 +88,7 @@ final class CertificateConditions {
 
     /** Checks that Approved, Denied and Failed are never removed, and are added only where allowed. */
     static void checkChange(Field now, Field old, boolean deciding, FieldValidator fieldValidator) {
-        for (String type : KEPT) {
+        for (String type : PERMANENT_TYPES) {
             int before = count(old, type);
             int after = count(now, type);
             String quoted = Json.quote(type);

@@ -42,12 +42,12 @@ final class CertificateRequestRules {
 
     /** Returns the type of the first PEM block; empty if there is none. */
     private static String blockType(String pem) {
-        int begin = pem.indexOf("-----BEGIN ");
-        int end = begin < 0 ? -1 : pem.indexOf("-----", begin + 11);
+        int start = pem.indexOf("-----BEGIN ");
+        int end = start < 0 ? -1 : pem.indexOf("-----", start + 11);
         if (end < 0) {
             return "";
         }
-        String type = pem.substring(begin + 11, end);
+        String type = pem.substring(start + 11, end);
         return pem.indexOf("-----END " + type + "-----", end) < 0 ? "" : type;
     }
 

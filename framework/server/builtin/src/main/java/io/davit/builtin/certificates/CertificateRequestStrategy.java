@@ -24,7 +24,7 @@ public final class CertificateRequestStrategy extends KindStrategy {
 
     private static final String LEGACY_SIGNER = "kubernetes.io/legacy-unknown";
 
-    private static final long SHORTEST = 600;
+    private static final long MIN_EXPIRATION_SECONDS = 600;
     private static final String[] USAGES = {
         "any",
         "cert sign",
@@ -59,17 +59,17 @@ public final class CertificateRequestStrategy extends KindStrategy {
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
-        Defaulting.keep("spec", object, old);
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
+        Defaulting.copyField("spec", object, old);
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        String wrong = CertificateRequestRules.problem(spec.get("request").text());
-        if (!wrong.isEmpty()) {
-            fieldValidator.invalid(spec.get("request"), wrong);
+        String problem = CertificateRequestRules.problem(spec.get("request").text());
+        if (!problem.isEmpty()) {
+            fieldValidator.invalid(spec.get("request"), problem);
         }
         Field usages = spec.get("usages");
         if (usages.size() == 0) {
@@ -84,7 +84,7 @@ public final class CertificateRequestStrategy extends KindStrategy {
             SignerNames.check(signer, fieldValidator);
         }
         Field seconds = spec.get("expirationSeconds");
-        if (seconds.isPresent() && seconds.number() < SHORTEST) {
+        if (seconds.isPresent() && seconds.number() < MIN_EXPIRATION_SECONDS) {
             fieldValidator.invalid(seconds, "may not specify a duration less than 600 seconds (10 minutes)");
         }
         CertificateConditions.check(Field.of(object).get("status", "conditions"), fieldValidator);
@@ -98,8 +98,8 @@ public final class CertificateRequestStrategy extends KindStrategy {
     @Override
     protected void statusUpdated(ObjectNode object, ObjectNode old) {
         ObjectNode status = Defaulting.object(object, "status");
-        CertificateConditions.keepDecisions(status, Defaulting.existing(old, "status"));
-        CertificateConditions.stamp(status, Defaulting.existing(old, "status"), now());
+        CertificateConditions.keepDecisions(status, Defaulting.objectOrNull(old, "status"));
+        CertificateConditions.stamp(status, Defaulting.objectOrNull(old, "status"), now());
     }
 
     @Override
@@ -110,12 +110,12 @@ public final class CertificateRequestStrategy extends KindStrategy {
                 now, Field.of(old).get("status", "conditions"), false, FieldValidator.into(errors));
         Field certificate = Field.of(object).get("status", "certificate");
         Field before = Field.of(old).get("status", "certificate");
-        if (!before.isZero() && !before.same(certificate)) {
+        if (!before.isZero() && !before.semanticallyEquals(certificate)) {
             errors.forbidden(certificate.path(), "updates may not set certificate content");
         } else if (before.isZero() && !certificate.isZero()) {
-            String wrong = CertificateRequestRules.certificateProblem(certificate.text());
-            if (!wrong.isEmpty()) {
-                errors.invalid(certificate.path(), "<certificate data>", wrong);
+            String problem = CertificateRequestRules.certificateProblem(certificate.text());
+            if (!problem.isEmpty()) {
+                errors.invalid(certificate.path(), "<certificate data>", problem);
             }
         }
     }

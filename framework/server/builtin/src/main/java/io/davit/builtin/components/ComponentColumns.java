@@ -15,7 +15,7 @@ final class ComponentColumns {
     private ComponentColumns() {}
 
     static TablePrinter componentStatuses() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Status", "Whether the component is healthy.", ComponentColumns::health)
                 .text("Message", "The message from the component's health check.", c -> ofHealthy(c, "message"))
                 .text("Error", "The error from the component's health check.", c -> ofHealthy(c, "error"))

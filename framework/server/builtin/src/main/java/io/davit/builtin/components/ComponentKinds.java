@@ -14,6 +14,6 @@ public final class ComponentKinds {
                 .verbs("get", "list")
                 .columns(ComponentColumns::componentStatuses)
                 .deprecated("v1 ComponentStatus is deprecated in v1.19+")
-                .plain());
+                .withGenericStrategy());
     }
 }

@@ -10,7 +10,7 @@ final class ConfigColumns {
     private ConfigColumns() {}
 
     static TablePrinter configMaps() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .number(
                         "Data",
                         "The number of data entries.",
@@ -20,7 +20,7 @@ final class ConfigColumns {
     }
 
     static TablePrinter secrets() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Type", "The type of the secret.", s -> Cells.text(s, "type"))
                 .number(
                         "Data",

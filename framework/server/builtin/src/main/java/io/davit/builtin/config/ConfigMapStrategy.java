@@ -20,15 +20,15 @@ final class ConfigMapStrategy extends KindStrategy {
         Field data = Field.of(object).get("data");
         Field binary = Field.of(object).get("binaryData");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        DataRules.keys(data, fieldValidator);
+        DataRules.validateKeys(data, fieldValidator);
         for (Field.Entry entry : data.entries()) {
             if (binary.value().has(entry.key())) {
                 errors.invalid(entry.value().path(), entry.key(), "duplicate of key present in binaryData");
             }
         }
-        DataRules.keys(binary, fieldValidator);
-        if (DataRules.textBytes(data) + DataRules.binaryBytes(binary) > DataRules.MOST_BYTES) {
-            errors.tooLong(FieldPath.root().key(""), DataRules.MOST_BYTES);
+        DataRules.validateKeys(binary, fieldValidator);
+        if (DataRules.textBytes(data) + DataRules.binaryBytes(binary) > DataRules.MAX_BYTES) {
+            errors.tooLong(FieldPath.root().key(""), DataRules.MAX_BYTES);
         }
     }
 

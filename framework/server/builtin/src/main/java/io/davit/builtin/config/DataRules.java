@@ -10,15 +10,15 @@ import java.util.Base64;
 final class DataRules {
 
     /** The maximum total size of an object's values, in bytes. */
-    static final int MOST_BYTES = 1024 * 1024;
+    static final int MAX_BYTES = 1024 * 1024;
 
     private DataRules() {}
 
-    static void keys(Field map, FieldValidator fieldValidator) {
+    static void validateKeys(Field map, FieldValidator fieldValidator) {
         for (Field.Entry entry : map.entries()) {
             Names.configMapKey(entry.key())
-                    .forEach(wrong ->
-                            fieldValidator.errors().invalid(entry.value().path(), entry.key(), wrong));
+                    .forEach(problem ->
+                            fieldValidator.errors().invalid(entry.value().path(), entry.key(), problem));
         }
     }
 
@@ -30,11 +30,11 @@ final class DataRules {
 
     static long binaryBytes(Field map) {
         return map.entries().stream()
-                .mapToLong(entry -> decoded(entry.value()).length)
+                .mapToLong(entry -> decode(entry.value()).length)
                 .sum();
     }
 
-    static byte[] decoded(Field base64) {
+    static byte[] decode(Field base64) {
         return Base64.getMimeDecoder().decode(base64.text());
     }
 }

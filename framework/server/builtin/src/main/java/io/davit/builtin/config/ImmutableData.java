@@ -28,6 +28,6 @@ final class ImmutableData {
     }
 
     private static boolean sameContent(Field now, Field before) {
-        return (now.size() == 0 && before.size() == 0) || now.same(before);
+        return (now.size() == 0 && before.size() == 0) || now.semanticallyEquals(before);
     }
 }

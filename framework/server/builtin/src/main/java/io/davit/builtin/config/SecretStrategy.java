@@ -39,16 +39,16 @@ final class SecretStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field data = Field.of(object).get("data");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        DataRules.keys(data, fieldValidator);
-        if (DataRules.binaryBytes(data) > DataRules.MOST_BYTES) {
-            errors.tooLong(data.path(), DataRules.MOST_BYTES);
+        DataRules.validateKeys(data, fieldValidator);
+        if (DataRules.binaryBytes(data) > DataRules.MAX_BYTES) {
+            errors.tooLong(data.path(), DataRules.MAX_BYTES);
         }
         switch (Field.of(object).get("type").text()) {
             case "kubernetes.io/service-account-token" ->
                 fieldValidator.requireNonEmpty(
                         Field.of(object).get("metadata", "annotations").key(ACCOUNT));
-            case "kubernetes.io/dockercfg" -> json(data.key(".dockercfg"), fieldValidator);
-            case "kubernetes.io/dockerconfigjson" -> json(data.key(".dockerconfigjson"), fieldValidator);
+            case "kubernetes.io/dockercfg" -> validateJson(data.key(".dockercfg"), fieldValidator);
+            case "kubernetes.io/dockerconfigjson" -> validateJson(data.key(".dockerconfigjson"), fieldValidator);
             case "kubernetes.io/basic-auth" -> {
                 if (data.key("username").isAbsent() && data.key("password").isAbsent()) {
                     fieldValidator.required(data.key("username"));
@@ -57,27 +57,27 @@ final class SecretStrategy extends KindStrategy {
             }
             case "kubernetes.io/ssh-auth" -> fieldValidator.requireNonEmpty(data.key("ssh-privatekey"));
             case TLS -> {
-                present(data.key("tls.crt"), fieldValidator);
-                present(data.key("tls.key"), fieldValidator);
+                requirePresent(data.key("tls.crt"), fieldValidator);
+                requirePresent(data.key("tls.key"), fieldValidator);
             }
             default -> {}
         }
     }
 
-    private static void present(Field value, FieldValidator fieldValidator) {
+    private static void requirePresent(Field value, FieldValidator fieldValidator) {
         if (value.isAbsent()) {
             fieldValidator.required(value);
         }
     }
 
-    private static void json(Field value, FieldValidator fieldValidator) {
+    private static void validateJson(Field value, FieldValidator fieldValidator) {
         if (value.isAbsent()) {
             fieldValidator.required(value);
             return;
         }
-        String wrong = GoJson.objectProblem(new String(DataRules.decoded(value), StandardCharsets.UTF_8));
-        if (!wrong.isEmpty()) {
-            fieldValidator.errors().invalid(value.path(), "<secret contents redacted>", wrong);
+        String problem = GoJson.objectProblem(new String(DataRules.decode(value), StandardCharsets.UTF_8));
+        if (!problem.isEmpty()) {
+            fieldValidator.errors().invalid(value.path(), "<secret contents redacted>", problem);
         }
     }
 
@@ -94,8 +94,8 @@ final class SecretStrategy extends KindStrategy {
         Field secret = Field.of(object);
         if (secret.get("type").is(TLS)) {
             TlsPair.problem(
-                            DataRules.decoded(secret.get("data").key("tls.crt")),
-                            DataRules.decoded(secret.get("data").key("tls.key")))
+                            DataRules.decode(secret.get("data").key("tls.crt")),
+                            DataRules.decode(secret.get("data").key("tls.key")))
                     .forEach(warn);
         }
     }

@@ -10,7 +10,7 @@ final class LeaseColumns {
     private LeaseColumns() {}
 
     static TablePrinter leases() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Holder", "The identity of the current holder.", l -> Cells.text(l, "spec", "holderIdentity"))
                 .age()
                 .build();

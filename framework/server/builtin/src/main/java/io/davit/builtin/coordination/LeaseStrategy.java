@@ -17,12 +17,12 @@ public final class LeaseStrategy extends KindStrategy {
     }
 
     @Override
-    protected void created(ObjectNode object) {
+    protected void beforeCreate(ObjectNode object) {
         dropCoordinated(object);
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         dropCoordinated(object);
     }
 

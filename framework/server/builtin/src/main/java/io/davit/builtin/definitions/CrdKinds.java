@@ -16,6 +16,6 @@ public final class CrdKinds {
                         .part("status")
                         .needsVersion()
                         .hashedAs("apiextensions.k8s.io/v1beta1")
-                        .plain());
+                        .withGenericStrategy());
     }
 }

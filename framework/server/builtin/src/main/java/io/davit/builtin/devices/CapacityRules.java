@@ -8,7 +8,7 @@ import java.util.List;
 /** Validates the {@code requestPolicy} of a device capacity, which limits how much one ResourceClaim may consume. */
 final class CapacityRules {
 
-    private static final int MOST_VALUES = 10;
+    private static final int MAX_VALUES = 10;
 
     private final Quantity capacity;
     private final Field policy;
@@ -23,100 +23,100 @@ final class CapacityRules {
     void check() {
         Field values = policy.get("validValues");
         Field range = policy.get("validRange");
-        Field usual = policy.get("default");
+        Field defaultValue = policy.get("default");
         if (values.size() > 0 && range.isPresent()) {
             fieldValidator.forbidden(
                     policy,
                     "exactly one policy can be specified, cannot specify \"validValues\" and \"validRange\" at the same"
                             + " time");
         } else if (values.size() > 0) {
-            if (usual.isAbsent()) {
-                fieldValidator.required(usual, "required when validValues is defined");
+            if (defaultValue.isAbsent()) {
+                fieldValidator.required(defaultValue, "required when validValues is defined");
             } else {
-                values(values, usual.quantity());
+                validateValues(values, defaultValue.quantity());
             }
         } else if (range.isPresent()) {
-            if (usual.isAbsent()) {
-                fieldValidator.required(usual, "required when validRange is defined");
+            if (defaultValue.isAbsent()) {
+                fieldValidator.required(defaultValue, "required when validRange is defined");
             } else {
-                range(range, usual.quantity());
+                validateRange(range, defaultValue.quantity());
             }
         }
     }
 
-    private void values(Field values, Quantity usual) {
+    private void validateValues(Field values, Quantity defaultValue) {
         List<Field> all = values.items();
         for (int i = 1; i < all.size(); i++) {
             if (all.get(i - 1).quantity().compareTo(all.get(i).quantity()) > 0) {
                 invalid(all.get(i), all.get(i).quantity(), "values must be sorted in ascending order");
             }
         }
-        ResourceSliceRules.set(values, MOST_VALUES, "", fieldValidator, value -> {
+        ResourceSliceRules.set(values, MAX_VALUES, "", fieldValidator, value -> {
             if (value.quantity().compareTo(capacity) > 0) {
                 invalid(value, value.quantity(), "option is larger than capacity value: " + capacity);
             }
         });
-        boolean known = all.size() <= MOST_VALUES
-                && all.stream().anyMatch(value -> value.quantity().compareTo(usual) == 0);
+        boolean known = all.size() <= MAX_VALUES
+                && all.stream().anyMatch(value -> value.quantity().compareTo(defaultValue) == 0);
         if (!known) {
-            invalid(values, usual, "default value is not valid according to the requestPolicy");
+            invalid(values, defaultValue, "default value is not valid according to the requestPolicy");
         }
     }
 
-    private void range(Field range, Quantity usual) {
+    private void validateRange(Field range, Quantity defaultValue) {
         Field min = range.get("min");
         Field max = range.get("max");
         if (min.isAbsent()) {
             fieldValidator.required(min, "required when validRange is defined");
             return;
         }
-        Quantity least = min.quantity();
-        if (least.compareTo(capacity) > 0) {
-            invalid(min, least, "min is larger than capacity value: " + capacity);
+        Quantity minimum = min.quantity();
+        if (minimum.compareTo(capacity) > 0) {
+            invalid(min, minimum, "min is larger than capacity value: " + capacity);
         }
-        if (usual.compareTo(least) < 0) {
-            invalid(min, usual, "default is less than min: " + least);
+        if (defaultValue.compareTo(minimum) < 0) {
+            invalid(min, defaultValue, "default is less than min: " + minimum);
         }
         if (max.isPresent()) {
-            Quantity most = max.quantity();
-            if (least.compareTo(most) > 0) {
-                invalid(max, least, "min is larger than max: " + most);
+            Quantity limit = max.quantity();
+            if (minimum.compareTo(limit) > 0) {
+                invalid(max, minimum, "min is larger than max: " + limit);
             }
-            if (most.compareTo(capacity) > 0) {
-                invalid(max, most, "max is larger than capacity value: " + capacity);
+            if (limit.compareTo(capacity) > 0) {
+                invalid(max, limit, "max is larger than capacity value: " + capacity);
             }
-            if (usual.compareTo(most) > 0) {
-                invalid(max, usual, "default is more than max: " + most);
+            if (defaultValue.compareTo(limit) > 0) {
+                invalid(max, defaultValue, "default is more than max: " + limit);
             }
         }
         if (range.get("step").isPresent()) {
-            step(range, least, usual);
+            step(range, minimum, defaultValue);
         }
     }
 
-    private void step(Field range, Quantity least, Quantity usual) {
+    private void step(Field range, Quantity min, Quantity defaultValue) {
         Field step = range.get("step");
-        Quantity first = least.plus(step.quantity());
+        Quantity first = min.plus(step.quantity());
         if (first.compareTo(capacity) > 0) {
             invalid(step, step.quantity(), "one step " + first + " is larger than capacity value: " + capacity);
         }
-        multiple(usual, least, step);
+        multiple(defaultValue, min, step);
         if (range.get("max").isPresent()) {
-            multiple(range.get("max").quantity(), least, step);
+            multiple(range.get("max").quantity(), min, step);
         }
     }
 
-    private void multiple(Quantity value, Quantity least, Field step) {
+    private void multiple(Quantity value, Quantity min, Field step) {
         long each = step.quantity().value();
-        if (each != 0 && (value.value() - least.value()) % each != 0) {
+        if (each != 0 && (value.value() - min.value()) % each != 0) {
             invalid(
                     step,
                     value,
-                    "value is not a multiple of a given step (" + step.quantity() + ") from (" + least + ")");
+                    "value is not a multiple of a given step (" + step.quantity() + ") from (" + min + ")");
         }
     }
 
-    private void invalid(Field at, Quantity shown, String detail) {
-        fieldValidator.errors().invalid(at.path(), shown.toString(), detail);
+    private void invalid(Field at, Quantity badValue, String detail) {
+        fieldValidator.errors().invalid(at.path(), badValue.toString(), detail);
     }
 }

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Validation for DeviceClasses. */
 final class DeviceClassStrategy extends KindStrategy {
 
-    private static final int MOST_CONFIGURATIONS = 32;
+    private static final int MAX_CONFIGURATIONS = 32;
 
     DeviceClassStrategy() {
         super(Names::dns1123Subdomain, Trait.GENERATION);
@@ -21,12 +21,12 @@ final class DeviceClassStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        DeviceRules.selectors(spec.get("selectors"), fieldValidator);
+        DeviceRules.validateSelectors(spec.get("selectors"), fieldValidator);
         Field configurations = spec.get("config");
-        if (configurations.size() > MOST_CONFIGURATIONS) {
-            errors.tooMany(configurations.path(), configurations.size(), MOST_CONFIGURATIONS);
+        if (configurations.size() > MAX_CONFIGURATIONS) {
+            errors.tooMany(configurations.path(), configurations.size(), MAX_CONFIGURATIONS);
         }
-        configurations.items().forEach(each -> DeviceRules.configuration(each, fieldValidator));
+        configurations.items().forEach(each -> DeviceRules.validateConfiguration(each, fieldValidator));
         Field extended = spec.get("extendedResourceName");
         if (extended.isPresent() && !ResourceNames.isExtended(extended.text())) {
             fieldValidator.invalid(extended, "must be a valid extended resource name");

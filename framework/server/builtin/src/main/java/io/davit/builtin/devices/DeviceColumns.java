@@ -13,7 +13,7 @@ final class DeviceColumns {
     private DeviceColumns() {}
 
     static TablePrinter claims() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("State", "The allocation state of the claim.", DeviceColumns::state)
                 .age()
                 .build();
@@ -21,7 +21,7 @@ final class DeviceColumns {
 
     private static String state(ObjectNode claim) {
         List<String> states = new ArrayList<>();
-        boolean deleted = Cells.terminating(claim);
+        boolean deleted = Cells.isTerminating(claim);
         if (deleted) {
             states.add("deleted");
         }
@@ -37,7 +37,7 @@ final class DeviceColumns {
     }
 
     static TablePrinter slices() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Node", "The node that provides the devices.", s -> Cells.text(s, "spec", "nodeName"))
                 .text("Driver", "The driver of the devices.", s -> Cells.text(s, "spec", "driver"))
                 .text("Pool", "The pool that the devices belong to.", s -> Cells.text(s, "spec", "pool", "name"))

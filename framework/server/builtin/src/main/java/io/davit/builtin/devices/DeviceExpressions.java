@@ -14,7 +14,7 @@ import io.davit.cel.DeviceFacts;
  */
 final class DeviceExpressions {
 
-    private static final long MOST_COST = 1_000_000;
+    private static final long MAX_COST = 1_000_000;
 
     private DeviceExpressions() {}
 
@@ -22,7 +22,7 @@ final class DeviceExpressions {
     static void check(Field expression, FieldValidator fieldValidator) {
         switch (Compiler.compile(expression.text(), DeviceFacts.DECLARATIONS, DeviceFacts.RESULTS)) {
             case Compilation.Compiled compiled -> {
-                if (compiled.estimate().max() > MOST_COST) {
+                if (compiled.estimate().max() > MAX_COST) {
                     fieldValidator.forbidden(expression, "too complex, exceeds cost limit");
                 }
             }

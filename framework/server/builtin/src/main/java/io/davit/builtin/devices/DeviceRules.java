@@ -15,68 +15,68 @@ import tools.jackson.databind.node.StringNode;
 /** Validation shared by DeviceClasses, ResourceClaims and ResourceSlices. */
 final class DeviceRules {
 
-    private static final int MOST_CONDITIONS = 4;
-    private static final int MOST_SELECTORS = 32;
-    private static final int LONGEST_PARAMETERS = 10 * 1024;
-    private static final int LONGEST_EXPRESSION = 10 * 1024;
+    private static final int MAX_CONDITIONS = 4;
+    private static final int MAX_SELECTORS = 32;
+    private static final int MAX_PARAMETERS_LENGTH = 10 * 1024;
+    private static final int MAX_EXPRESSION_LENGTH = 10 * 1024;
 
     private DeviceRules() {}
 
-    static void selectors(Field selectors, FieldValidator fieldValidator) {
-        if (selectors.size() > MOST_SELECTORS) {
-            fieldValidator.errors().tooMany(selectors.path(), selectors.size(), MOST_SELECTORS);
+    static void validateSelectors(Field selectors, FieldValidator fieldValidator) {
+        if (selectors.size() > MAX_SELECTORS) {
+            fieldValidator.errors().tooMany(selectors.path(), selectors.size(), MAX_SELECTORS);
         }
         for (Field selector : selectors.items()) {
             Field cel = selector.get("cel");
             if (cel.isAbsent()) {
                 fieldValidator.required(cel);
             } else {
-                expression(cel.get("expression"), fieldValidator);
+                validateExpression(cel.get("expression"), fieldValidator);
             }
         }
     }
 
     /** Validates a CEL expression. One that is too long is not compiled. */
-    private static void expression(Field expression, FieldValidator fieldValidator) {
-        if (expression.text().length() > LONGEST_EXPRESSION) {
-            fieldValidator.tooLong(expression, LONGEST_EXPRESSION);
+    private static void validateExpression(Field expression, FieldValidator fieldValidator) {
+        if (expression.text().length() > MAX_EXPRESSION_LENGTH) {
+            fieldValidator.tooLong(expression, MAX_EXPRESSION_LENGTH);
         } else {
             DeviceExpressions.check(expression, fieldValidator);
         }
     }
 
-    static void configuration(Field configuration, FieldValidator fieldValidator) {
+    static void validateConfiguration(Field configuration, FieldValidator fieldValidator) {
         Field opaque = configuration.get("opaque");
         if (opaque.isAbsent()) {
             fieldValidator.required(opaque);
             return;
         }
-        driver(opaque.get("driver"), fieldValidator);
-        rawObject(opaque.get("parameters"), fieldValidator);
+        validateDriver(opaque.get("driver"), fieldValidator);
+        validateRawObject(opaque.get("parameters"), fieldValidator);
     }
 
     /** Validates driver-specific JSON: the parameters of a configuration, or the data of a device status. */
-    static void rawObject(Field raw, FieldValidator fieldValidator) {
+    static void validateRawObject(Field raw, FieldValidator fieldValidator) {
         if (raw.isAbsent()) {
             fieldValidator.required(raw);
         } else if (!raw.value().isObject()) {
             fieldValidator.errors().invalid(raw.path(), "<value omitted>", "must be a valid JSON object");
-        } else if (Json.text(raw.value()).length() > LONGEST_PARAMETERS) {
-            fieldValidator.errors().tooLong(raw.path(), LONGEST_PARAMETERS);
+        } else if (Json.text(raw.value()).length() > MAX_PARAMETERS_LENGTH) {
+            fieldValidator.errors().tooLong(raw.path(), MAX_PARAMETERS_LENGTH);
         }
     }
 
-    static void driver(Field driver, FieldValidator fieldValidator) {
+    static void validateDriver(Field driver, FieldValidator fieldValidator) {
         if (fieldValidator.requireNonEmpty(driver)) {
             fieldValidator.tooLong(driver, Names.LABEL_MAX);
             Names.dns1123Subdomain(driver.text().toLowerCase(Locale.ROOT))
-                    .forEach(wrong -> fieldValidator.invalid(driver, wrong));
+                    .forEach(problem -> fieldValidator.invalid(driver, problem));
         }
     }
 
-    static void effect(Field effect, boolean needed, FieldValidator fieldValidator) {
+    static void validateEffect(Field effect, boolean required, FieldValidator fieldValidator) {
         if (effect.isZero()) {
-            if (needed) {
+            if (required) {
                 fieldValidator.required(effect);
             }
         } else {
@@ -90,55 +90,55 @@ final class DeviceRules {
     }
 
     /** Validates a fully qualified name: a domain and an identifier. */
-    static void fullName(Field name, FieldValidator fieldValidator) {
-        qualifiedName(name.text(), name.path(), fieldValidator);
+    static void validateFullName(Field name, FieldValidator fieldValidator) {
+        validateQualifiedName(name.text(), name.path(), fieldValidator);
         if (name.text().indexOf('/') < 0) {
             fieldValidator.invalidText(name, "a fully qualified name must be a domain and a name separated by a slash");
         }
     }
 
     /** Validates an identifier with an optional domain. Like Kubernetes, it accepts names with more than one slash. */
-    static void qualifiedName(String name, FieldPath path, FieldValidator fieldValidator) {
+    static void validateQualifiedName(String name, FieldPath path, FieldValidator fieldValidator) {
         String[] parts = name.split("/", -1);
         if (parts.length == 1) {
-            identifier(parts[0], path, fieldValidator);
+            validateIdentifier(parts[0], path, fieldValidator);
         } else if (parts.length == 2) {
             if (parts[0].isEmpty()) {
                 fieldValidator.errors().invalid(path, "", "the domain must not be empty");
             } else {
-                driver(Field.of(StringNode.valueOf(parts[0]), path), fieldValidator);
+                validateDriver(Field.of(StringNode.valueOf(parts[0]), path), fieldValidator);
             }
             if (parts[1].isEmpty()) {
                 fieldValidator.errors().invalid(path, "", "the name must not be empty");
             } else {
-                identifier(parts[1], path, fieldValidator);
+                validateIdentifier(parts[1], path, fieldValidator);
             }
         }
     }
 
-    private static void identifier(String identifier, FieldPath path, FieldValidator fieldValidator) {
+    private static void validateIdentifier(String identifier, FieldPath path, FieldValidator fieldValidator) {
         if (identifier.length() > 32) {
             fieldValidator.errors().tooLong(path, 32);
         }
-        Names.cIdentifier(identifier).forEach(wrong -> fieldValidator.errors().invalid(path, identifier, wrong));
+        Names.cIdentifier(identifier).forEach(problem -> fieldValidator.errors().invalid(path, identifier, problem));
     }
 
-    static void poolName(Field name, FieldValidator fieldValidator) {
+    static void validatePoolName(Field name, FieldValidator fieldValidator) {
         if (fieldValidator.requireNonEmpty(name)) {
             fieldValidator.tooLong(name, Names.SUBDOMAIN_MAX);
             for (String part : name.text().split("/", -1)) {
                 Names.dns1123Subdomain(part)
-                        .forEach(wrong -> fieldValidator.errors().invalid(name.path(), part, wrong));
+                        .forEach(problem -> fieldValidator.errors().invalid(name.path(), part, problem));
             }
         }
     }
 
     /** Validates the binding conditions of a device or of an allocation result. */
-    static void bindingConditions(Field device, FieldValidator fieldValidator) {
+    static void validateBindingConditions(Field device, FieldValidator fieldValidator) {
         Field binding = device.get("bindingConditions");
         Field failing = device.get("bindingFailureConditions");
-        conditionTypes(binding, fieldValidator);
-        conditionTypes(failing, fieldValidator);
+        validateConditionTypes(binding, fieldValidator);
+        validateConditionTypes(failing, fieldValidator);
         fieldValidator.noDuplicates(binding.items());
         Set<String> seen = new HashSet<>();
         for (Field condition : failing.items()) {
@@ -158,9 +158,9 @@ final class DeviceRules {
         }
     }
 
-    private static void conditionTypes(Field conditions, FieldValidator fieldValidator) {
-        if (conditions.size() > MOST_CONDITIONS) {
-            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), MOST_CONDITIONS);
+    private static void validateConditionTypes(Field conditions, FieldValidator fieldValidator) {
+        if (conditions.size() > MAX_CONDITIONS) {
+            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), MAX_CONDITIONS);
         } else {
             conditions.items().forEach(fieldValidator::qualifiedName);
         }

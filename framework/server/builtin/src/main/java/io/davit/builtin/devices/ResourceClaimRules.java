@@ -15,8 +15,8 @@ import java.util.Set;
  */
 final class ResourceClaimRules {
 
-    private static final int MOST = 32;
-    private static final int MOST_ALTERNATIVES = 8;
+    private static final int MAX_ITEMS = 32;
+    private static final int MAX_ALTERNATIVES = 8;
 
     private final FieldValidator fieldValidator;
     private final Set<String> names = new HashSet<>();
@@ -27,18 +27,18 @@ final class ResourceClaimRules {
     }
 
     static void check(Field spec, FieldValidator fieldValidator) {
-        new ResourceClaimRules(spec, fieldValidator).devices(spec.get("devices"));
+        new ResourceClaimRules(spec, fieldValidator).validateDevices(spec.get("devices"));
     }
 
-    private void devices(Field devices) {
+    private void validateDevices(Field devices) {
         Field requests = devices.get("requests");
-        ResourceSliceRules.set(requests, MOST, "name", fieldValidator, this::request);
-        constraints(devices.get("constraints"));
+        ResourceSliceRules.set(requests, MAX_ITEMS, "name", fieldValidator, this::validateRequest);
+        validateConstraints(devices.get("constraints"));
         Field configurations = devices.get("config");
-        atMost(configurations, MOST);
+        validateMaxItems(configurations, MAX_ITEMS);
         for (Field configuration : configurations.items()) {
-            requestNames(configuration.get("requests"));
-            DeviceRules.configuration(configuration, fieldValidator);
+            validateRequestNames(configuration.get("requests"));
+            DeviceRules.validateConfiguration(configuration, fieldValidator);
         }
     }
 
@@ -50,7 +50,7 @@ final class ResourceClaimRules {
                 .forEach(part -> names.add(name + "/" + part.get("name").text()));
     }
 
-    private void request(Field request) {
+    private void validateRequest(Field request) {
         fieldValidator.text(request.get("name"), Names::dns1123Label);
         Field exactly = request.get("exactly");
         Field alternatives = request.get("firstAvailable");
@@ -65,18 +65,18 @@ final class ResourceClaimRules {
             return;
         }
         if (exactly.isPresent()) {
-            content(exactly);
+            validateContent(exactly);
             return;
         }
-        ResourceSliceRules.set(alternatives, MOST_ALTERNATIVES, "name", fieldValidator, alternative -> {
+        ResourceSliceRules.set(alternatives, MAX_ALTERNATIVES, "name", fieldValidator, alternative -> {
             fieldValidator.text(alternative.get("name"), Names::dns1123Label);
-            content(alternative);
+            validateContent(alternative);
         });
     }
 
-    private void content(Field request) {
+    private void validateContent(Field request) {
         fieldValidator.neededText(request.get("deviceClassName"), Names::dns1123Subdomain);
-        DeviceRules.selectors(request.get("selectors"), fieldValidator);
+        DeviceRules.validateSelectors(request.get("selectors"), fieldValidator);
         Field count = request.get("count");
         switch (request.get("allocationMode").text()) {
             case "All" -> {
@@ -92,11 +92,11 @@ final class ResourceClaimRules {
             default -> fieldValidator.oneOf(request.get("allocationMode"), "All", "ExactCount");
         }
         for (Field toleration : request.get("tolerations").items()) {
-            toleration(toleration);
+            validateToleration(toleration);
         }
     }
 
-    private void toleration(Field toleration) {
+    private void validateToleration(Field toleration) {
         Field key = toleration.get("key");
         Field operator = toleration.get("operator");
         if (!key.isZero()) {
@@ -109,19 +109,19 @@ final class ResourceClaimRules {
                 fieldValidator.text(toleration.get("value"), Labels::value);
             }
         }
-        DeviceRules.effect(toleration.get("effect"), false, fieldValidator);
+        DeviceRules.validateEffect(toleration.get("effect"), false, fieldValidator);
     }
 
-    private void constraints(Field constraints) {
-        atMost(constraints, MOST);
+    private void validateConstraints(Field constraints) {
+        validateMaxItems(constraints, MAX_ITEMS);
         for (Field constraint : constraints.items()) {
-            requestNames(constraint.get("requests"));
+            validateRequestNames(constraint.get("requests"));
             Field match = constraint.get("matchAttribute");
             Field distinct = constraint.get("distinctAttribute");
             if (match.isPresent()) {
-                DeviceRules.fullName(match, fieldValidator);
+                DeviceRules.validateFullName(match, fieldValidator);
             } else if (distinct.isPresent()) {
-                DeviceRules.fullName(distinct, fieldValidator);
+                DeviceRules.validateFullName(distinct, fieldValidator);
             } else {
                 fieldValidator.required(
                         constraint,
@@ -131,16 +131,16 @@ final class ResourceClaimRules {
         }
     }
 
-    void requestNames(Field requests) {
-        ResourceSliceRules.set(requests, MOST, "", fieldValidator, this::requestName);
+    void validateRequestNames(Field requests) {
+        ResourceSliceRules.set(requests, MAX_ITEMS, "", fieldValidator, this::validateRequestName);
     }
 
-    void requestName(Field request) {
+    void validateRequestName(Field request) {
         String[] parts = request.text().split("/", -1);
         if (parts.length <= 2) {
             for (String part : parts) {
                 Names.dns1123Label(part)
-                        .forEach(wrong -> fieldValidator.errors().invalid(request.path(), part, wrong));
+                        .forEach(problem -> fieldValidator.errors().invalid(request.path(), part, problem));
             }
         }
         if (parts.length > 2 || !names.contains(request.text())) {
@@ -151,9 +151,9 @@ final class ResourceClaimRules {
         }
     }
 
-    private void atMost(Field list, int most) {
-        if (list.size() > most) {
-            fieldValidator.errors().tooMany(list.path(), list.size(), most);
+    private void validateMaxItems(Field list, int max) {
+        if (list.size() > max) {
+            fieldValidator.errors().tooMany(list.path(), list.size(), max);
         }
     }
 }

@@ -59,7 +59,7 @@ final class ResourceClaimStatusRules {
         Field reservedFor = status.get("reservedFor");
         Field allocation = status.get("allocation");
         boolean consumerAdded = consumers(reservedFor);
-        deviceStatuses(status.get("devices"));
+        validateDeviceStatuses(status.get("devices"));
         if (reservedFor.size() > 0 && allocation.isAbsent()) {
             fieldValidator.forbidden(reservedFor, "may not be specified when `allocated` is not set");
         } else if (consumerAdded && claim.get("metadata", "deletionTimestamp").isPresent()) {
@@ -70,7 +70,7 @@ final class ResourceClaimStatusRules {
         if (allocation.isPresent() && oldStatus.get("allocation").isPresent()) {
             fieldValidator.immutable(allocation, oldStatus.get("allocation"));
         } else if (allocation.isPresent()) {
-            allocation(allocation);
+            validateAllocation(allocation);
         }
     }
 
@@ -82,7 +82,7 @@ final class ResourceClaimStatusRules {
             return false;
         }
         ResourceSliceRules.set(reservedFor, MAX_CONSUMERS, "uid", fieldValidator, consumer -> {
-            if (added.stream().anyMatch(consumer::same)) {
+            if (added.stream().anyMatch(consumer::semanticallyEquals)) {
                 List.of("resource", "name", "uid")
                         .forEach(field -> fieldValidator.requireNonEmpty(consumer.get(field)));
             }
@@ -98,31 +98,33 @@ final class ResourceClaimStatusRules {
                 .toList();
     }
 
-    private void deviceStatuses(Field devices) {
+    private void validateDeviceStatuses(Field devices) {
         Field stored = oldStatus.get("devices");
-        if (devices.same(stored)) {
+        if (devices.semanticallyEquals(stored)) {
             return;
         }
         Set<List<String>> allocated = allocatedDevices(claim);
-        added(devices, stored).forEach(device -> deviceStatus(device, allocated));
+        added(devices, stored).forEach(device -> validateDeviceStatus(device, allocated));
         Set<List<String>> seen = new HashSet<>();
         for (Field device : devices.items()) {
             if (!seen.add(deviceId(device))) {
-                fieldValidator.errors().duplicate(device.path(), shownId(device));
+                fieldValidator.errors().duplicate(device.path(), formatId(device));
             }
         }
     }
 
-    private void deviceStatus(Field device, Set<List<String>> allocated) {
-        device(device);
+    private void validateDeviceStatus(Field device, Set<List<String>> allocated) {
+        validateDevice(device);
         if (!allocated.contains(deviceId(device))) {
-            fieldValidator.errors().invalid(device.path(), shownId(device), "must be an allocated device in the claim");
+            fieldValidator
+                    .errors()
+                    .invalid(device.path(), formatId(device), "must be an allocated device in the claim");
         }
         Field conditions = device.get("conditions");
-        atMost(conditions, MAX_CONDITIONS);
+        validateMaxItems(conditions, MAX_CONDITIONS);
         fieldValidator.conditions(conditions);
         if (device.get("data").isPresent()) {
-            DeviceRules.rawObject(device.get("data"), fieldValidator);
+            DeviceRules.validateRawObject(device.get("data"), fieldValidator);
         }
         Field network = device.get("networkData");
         fieldValidator.tooLong(network.get("interfaceName"), MAX_INTERFACE_NAME_LENGTH);
@@ -135,40 +137,40 @@ final class ResourceClaimStatusRules {
                 ip -> fieldValidator.text(ip, IpValidation::interfaceAddress));
     }
 
-    private static String shownId(Field device) {
+    private static String formatId(Field device) {
         return String.join(
                 "/", deviceId(device).stream().filter(part -> !part.isEmpty()).toList());
     }
 
-    private void allocation(Field allocation) {
+    private void validateAllocation(Field allocation) {
         Field results = allocation.get("devices", "results");
-        if (atMost(results, MAX_RESULTS)) {
+        if (validateMaxItems(results, MAX_RESULTS)) {
             for (Field result : results.items()) {
-                requests.requestName(result.get("request"));
-                device(result);
-                DeviceRules.bindingConditions(result, fieldValidator);
+                requests.validateRequestName(result.get("request"));
+                validateDevice(result);
+                DeviceRules.validateBindingConditions(result, fieldValidator);
             }
         }
         Field configurations = allocation.get("devices", "config");
-        if (atMost(configurations, MAX_CONFIGURATIONS)) {
-            configurations.items().forEach(this::configuration);
+        if (validateMaxItems(configurations, MAX_CONFIGURATIONS)) {
+            configurations.items().forEach(this::validateConfiguration);
         }
         if (allocation.get("nodeSelector").isPresent()) {
-            SchedulingRules.nodeSelector(allocation.get("nodeSelector"), fieldValidator);
+            SchedulingRules.validateNodeSelector(allocation.get("nodeSelector"), fieldValidator);
         }
     }
 
-    private void configuration(Field configuration) {
+    private void validateConfiguration(Field configuration) {
         if (fieldValidator.requireNonEmpty(configuration.get("source"))) {
             fieldValidator.oneOf(configuration.get("source"), "FromClaim", "FromClass");
         }
-        requests.requestNames(configuration.get("requests"));
-        DeviceRules.configuration(configuration, fieldValidator);
+        requests.validateRequestNames(configuration.get("requests"));
+        DeviceRules.validateConfiguration(configuration, fieldValidator);
     }
 
-    private void device(Field device) {
-        DeviceRules.driver(device.get("driver"), fieldValidator);
-        DeviceRules.poolName(device.get("pool"), fieldValidator);
+    private void validateDevice(Field device) {
+        DeviceRules.validateDriver(device.get("driver"), fieldValidator);
+        DeviceRules.validatePoolName(device.get("pool"), fieldValidator);
         fieldValidator.text(device.get("device"), Names::dns1123Label);
         Field share = device.get("shareID");
         if (share.isPresent() && !UUID.matcher(share.text()).matches()) {
@@ -178,7 +180,7 @@ final class ResourceClaimStatusRules {
         }
     }
 
-    private boolean atMost(Field list, int max) {
+    private boolean validateMaxItems(Field list, int max) {
         if (list.size() > max) {
             fieldValidator.errors().tooMany(list.path(), list.size(), max);
         }

@@ -33,7 +33,7 @@ final class ResourceClaimTemplateStrategy extends KindStrategy {
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);
         Field now = Field.of(object).get("spec");
-        if (!now.same(Field.of(old).get("spec"))) {
+        if (!now.semanticallyEquals(Field.of(old).get("spec"))) {
             errors.invalid(
                     now.path(), GoStructFormat.of("ResourceClaimTemplateSpec", now.value()), "field is immutable");
         }

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResourceSliceRules {
 
-    private static final int MOST_DEVICES = 128;
-    private static final int MOST_ADVANCED_DEVICES = 64;
-    private static final int MOST_COUNTER_SETS = 8;
-    private static final int MOST_COUNTERS = 32;
-    private static final String ONE_PLACE =
+    private static final int MAX_DEVICES = 128;
+    private static final int MAX_ADVANCED_DEVICES = 64;
+    private static final int MAX_COUNTER_SETS = 8;
+    private static final int MAX_COUNTERS = 32;
+    private static final String NODE_SELECTION_MESSAGE =
             "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required";
 
     private final Field spec;
@@ -37,37 +37,36 @@ final class ResourceSliceRules {
     }
 
     void check() {
-        DeviceRules.driver(spec.get("driver"), fieldValidator);
-        pool(spec.get("pool"));
+        DeviceRules.validateDriver(spec.get("driver"), fieldValidator);
+        validatePool(spec.get("pool"));
         if (old != null) {
             fieldValidator.immutableText(spec.get("pool", "name"), old.get("pool", "name"));
             fieldValidator.immutableText(spec.get("driver"), old.get("driver"));
             fieldValidator.immutable(spec.get("nodeName"), old.get("nodeName"));
         }
-        place();
+        validateNodeSelection();
         Field devices = spec.get("devices");
         if (spec.get("sharedCounters").isPresent() && devices.isPresent()) {
             fieldValidator.errors().invalid(spec.path(), "", "only one of `sharedCounters` or `devices` is allowed");
         }
         boolean perDevice = spec.get("perDeviceNodeSelection").isTrue();
-        int most = devices.items().stream().anyMatch(ResourceSliceRules::isAdvanced)
-                ? MOST_ADVANCED_DEVICES
-                : MOST_DEVICES;
+        int max =
+                devices.items().stream().anyMatch(ResourceSliceRules::isAdvanced) ? MAX_ADVANCED_DEVICES : MAX_DEVICES;
         set(
                 devices,
-                most,
+                max,
                 "name",
                 fieldValidator,
                 device -> new SliceDeviceRules(device, before(device), perDevice, fieldValidator).check());
-        set(spec.get("sharedCounters"), MOST_COUNTER_SETS, "name", fieldValidator, this::counterSet);
+        set(spec.get("sharedCounters"), MAX_COUNTER_SETS, "name", fieldValidator, this::validateCounterSet);
     }
 
     /**
      * Validates each element of a list, and that their names are unique. The elements of an oversized list are skipped.
      */
-    static void set(Field list, int most, String key, FieldValidator fieldValidator, Consumer<Field> check) {
-        if (list.size() > most) {
-            fieldValidator.errors().tooMany(list.path(), list.size(), most);
+    static void set(Field list, int max, String key, FieldValidator fieldValidator, Consumer<Field> check) {
+        if (list.size() > max) {
+            fieldValidator.errors().tooMany(list.path(), list.size(), max);
             return;
         }
         list.items().forEach(check);
@@ -95,8 +94,8 @@ final class ResourceSliceRules {
                 .orElse(null);
     }
 
-    private void pool(Field pool) {
-        DeviceRules.poolName(pool.get("name"), fieldValidator);
+    private void validatePool(Field pool) {
+        DeviceRules.validatePoolName(pool.get("name"), fieldValidator);
         Field count = pool.get("resourceSliceCount");
         if (count.number() <= 0) {
             fieldValidator.errors().invalid(count.path(), count.number(), "must be greater than zero");
@@ -106,19 +105,19 @@ final class ResourceSliceRules {
         }
     }
 
-    private void place() {
-        List<String> given = new ArrayList<>();
+    private void validateNodeSelection() {
+        List<String> setFields = new ArrayList<>();
         Field node = spec.get("nodeName");
         if (node.isPresent() && node.isZero()) {
             fieldValidator.invalidText(node, "must be either unset or set to a non-empty string");
         } else if (node.isPresent()) {
-            given.add("`nodeName`");
+            setFields.add("`nodeName`");
             fieldValidator.text(node, Names::dns1123Subdomain);
         }
         Field selector = spec.get("nodeSelector");
         if (selector.isPresent()) {
-            given.add("`nodeSelector`");
-            SchedulingRules.nodeSelector(selector, fieldValidator);
+            setFields.add("`nodeSelector`");
+            SchedulingRules.validateNodeSelector(selector, fieldValidator);
             Field terms = selector.get("nodeSelectorTerms");
             if (terms.size() != 1) {
                 fieldValidator
@@ -128,37 +127,38 @@ final class ResourceSliceRules {
         }
         for (String flag : List.of("allNodes", "perDeviceNodeSelection")) {
             if (spec.get(flag).isTrue()) {
-                given.add("`" + flag + "`");
+                setFields.add("`" + flag + "`");
             } else if (spec.get(flag).isPresent()) {
                 fieldValidator.invalid(spec.get(flag), "must be either unset or set to true");
             }
         }
-        if (given.isEmpty()) {
-            fieldValidator.required(spec, ONE_PLACE);
-        } else if (given.size() > 1) {
+        if (setFields.isEmpty()) {
+            fieldValidator.required(spec, NODE_SELECTION_MESSAGE);
+        } else if (setFields.size() > 1) {
             fieldValidator
                     .errors()
                     .invalid(
                             spec.path(),
-                            "{" + String.join(", ", given) + "}",
-                            ONE_PLACE + ", but multiple fields are set");
+                            "{" + String.join(", ", setFields) + "}",
+                            NODE_SELECTION_MESSAGE + ", but multiple fields are set");
         }
     }
 
-    private void counterSet(Field set) {
+    private void validateCounterSet(Field set) {
         fieldValidator.neededText(set.get("name"), Names::dns1123Label);
-        counters(set.get("counters"), MOST_COUNTERS, fieldValidator);
+        validateCounters(set.get("counters"), MAX_COUNTERS, fieldValidator);
     }
 
-    static void counters(Field counters, int most, FieldValidator fieldValidator) {
+    static void validateCounters(Field counters, int max, FieldValidator fieldValidator) {
         if (counters.size() == 0) {
             fieldValidator.required(counters);
-        } else if (counters.size() > most) {
-            fieldValidator.errors().tooMany(counters.path(), counters.size(), most);
+        } else if (counters.size() > max) {
+            fieldValidator.errors().tooMany(counters.path(), counters.size(), max);
         } else {
             counters.entries()
                     .forEach(entry -> Names.dns1123Label(entry.key())
-                            .forEach(wrong -> fieldValidator.errors().invalid(counters.path(), entry.key(), wrong)));
+                            .forEach(
+                                    problem -> fieldValidator.errors().invalid(counters.path(), entry.key(), problem)));
         }
     }
 }

@@ -40,12 +40,12 @@ final class ResourceSliceStrategy extends KindStrategy {
     }
 
     @Override
-    protected void created(ObjectNode object) {
+    protected void beforeCreate(ObjectNode object) {
         dropUnready(object);
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         dropUnready(object);
         // An empty map is not stored, so it must not advance the generation.
         for (ObjectNode device : Defaulting.objects(object.get("spec"), "devices")) {
@@ -57,7 +57,7 @@ final class ResourceSliceStrategy extends KindStrategy {
 
     /** Drops the fields of disabled features: list-valued attributes, and devices that map to node resources. */
     private static void dropUnready(ObjectNode object) {
-        for (ObjectNode device : Defaulting.objects(Defaulting.existing(object, "spec"), "devices")) {
+        for (ObjectNode device : Defaulting.objects(Defaulting.objectOrNull(object, "spec"), "devices")) {
             device.remove("nodeAllocatableResourceMappings");
             if (device.get("attributes") instanceof ObjectNode attributes) {
                 attributes.values().forEach(attribute -> {

@@ -14,7 +14,7 @@ final class EndpointColumns {
     private EndpointColumns() {}
 
     static TablePrinter endpoints() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Endpoints", "The first few addresses, with their ports.", EndpointColumns::addresses)
                 .age()
                 .build();
@@ -33,7 +33,7 @@ final class EndpointColumns {
                 hosts.forEach(host -> all.add(withPort(host, Cells.integer(port, "port"))));
             }
         }
-        return subsets.isEmpty() ? Cells.NONE : Cells.some(all, 3, ",");
+        return subsets.isEmpty() ? Cells.NONE : Cells.joinTruncated(all, 3, ",");
     }
 
     private static String withPort(String host, long port) {
@@ -41,7 +41,7 @@ final class EndpointColumns {
     }
 
     static TablePrinter endpointSlices() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text(
                         "AddressType",
                         "The type of the addresses: IPv4, IPv6 or FQDN.",
@@ -55,7 +55,7 @@ final class EndpointColumns {
     private static String slicePorts(ObjectNode slice) {
         List<String> all = new ArrayList<>();
         slice.path("ports").forEach(port -> all.add(Cells.textOr(slicePort(port), port, "port")));
-        return unsetIfEmpty(Cells.some(all, 3, ","));
+        return unsetIfEmpty(Cells.joinTruncated(all, 3, ","));
     }
 
     private static String slicePort(JsonNode port) {
@@ -65,7 +65,7 @@ final class EndpointColumns {
     private static String sliceAddresses(ObjectNode slice) {
         List<String> all = new ArrayList<>();
         slice.path("endpoints").forEach(each -> all.addAll(Cells.texts(each.path("addresses"))));
-        return unsetIfEmpty(Cells.some(all, 3, ","));
+        return unsetIfEmpty(Cells.joinTruncated(all, 3, ","));
     }
 
     private static String unsetIfEmpty(String text) {

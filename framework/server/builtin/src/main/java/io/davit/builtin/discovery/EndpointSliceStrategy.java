@@ -22,11 +22,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for EndpointSlices. All addresses of a slice have the same type. */
 final class EndpointSliceStrategy extends KindStrategy {
 
-    private static final int MOST_PORTS = 20000;
-    private static final int MOST_ENDPOINTS = 1000;
-    private static final int MOST_ADDRESSES = 100;
-    private static final int MOST_TOPOLOGY = 16;
-    private static final int MOST_HINTS = 8;
+    private static final int MAX_PORTS = 20000;
+    private static final int MAX_ENDPOINTS = 1000;
+    private static final int MAX_ADDRESSES = 100;
+    private static final int MAX_TOPOLOGY = 16;
+    private static final int MAX_HINTS = 8;
 
     EndpointSliceStrategy() {
         super(Names::dns1123Subdomain);
@@ -43,14 +43,14 @@ final class EndpointSliceStrategy extends KindStrategy {
     }
 
     @Override
-    protected void created(ObjectNode object) {
+    protected void beforeCreate(ObjectNode object) {
         Meta.of(object).generation(1);
         dropTopology(object);
     }
 
     /** A field that is dropped here still counts as a change. */
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         long generation = Meta.of(old).generation();
         Meta.of(object).generation(contentChanged(object, old) ? generation + 1 : generation);
         dropTopology(object);
@@ -65,7 +65,7 @@ final class EndpointSliceStrategy extends KindStrategy {
     protected boolean contentChanged(ObjectNode object, ObjectNode old) {
         return !Meta.of(object).labels().equals(Meta.of(old).labels())
                 || List.of("addressType", "endpoints", "ports").stream()
-                        .anyMatch(field -> !SemanticEquality.same(object.get(field), old.get(field)));
+                        .anyMatch(field -> !SemanticEquality.equal(object.get(field), old.get(field)));
     }
 
     @Override
@@ -92,18 +92,18 @@ final class EndpointSliceStrategy extends KindStrategy {
         if (fieldValidator.requireNonEmpty(type)) {
             fieldValidator.oneOf(type, "FQDN", "IPv4", "IPv6");
         }
-        ports(slice.get("ports"), fieldValidator);
+        validatePorts(slice.get("ports"), fieldValidator);
         Field endpoints = slice.get("endpoints");
-        if (endpoints.size() > MOST_ENDPOINTS) {
-            errors.tooMany(endpoints.path(), endpoints.size(), MOST_ENDPOINTS);
+        if (endpoints.size() > MAX_ENDPOINTS) {
+            errors.tooMany(endpoints.path(), endpoints.size(), MAX_ENDPOINTS);
             return;
         }
-        endpoints.items().forEach(endpoint -> endpoint(endpoint, type.text(), known, fieldValidator));
+        endpoints.items().forEach(endpoint -> validateEndpoint(endpoint, type.text(), known, fieldValidator));
     }
 
-    private static void ports(Field ports, FieldValidator fieldValidator) {
-        if (ports.size() > MOST_PORTS) {
-            fieldValidator.errors().tooMany(ports.path(), ports.size(), MOST_PORTS);
+    private static void validatePorts(Field ports, FieldValidator fieldValidator) {
+        if (ports.size() > MAX_PORTS) {
+            fieldValidator.errors().tooMany(ports.path(), ports.size(), MAX_PORTS);
             return;
         }
         Set<String> names = new HashSet<>();
@@ -122,16 +122,17 @@ final class EndpointSliceStrategy extends KindStrategy {
         }
     }
 
-    private static void endpoint(Field endpoint, String type, Set<String> known, FieldValidator fieldValidator) {
+    private static void validateEndpoint(
+            Field endpoint, String type, Set<String> known, FieldValidator fieldValidator) {
         Field addresses = endpoint.get("addresses");
         if (addresses.size() == 0) {
             fieldValidator.required(addresses, "must contain at least 1 address");
-        } else if (addresses.size() > MOST_ADDRESSES) {
-            fieldValidator.errors().tooMany(addresses.path(), addresses.size(), MOST_ADDRESSES);
+        } else if (addresses.size() > MAX_ADDRESSES) {
+            fieldValidator.errors().tooMany(addresses.path(), addresses.size(), MAX_ADDRESSES);
         }
         addresses.items().stream()
                 .filter(address -> !known.contains(address.text()))
-                .forEach(address -> address(addresses, address, type, fieldValidator));
+                .forEach(address -> validateAddress(addresses, address, type, fieldValidator));
         if (endpoint.get("hostname").isPresent()) {
             fieldValidator.text(endpoint.get("hostname"), Names::dns1123Label);
         }
@@ -139,15 +140,15 @@ final class EndpointSliceStrategy extends KindStrategy {
             fieldValidator.text(endpoint.get("nodeName"), Names::dns1123Subdomain);
         }
         Field topology = endpoint.get("deprecatedTopology");
-        if (topology.size() > MOST_TOPOLOGY) {
-            fieldValidator.errors().tooMany(topology.path(), topology.size(), MOST_TOPOLOGY);
+        if (topology.size() > MAX_TOPOLOGY) {
+            fieldValidator.errors().tooMany(topology.path(), topology.size(), MAX_TOPOLOGY);
         }
         fieldValidator.labels(topology);
-        hints(endpoint.get("hints", "forZones"), Labels::value, fieldValidator);
-        hints(endpoint.get("hints", "forNodes"), Names::dns1123Subdomain, fieldValidator);
+        validateHints(endpoint.get("hints", "forZones"), Labels::value, fieldValidator);
+        validateHints(endpoint.get("hints", "forNodes"), Names::dns1123Subdomain, fieldValidator);
     }
 
-    private static void address(Field addresses, Field address, String type, FieldValidator fieldValidator) {
+    private static void validateAddress(Field addresses, Field address, String type, FieldValidator fieldValidator) {
         switch (type) {
             case "IPv4", "IPv6" -> {
                 if (!fieldValidator.text(address, IpValidation::address)) {
@@ -172,19 +173,19 @@ final class EndpointSliceStrategy extends KindStrategy {
 
     /** Validates a domain name with at least two labels and an optional trailing dot. */
     private static List<String> domainName(String text) {
-        String bare = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
-        List<String> wrong = Names.dns1123Subdomain(bare);
-        if (!wrong.isEmpty()) {
-            return wrong;
+        String stripped = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
+        List<String> problems = Names.dns1123Subdomain(stripped);
+        if (!problems.isEmpty()) {
+            return problems;
         }
-        return bare.indexOf('.') < 0
+        return stripped.indexOf('.') < 0
                 ? List.of("should be a domain with at least two segments separated by dots")
                 : List.of();
     }
 
-    private static void hints(Field hints, Function<String, List<String>> rule, FieldValidator fieldValidator) {
-        if (hints.size() > MOST_HINTS) {
-            fieldValidator.errors().tooMany(hints.path(), hints.size(), MOST_HINTS);
+    private static void validateHints(Field hints, Function<String, List<String>> rule, FieldValidator fieldValidator) {
+        if (hints.size() > MAX_HINTS) {
+            fieldValidator.errors().tooMany(hints.path(), hints.size(), MAX_HINTS);
             return;
         }
         Set<String> names = new HashSet<>();

@@ -35,14 +35,14 @@ final class EndpointsStrategy extends KindStrategy {
             if (ready.size() == 0 && notReady.size() == 0) {
                 fieldValidator.required(subset, "must specify `addresses` or `notReadyAddresses`");
             }
-            ready.items().forEach(address -> address(address, fieldValidator));
-            notReady.items().forEach(address -> address(address, fieldValidator));
+            ready.items().forEach(address -> validateAddress(address, fieldValidator));
+            notReady.items().forEach(address -> validateAddress(address, fieldValidator));
             Field ports = subset.get("ports");
-            ports.items().forEach(port -> port(port, ports.size() > 1, fieldValidator));
+            ports.items().forEach(port -> validatePort(port, ports.size() > 1, fieldValidator));
         }
     }
 
-    private static void address(Field address, FieldValidator fieldValidator) {
+    private static void validateAddress(Field address, FieldValidator fieldValidator) {
         fieldValidator.text(address.get("ip"), IpValidation::address);
         if (!address.get("hostname").isZero()) {
             fieldValidator.text(address.get("hostname"), Names::dns1123Label);
@@ -53,11 +53,11 @@ final class EndpointsStrategy extends KindStrategy {
         fieldValidator.text(address.get("ip"), IpValidation::special);
     }
 
-    private static void port(Field port, boolean named, FieldValidator fieldValidator) {
+    private static void validatePort(Field port, boolean requireName, FieldValidator fieldValidator) {
         Field name = port.get("name");
         if (!name.isZero()) {
             fieldValidator.text(name, Names::dns1123Label);
-        } else if (named) {
+        } else if (requireName) {
             fieldValidator.required(name);
         }
         fieldValidator.port(port.get("port"));

@@ -17,10 +17,10 @@ final class EventColumns {
     /** Returns the printer for Events of both API groups, which name the same fields differently. */
     static TablePrinter events() {
         return TablePrinterBuilder.empty()
-                .timed("Last Seen", "The time since the event last occurred.", EventColumns::lastSeen)
+                .timeColumn("Last Seen", "The time since the event last occurred.", EventColumns::lastSeen)
                 .text("Type", "The type of the event: Normal or Warning.", e -> Cells.text(e, "type"))
                 .text("Reason", "The machine-readable reason for the event.", e -> Cells.text(e, "reason"))
-                .text("Object", "The object that the event is about.", EventColumns::about)
+                .text("Object", "The object that the event is about.", EventColumns::involvedObject)
                 .wide()
                 .text(
                         "Subobject",
@@ -33,7 +33,7 @@ final class EventColumns {
                         "The human-readable description of the event.",
                         e -> Cells.textOr(Cells.text(e, "note"), e, "message").strip())
                 .wide()
-                .timed("First Seen", "The time since the event first occurred.", EventColumns::firstSeen)
+                .timeColumn("First Seen", "The time since the event first occurred.", EventColumns::firstSeen)
                 .number("Count", "The number of times the event has occurred.", EventColumns::count)
                 .name(Cells::name)
                 .build();
@@ -43,7 +43,7 @@ final class EventColumns {
         return event.path(event.has("regarding") ? "regarding" : "involvedObject");
     }
 
-    private static String about(ObjectNode event) {
+    private static String involvedObject(ObjectNode event) {
         String kind = Cells.text(subject(event), "kind").toLowerCase(Locale.ROOT);
         String name = Cells.text(subject(event), "name");
         return name.isEmpty() ? kind : kind + "/" + name;

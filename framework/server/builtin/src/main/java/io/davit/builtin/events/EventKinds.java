@@ -29,7 +29,7 @@ public final class EventKinds {
                         .columns(EventColumns::events)
                         .createdByPut()
                         .metadataChecks(1, 0, 0)
-                        .metadataTurn(MetadataChecks.Timing.WHEN_VALID)
+                        .metadataTiming(MetadataChecks.Timing.WHEN_VALID)
                         .rules(new EventStrategy(false)),
                 BuiltInKind.of("events.k8s.io/v1", "Event", "events")
                         .namespaced()
@@ -47,7 +47,7 @@ public final class EventKinds {
                                 "type")
                         .columns(EventColumns::events)
                         .createdByPut()
-                        .metadataTurn(MetadataChecks.Timing.LAST)
+                        .metadataTiming(MetadataChecks.Timing.LAST)
                         .storedAs("v1", new EventConverter())
                         .rules(new EventStrategy(true)));
     }

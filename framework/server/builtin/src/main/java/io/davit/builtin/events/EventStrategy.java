@@ -21,8 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class EventStrategy extends KindStrategy implements DeletionRules {
 
-    private static final int LONGEST_TEXT = 128;
-    private static final int LONGEST_NOTE = 1024;
+    private static final int MAX_TEXT_LENGTH = 128;
+    private static final int MAX_NOTE_LENGTH = 1024;
     private static final List<String> FIXED = List.of(
             "involvedObject",
             "reason",
@@ -57,11 +57,11 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field event = Field.of(object);
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        loose(event, fieldValidator);
+        validateLoose(event, fieldValidator);
         if (!strict) {
             return;
         }
-        series(event.get("series"), fieldValidator);
+        validateSeries(event.get("series"), fieldValidator);
         if (event.get("eventTime").isZero()) {
             fieldValidator.required(event.get("eventTime"));
         }
@@ -82,7 +82,7 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
         }
     }
 
-    private static @Nullable Object shown(String field, Field value) {
+    private static @Nullable Object toErrorValue(String field, Field value) {
         if (TEXTS.contains(field)) {
             return value.text();
         }
@@ -91,44 +91,45 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
                 GoStructFormat.of("ObjectReference", value.isAbsent() ? Json.object() : value.value());
             case "related" -> GoStructFormat.of("ObjectReference", value.object());
             case "source" -> GoStructFormat.of("EventSource", value.isAbsent() ? Json.object() : value.value());
-            default -> value.shown();
+            default -> value.errorValue();
         };
     }
 
-    private void loose(Field event, FieldValidator fieldValidator) {
-        Field about = event.get("involvedObject", "namespace");
+    private void validateLoose(Field event, FieldValidator fieldValidator) {
+        Field field = event.get("involvedObject", "namespace");
         String namespace = event.get("metadata", "namespace").text();
         boolean timed = !event.get("eventTime").isZero();
         boolean clusterWide = namespace.equals("default") || (timed && namespace.equals("kube-system"));
-        boolean fits = about.text().isEmpty() ? clusterWide : timed || about.is(namespace);
+        boolean fits = field.text().isEmpty() ? clusterWide : timed || field.is(namespace);
         if (!fits) {
-            fieldValidator.invalidText(about, "does not match event.namespace");
+            fieldValidator.invalidText(field, "does not match event.namespace");
         }
         if (timed) {
-            timed(event, fieldValidator);
+            validateWithEventTime(event, fieldValidator);
         }
-        fieldValidator.text(event.get("metadata", "namespace").as(FieldPath.of("namespace")), Names::dns1123Subdomain);
+        fieldValidator.text(
+                event.get("metadata", "namespace").withPath(FieldPath.of("namespace")), Names::dns1123Subdomain);
     }
 
-    private void timed(Field event, FieldValidator fieldValidator) {
-        Field reporter =
-                event.get("reportingComponent").as(FieldPath.of(strict ? "reportingController" : "reportingComponent"));
+    private void validateWithEventTime(Field event, FieldValidator fieldValidator) {
+        Field reporter = event.get("reportingComponent")
+                .withPath(FieldPath.of(strict ? "reportingController" : "reportingComponent"));
         fieldValidator.requireNonEmpty(reporter);
         fieldValidator.qualifiedName(reporter);
         for (String text : List.of("reportingInstance", "action", "reason")) {
             fieldValidator.requireNonEmpty(event.get(text));
-            tooLong(event.get(text), LONGEST_TEXT, fieldValidator);
+            tooLong(event.get(text), MAX_TEXT_LENGTH, fieldValidator);
         }
-        tooLong(event.get("message"), LONGEST_NOTE, fieldValidator);
+        tooLong(event.get("message"), MAX_NOTE_LENGTH, fieldValidator);
     }
 
-    private static void tooLong(Field text, int most, FieldValidator fieldValidator) {
-        if (text.text().getBytes(StandardCharsets.UTF_8).length > most) {
-            fieldValidator.errors().invalid(text.path(), "", "can have at most " + most + " characters");
+    private static void tooLong(Field text, int max, FieldValidator fieldValidator) {
+        if (text.text().getBytes(StandardCharsets.UTF_8).length > max) {
+            fieldValidator.errors().invalid(text.path(), "", "can have at most " + max + " characters");
         }
     }
 
-    private static void series(Field series, FieldValidator fieldValidator) {
+    private static void validateSeries(Field series, FieldValidator fieldValidator) {
         if (series.isAbsent()) {
             return;
         }
@@ -145,12 +146,12 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field now = Field.of(object);
         Field before = Field.of(old);
-        loose(now, fieldValidator);
+        validateLoose(now, fieldValidator);
         if (!strict) {
             return;
         }
-        if (!now.get("series").same(before.get("series"))) {
-            series(now.get("series"), fieldValidator);
+        if (!now.get("series").semanticallyEquals(before.get("series"))) {
+            validateSeries(now.get("series"), fieldValidator);
         }
         for (String field : FIXED) {
             Field each = now.get(field);
@@ -159,8 +160,8 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
             boolean bothZero = !field.equals("related")
                     && each.isZero()
                     && before.get(field).isZero();
-            if (!bothZero && !each.same(before.get(field))) {
-                errors.invalid(path, shown(field, each), "field is immutable");
+            if (!bothZero && !each.semanticallyEquals(before.get(field))) {
+                errors.invalid(path, toErrorValue(field, each), "field is immutable");
             }
         }
     }

@@ -19,7 +19,7 @@ final class FlowControlColumns {
     private FlowControlColumns() {}
 
     static TablePrinter flowSchemas() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text(
                         "PriorityLevel",
                         "The priority level of matching requests.",
@@ -42,7 +42,7 @@ final class FlowControlColumns {
     }
 
     static TablePrinter priorityLevels() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Type", "Whether the priority level is Limited or Exempt.", p -> Cells.text(p, "spec", "type"))
                 .column(
                         "NominalConcurrencyShares",

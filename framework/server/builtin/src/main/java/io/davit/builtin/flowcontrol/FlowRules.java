@@ -23,12 +23,12 @@ final class FlowRules {
         if (subjects.size() == 0) {
             fieldValidator.required(subjects, "subjects must contain at least one value");
         }
-        subjects.items().forEach(subject -> subject(subject, fieldValidator));
+        subjects.items().forEach(subject -> validateSubject(subject, fieldValidator));
         if (rule.get("resourceRules").size() + rule.get("nonResourceRules").size() == 0) {
             fieldValidator.required(rule, "at least one of resourceRules and nonResourceRules has to be non-empty");
         }
-        rule.get("resourceRules").items().forEach(each -> resources(each, fieldValidator));
-        rule.get("nonResourceRules").items().forEach(each -> paths(each, fieldValidator));
+        rule.get("resourceRules").items().forEach(each -> validateResources(each, fieldValidator));
+        rule.get("nonResourceRules").items().forEach(each -> validatePaths(each, fieldValidator));
     }
 
     static void conditions(ObjectNode object, FieldErrors errors) {
@@ -42,16 +42,17 @@ final class FlowRules {
         }
     }
 
-    private static void subject(Field subject, FieldValidator fieldValidator) {
+    private static void validateSubject(Field subject, FieldValidator fieldValidator) {
         String kind = subject.get("kind").text();
         if (!fieldValidator.oneOf(subject.get("kind"), "Group", "ServiceAccount", "User")) {
             return;
         }
-        String own = lower(kind);
-        if (subject.get(own).isAbsent()) {
-            fieldValidator.required(subject.get(own), own + " is required when subject kind is '" + kind + "'");
+        String kindField = lower(kind);
+        if (subject.get(kindField).isAbsent()) {
+            fieldValidator.required(
+                    subject.get(kindField), kindField + " is required when subject kind is '" + kind + "'");
         } else {
-            named(subject.get(own), kind, fieldValidator);
+            validateSubjectName(subject.get(kindField), kind, fieldValidator);
         }
         for (String other : List.of("ServiceAccount", "User", "Group")) {
             Field field = subject.get(lower(other));
@@ -66,13 +67,13 @@ final class FlowRules {
         return kind.substring(0, 1).toLowerCase(Locale.ROOT) + kind.substring(1);
     }
 
-    private static void named(Field subject, String kind, FieldValidator fieldValidator) {
+    private static void validateSubjectName(Field subject, String kind, FieldValidator fieldValidator) {
         Field name = subject.get("name");
-        boolean there = fieldValidator.requireNonEmpty(name);
+        boolean exists = fieldValidator.requireNonEmpty(name);
         if (!kind.equals("ServiceAccount")) {
             return;
         }
-        if (there && !name.is("*")) {
+        if (exists && !name.is("*")) {
             fieldValidator.text(name, Names::dns1123Subdomain);
         }
         Field namespace = subject.get("namespace");
@@ -83,39 +84,39 @@ final class FlowRules {
         }
     }
 
-    private static void verbs(Field verbs, FieldValidator fieldValidator) {
+    private static void validateVerbs(Field verbs, FieldValidator fieldValidator) {
         if (verbs.size() == 0) {
             fieldValidator.required(verbs, "verbs must contain at least one value");
-        } else if (alone(verbs, "verbs", fieldValidator)
+        } else if (validateWildcardIsAlone(verbs, "verbs", fieldValidator)
                 && !verbs.texts().equals(List.of("*"))
                 && !VERBS.containsAll(verbs.texts())) {
             fieldValidator.errors().notSupported(verbs.path(), verbs.value(), VERBS);
         }
     }
 
-    private static boolean alone(Field list, String what, FieldValidator fieldValidator) {
+    private static boolean validateWildcardIsAlone(Field list, String description, FieldValidator fieldValidator) {
         boolean mixed = list.size() > 1 && list.texts().contains("*");
         if (mixed) {
-            fieldValidator.invalid(list, "if '*' is present, must not specify other " + what);
+            fieldValidator.invalid(list, "if '*' is present, must not specify other " + description);
         }
         return !mixed;
     }
 
-    private static void resources(Field rule, FieldValidator fieldValidator) {
-        verbs(rule.get("verbs"), fieldValidator);
+    private static void validateResources(Field rule, FieldValidator fieldValidator) {
+        validateVerbs(rule.get("verbs"), fieldValidator);
         if (rule.get("apiGroups").size() == 0) {
             fieldValidator.required(rule.get("apiGroups"), "resource rules must supply at least one api group");
         }
-        alone(rule.get("apiGroups"), "api groups", fieldValidator);
+        validateWildcardIsAlone(rule.get("apiGroups"), "api groups", fieldValidator);
         if (rule.get("resources").size() == 0) {
             fieldValidator.required(rule.get("resources"), "resource rules must supply at least one resource");
         }
-        alone(rule.get("resources"), "resources", fieldValidator);
+        validateWildcardIsAlone(rule.get("resources"), "resources", fieldValidator);
         Field namespaces = rule.get("namespaces");
         if (namespaces.size() == 0 && !rule.get("clusterScope").isTrue()) {
             fieldValidator.required(
                     namespaces, "resource rules that are not cluster scoped must supply at least one namespace");
-        } else if (alone(namespaces, "namespaces", fieldValidator)) {
+        } else if (validateWildcardIsAlone(namespaces, "namespaces", fieldValidator)) {
             namespaces.items().stream()
                     .filter(namespace -> !namespace.is("*"))
                     .forEach(namespace -> namespace(namespace, fieldValidator));
@@ -124,22 +125,22 @@ final class FlowRules {
 
     private static void namespace(Field namespace, FieldValidator fieldValidator) {
         Names.dns1123Label(namespace.text())
-                .forEach(wrong -> fieldValidator.invalidText(
-                        namespace, "each member of this list must be '*' or a DNS-1123 label; " + wrong));
+                .forEach(problem -> fieldValidator.invalidText(
+                        namespace, "each member of this list must be '*' or a DNS-1123 label; " + problem));
     }
 
-    private static void paths(Field rule, FieldValidator fieldValidator) {
-        verbs(rule.get("verbs"), fieldValidator);
+    private static void validatePaths(Field rule, FieldValidator fieldValidator) {
+        validateVerbs(rule.get("verbs"), fieldValidator);
         Field urls = rule.get("nonResourceURLs");
         if (urls.size() == 0) {
             fieldValidator.required(urls, "nonResourceURLs must contain at least one value");
-        } else if (alone(urls, "non-resource URLs", fieldValidator)
+        } else if (validateWildcardIsAlone(urls, "non-resource URLs", fieldValidator)
                 && !urls.texts().equals(List.of("*"))) {
-            urls.items().forEach(url -> path(url, fieldValidator));
+            urls.items().forEach(url -> validatePath(url, fieldValidator));
         }
     }
 
-    private static void path(Field url, FieldValidator fieldValidator) {
+    private static void validatePath(Field url, FieldValidator fieldValidator) {
         String text = url.text();
         if (text.isEmpty()) {
             fieldValidator.invalidText(url, "must not be empty");

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for FlowSchemas, which assign requests to priority levels. */
 final class FlowSchemaStrategy extends KindStrategy {
 
-    private static final int HIGHEST = 10_000;
+    private static final int MAX_PRECEDENCE = 10_000;
 
     FlowSchemaStrategy() {
         super(Names::dns1123Subdomain, Trait.STATUS, Trait.GENERATION);
@@ -29,7 +29,7 @@ final class FlowSchemaStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        precedence(spec.get("matchingPrecedence"), Meta.of(object).name(), fieldValidator);
+        validatePrecedence(spec.get("matchingPrecedence"), Meta.of(object).name(), fieldValidator);
         Field method = spec.get("distinguisherMethod");
         if (method.isPresent()
                 && !List.of("ByNamespace", "ByUser").contains(method.get("type").text())) {
@@ -47,12 +47,12 @@ final class FlowSchemaStrategy extends KindStrategy {
         spec.get("rules").items().forEach(rule -> FlowRules.check(rule, fieldValidator));
     }
 
-    private static void precedence(Field precedence, String name, FieldValidator fieldValidator) {
+    private static void validatePrecedence(Field precedence, String name, FieldValidator fieldValidator) {
         if (precedence.number() <= 0) {
             fieldValidator.invalid(precedence, "must be a positive value");
         }
-        if (precedence.number() > HIGHEST) {
-            fieldValidator.invalid(precedence, "must not be greater than " + HIGHEST);
+        if (precedence.number() > MAX_PRECEDENCE) {
+            fieldValidator.invalid(precedence, "must not be greater than " + MAX_PRECEDENCE);
         }
         if (precedence.number() == 1 && !name.equals("exempt")) {
             fieldValidator.invalid(precedence, "only the schema named 'exempt' may have matchingPrecedence 1");

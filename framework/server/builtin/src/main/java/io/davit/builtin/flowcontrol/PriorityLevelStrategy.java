@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class PriorityLevelStrategy extends KindStrategy {
 
     private static final int MAX_QUEUES = 10_000_000;
-    private static final int MOST_ENTROPY = 60;
+    private static final int MAX_ENTROPY = 60;
 
     PriorityLevelStrategy() {
         super(Names::dns1123Subdomain, Trait.STATUS, Trait.GENERATION);
@@ -55,8 +55,8 @@ final class PriorityLevelStrategy extends KindStrategy {
                 if (limited.isPresent()) {
                     fieldValidator.forbidden(limited, "must be nil if the type is not Limited");
                 }
-                shares(spec.get("exempt"), fieldValidator);
-                lendable(spec.get("exempt"), fieldValidator);
+                validateShares(spec.get("exempt"), fieldValidator);
+                validateLendable(spec.get("exempt"), fieldValidator);
             }
             case "Limited" -> {
                 if (spec.get("exempt").isPresent()) {
@@ -65,7 +65,7 @@ final class PriorityLevelStrategy extends KindStrategy {
                 if (limited.isAbsent()) {
                     fieldValidator.required(limited, "must not be empty when type is Limited");
                 } else {
-                    limited(limited, fieldValidator);
+                    validateLimited(limited, fieldValidator);
                 }
             }
             default -> fieldValidator.oneOf(type, "Exempt", "Limited");
@@ -74,35 +74,35 @@ final class PriorityLevelStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        if (!Field.of(object).get("spec").same(Field.of(old).get("spec"))) {
+        if (!Field.of(object).get("spec").semanticallyEquals(Field.of(old).get("spec"))) {
             validate(object, errors);
         }
     }
 
-    private static void limited(Field limited, FieldValidator fieldValidator) {
-        shares(limited, fieldValidator);
-        response(limited.get("limitResponse"), fieldValidator);
-        lendable(limited, fieldValidator);
+    private static void validateLimited(Field limited, FieldValidator fieldValidator) {
+        validateShares(limited, fieldValidator);
+        validateResponse(limited.get("limitResponse"), fieldValidator);
+        validateLendable(limited, fieldValidator);
         Field borrowing = limited.get("borrowingLimitPercent");
         if (borrowing.number() < 0) {
             fieldValidator.invalid(borrowing, "if specified, must be a non-negative integer");
         }
     }
 
-    private static void shares(Field level, FieldValidator fieldValidator) {
+    private static void validateShares(Field level, FieldValidator fieldValidator) {
         if (level.get("nominalConcurrencyShares").number() < 0) {
             fieldValidator.invalid(level.get("nominalConcurrencyShares"), "must be a non-negative integer");
         }
     }
 
-    private static void lendable(Field level, FieldValidator fieldValidator) {
+    private static void validateLendable(Field level, FieldValidator fieldValidator) {
         Field lendable = level.get("lendablePercent");
         if (lendable.number() < 0 || lendable.number() > 100) {
             fieldValidator.invalid(lendable, "must be between 0 and 100, inclusive");
         }
     }
 
-    private static void response(Field response, FieldValidator fieldValidator) {
+    private static void validateResponse(Field response, FieldValidator fieldValidator) {
         Field queuing = response.get("queuing");
         switch (response.get("type").text()) {
             case "" -> fieldValidator.required(response.get("type"));
@@ -115,32 +115,32 @@ final class PriorityLevelStrategy extends KindStrategy {
                 if (queuing.isAbsent()) {
                     fieldValidator.required(queuing, "must not be empty if limited.limitResponse.type is Limited");
                 } else {
-                    queuing(queuing, fieldValidator);
+                    validateQueuing(queuing, fieldValidator);
                 }
             }
             default -> fieldValidator.oneOf(response.get("type"), "Queue", "Reject");
         }
     }
 
-    private static void queuing(Field queuing, FieldValidator fieldValidator) {
+    private static void validateQueuing(Field queuing, FieldValidator fieldValidator) {
         Field queues = queuing.get("queues");
-        Field hand = queuing.get("handSize");
+        Field handSize = queuing.get("handSize");
         positive(queuing.get("queueLengthLimit"), fieldValidator);
         positive(queues, fieldValidator);
         if (queues.number() > MAX_QUEUES) {
             fieldValidator.invalid(queues, "must not be greater than " + MAX_QUEUES);
         }
-        if (!positive(hand, fieldValidator)) {
+        if (!positive(handSize, fieldValidator)) {
             return;
         }
-        double bits = Math.ceil(Math.log(queues.number()) / Math.log(2) * hand.number());
-        if (hand.number() > queues.number()) {
-            fieldValidator.invalid(hand, "should not be greater than queues (" + queues.number() + ")");
-        } else if (bits > MOST_ENTROPY) {
+        double bits = Math.ceil(Math.log(queues.number()) / Math.log(2) * handSize.number());
+        if (handSize.number() > queues.number()) {
+            fieldValidator.invalid(handSize, "should not be greater than queues (" + queues.number() + ")");
+        } else if (bits > MAX_ENTROPY) {
             fieldValidator.invalid(
-                    hand,
-                    "required entropy bits of deckSize " + queues.number() + " and handSize " + hand.number()
-                            + " should not be greater than " + MOST_ENTROPY);
+                    handSize,
+                    "required entropy bits of deckSize " + queues.number() + " and handSize " + handSize.number()
+                            + " should not be greater than " + MAX_ENTROPY);
         }
     }
 

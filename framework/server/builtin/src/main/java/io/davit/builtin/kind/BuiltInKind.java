@@ -50,7 +50,7 @@ public record BuiltInKind(
         private final ResourceDefinition.Builder definition;
         private GroupVersionResource stored;
         private Converter converter = Converter.IDENTITY;
-        private MetadataChecks checks = MetadataChecks.USUAL;
+        private MetadataChecks checks = MetadataChecks.DEFAULT;
         private final Map<String, String> fields = new LinkedHashMap<>();
 
         private Declaration(GroupVersionKind kind, String resource) {
@@ -151,12 +151,12 @@ public record BuiltInKind(
 
         /** Sets how many times an update's metadata is validated. See {@link MetadataChecks}. */
         public Declaration metadataChecks(int changes, int wholes, int finalizers) {
-            checks = new MetadataChecks(checks.turn(), changes, wholes, finalizers);
+            checks = new MetadataChecks(checks.timing(), changes, wholes, finalizers);
             return this;
         }
 
         /** Sets when the metadata of a new object is validated. */
-        public Declaration metadataTurn(MetadataChecks.Timing timing) {
+        public Declaration metadataTiming(MetadataChecks.Timing timing) {
             checks = new MetadataChecks(timing, checks.changes(), checks.wholes(), checks.finalizers());
             return this;
         }
@@ -188,7 +188,7 @@ public record BuiltInKind(
         }
 
         /** Builds the kind with the generic strategy. */
-        public BuiltInKind plain() {
+        public BuiltInKind withGenericStrategy() {
             ResourceDefinition built = build();
             return new BuiltInKind(built, GenericStrategy.of(built), stored, converter);
         }

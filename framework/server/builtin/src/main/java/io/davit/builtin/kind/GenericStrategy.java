@@ -34,7 +34,7 @@ final class GenericStrategy implements Strategy {
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         if (status) {
-            Defaulting.keep("status", object, old);
+            Defaulting.copyField("status", object, old);
         }
     }
 
@@ -53,7 +53,7 @@ final class GenericStrategy implements Strategy {
 
         @Override
         public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-            Defaulting.keep("spec", object, old);
+            Defaulting.copyField("spec", object, old);
         }
 
         @Override

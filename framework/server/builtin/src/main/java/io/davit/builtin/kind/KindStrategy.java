@@ -31,7 +31,7 @@ public abstract class KindStrategy implements Strategy {
         GENERATION
     }
 
-    private static final List<String> METADATA_KEPT = List.of(
+    private static final List<String> PRESERVED_METADATA = List.of(
             "labels",
             "annotations",
             "finalizers",
@@ -59,15 +59,15 @@ public abstract class KindStrategy implements Strategy {
         if (traits.contains(Trait.GENERATION)) {
             Meta.of(object).generation(1);
         }
-        created(object);
+        beforeCreate(object);
     }
 
     @Override
     public final void prepareForUpdate(ObjectNode object, ObjectNode old) {
         if (hasStatus()) {
-            Defaulting.keep("status", object, old);
+            Defaulting.copyField("status", object, old);
         }
-        updated(object, old);
+        beforeUpdate(object, old);
         if (traits.contains(Trait.GENERATION)) {
             long generation = Meta.of(old).generation();
             Meta.of(object).generation(contentChanged(object, old) ? generation + 1 : generation);
@@ -80,10 +80,10 @@ public abstract class KindStrategy implements Strategy {
     }
 
     /** A hook that runs before an object is created. */
-    protected void created(ObjectNode object) {}
+    protected void beforeCreate(ObjectNode object) {}
 
     /** A hook that runs before an update of the main resource. */
-    protected void updated(ObjectNode object, ObjectNode old) {}
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {}
 
     /** A hook that runs before an update of the {@code status} subresource. */
     protected void statusUpdated(ObjectNode object, ObjectNode old) {}
@@ -92,7 +92,7 @@ public abstract class KindStrategy implements Strategy {
 
     /** Returns whether an update increments the generation. */
     protected boolean contentChanged(ObjectNode object, ObjectNode old) {
-        return !SemanticEquality.same(object.get("spec"), old.get("spec"));
+        return !SemanticEquality.equal(object.get("spec"), old.get("spec"));
     }
 
     @Override
@@ -129,20 +129,20 @@ public abstract class KindStrategy implements Strategy {
         public void prepareForUpdate(ObjectNode object, ObjectNode old) {
             for (String field : List.copyOf(object.propertyNames())) {
                 if (!field.equals("status") && !field.equals("metadata")) {
-                    Defaulting.keep(field, object, old);
+                    Defaulting.copyField(field, object, old);
                 }
             }
             old.propertyNames().stream()
                     .filter(field -> !field.equals("status") && !object.has(field))
                     .toList()
-                    .forEach(field -> Defaulting.keep(field, object, old));
+                    .forEach(field -> Defaulting.copyField(field, object, old));
             if (kind.traits.contains(Trait.STATUS_ONLY)) {
                 ObjectNode metadata = Meta.of(object).node();
-                METADATA_KEPT.forEach(
-                        field -> Defaulting.keep(field, metadata, Meta.of(old).node()));
+                PRESERVED_METADATA.forEach(field ->
+                        Defaulting.copyField(field, metadata, Meta.of(old).node()));
             }
             if (kind.traits.contains(Trait.GENERATION)) {
-                Defaulting.keep(
+                Defaulting.copyField(
                         "generation", Meta.of(object).node(), Meta.of(old).node());
             }
             kind.statusUpdated(object, old);

@@ -42,7 +42,7 @@ final class LimitRangeStrategy extends KindStrategy {
 
     /** Generates a name for a LimitRange that has none. */
     @Override
-    protected void created(ObjectNode object) {
+    protected void beforeCreate(ObjectNode object) {
         if (Meta.of(object).name().isEmpty()) {
             Meta.of(object).name(UUID.randomUUID().toString());
         }
@@ -66,7 +66,7 @@ final class LimitRangeStrategy extends KindStrategy {
         Set<String> types = new HashSet<>();
         for (Field limit : Field.of(object).get("spec", "limits").items()) {
             Field type = limit.get("type");
-            type(type, fieldValidator);
+            validateType(type, fieldValidator);
             if (!types.add(type.text())) {
                 errors.duplicate(type.path(), type.text());
             }
@@ -74,7 +74,7 @@ final class LimitRangeStrategy extends KindStrategy {
         }
     }
 
-    private static void type(Field type, FieldValidator fieldValidator) {
+    private static void validateType(Field type, FieldValidator fieldValidator) {
         boolean standard = List.of("Pod", "Container", "PersistentVolumeClaim").contains(type.text());
         if (fieldValidator.text(type, Labels::key) && !type.text().contains("/") && !standard) {
             fieldValidator.invalidText(type, "must be a standard limit type or fully qualified");

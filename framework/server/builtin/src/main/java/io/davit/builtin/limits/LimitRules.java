@@ -20,14 +20,14 @@ final class LimitRules {
 
     void check() {
         Set<String> names = new TreeSet<>();
-        names("max", names);
-        names("min", names);
+        validateNames("max", names);
+        validateNames("min", names);
         if (limit.get("type").is("Pod")) {
-            notForPods("default");
-            notForPods("defaultRequest");
+            validateNotForPods("default");
+            validateNotForPods("defaultRequest");
         } else {
-            names("default", names);
-            names("defaultRequest", names);
+            validateNames("default", names);
+            validateNames("defaultRequest", names);
         }
         boolean claim = limit.get("type").is("PersistentVolumeClaim");
         if (claim
@@ -37,11 +37,11 @@ final class LimitRules {
                     limit.get("limits"),
                     "either minimum or maximum storage value is required, but neither was provided");
         }
-        names("maxLimitRequestRatio", names);
-        names.forEach(this::between);
+        validateNames("maxLimitRequestRatio", names);
+        names.forEach(this::validateRange);
     }
 
-    private void names(String list, Set<String> into) {
+    private void validateNames(String list, Set<String> into) {
         for (Field.Entry entry : limit.get(list).entries()) {
             if (limit.get("type").is("Pod") || limit.get("type").is("Container")) {
                 ResourceNames.checkOfContainer(entry.value().path(), entry.key(), fieldValidator);
@@ -52,7 +52,7 @@ final class LimitRules {
         }
     }
 
-    private void notForPods(String list) {
+    private void validateNotForPods(String list) {
         if (limit.get(list).size() > 0) {
             fieldValidator.forbidden(limit.get(list), "may not be specified when `type` is 'Pod'");
         }
@@ -63,32 +63,38 @@ final class LimitRules {
         return ofPod ? Field.of(null, limit.get(list).path()) : limit.get(list).key(name);
     }
 
-    private void between(String name) {
+    private void validateRange(String name) {
         Field min = amount("min", name);
         Field max = amount("max", name);
-        Field usual = amount("default", name);
+        Field defaultLimit = amount("default", name);
         Field request = amount("defaultRequest", name);
-        atMost(min, max, min, min, "min value %s is greater than max value %s");
-        atMost(min, request, request, request, "min value %s is greater than default request value %s");
-        atMost(request, max, request, request, "default request value %s is greater than max value %s");
-        atMost(request, usual, request, request, "default request value %s is greater than default limit value %s");
-        atMost(min, usual, usual, min, "min value %s is greater than default value %s");
-        atMost(usual, max, usual, max, "default value %s is greater than max value %s");
+        validateNotGreater(min, max, min, min, "min value %s is greater than max value %s");
+        validateNotGreater(min, request, request, request, "min value %s is greater than default request value %s");
+        validateNotGreater(request, max, request, request, "default request value %s is greater than max value %s");
+        validateNotGreater(
+                request,
+                defaultLimit,
+                request,
+                request,
+                "default request value %s is greater than default limit value %s");
+        validateNotGreater(min, defaultLimit, defaultLimit, min, "min value %s is greater than default value %s");
+        validateNotGreater(defaultLimit, max, defaultLimit, max, "default value %s is greater than max value %s");
         ratio(amount("maxLimitRequestRatio", name), min, max);
-        boolean differ =
-                usual.isPresent() && request.isPresent() && usual.quantity().compareTo(request.quantity()) != 0;
-        if (differ && !ResourceNames.mayBeOvercommitted(name)) {
-            wrong(
+        boolean differ = defaultLimit.isPresent()
+                && request.isPresent()
+                && defaultLimit.quantity().compareTo(request.quantity()) != 0;
+        if (differ && !ResourceNames.isOvercommitAllowed(name)) {
+            reportInvalid(
                     request,
                     request,
-                    "default value " + usual.quantity() + " must equal to defaultRequest value " + request.quantity()
-                            + " in " + name);
+                    "default value " + defaultLimit.quantity() + " must equal to defaultRequest value "
+                            + request.quantity() + " in " + name);
         }
     }
 
-    private void atMost(Field small, Field big, Field at, Field shown, String message) {
+    private void validateNotGreater(Field small, Field big, Field at, Field badValue, String message) {
         if (small.isPresent() && big.isPresent() && small.quantity().compareTo(big.quantity()) > 0) {
-            wrong(at, shown, message.formatted(small.quantity(), big.quantity()));
+            reportInvalid(at, badValue, message.formatted(small.quantity(), big.quantity()));
         }
     }
 
@@ -97,19 +103,19 @@ final class LimitRules {
             return;
         }
         if (ratio.quantity().compareTo(Quantity.of(1)) < 0) {
-            wrong(ratio, ratio, "ratio " + ratio.quantity() + " is less than 1");
+            reportInvalid(ratio, ratio, "ratio " + ratio.quantity() + " is less than 1");
         }
         if (min.isPresent() && max.isPresent()) {
-            double most = max.quantity().amount().doubleValue()
+            double limit = max.quantity().amount().doubleValue()
                     / min.quantity().amount().doubleValue();
-            if (ratio.quantity().amount().doubleValue() > most) {
-                String shown = String.format(Locale.ROOT, "%f", most);
-                wrong(ratio, ratio, "ratio " + ratio.quantity() + " is greater than max/min = " + shown);
+            if (ratio.quantity().amount().doubleValue() > limit) {
+                String badValue = String.format(Locale.ROOT, "%f", limit);
+                reportInvalid(ratio, ratio, "ratio " + ratio.quantity() + " is greater than max/min = " + badValue);
             }
         }
     }
 
-    private void wrong(Field at, Field shown, String message) {
-        fieldValidator.errors().invalid(at.path(), shown.quantity().toString(), message);
+    private void reportInvalid(Field at, Field badValue, String message) {
+        fieldValidator.errors().invalid(at.path(), badValue.quantity().toString(), message);
     }
 }

@@ -14,7 +14,7 @@ final class QuotaColumns {
     private QuotaColumns() {}
 
     static TablePrinter quotas() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Request", "The used and allowed amounts of requests and objects.", q -> used(q, false))
                 .text("Limit", "The used and allowed amounts of limits.", q -> used(q, true))
                 .age()

@@ -19,7 +19,7 @@ final class QuotaScopes {
     private static final Set<String> PODS_AND_COMPUTE =
             Set.of("pods", "cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory");
     private static final Set<String> CLAIMS = Set.of("persistentvolumeclaims", "requests.storage");
-    private static final String UNFIT = "unsupported scope applied to resource";
+    private static final String UNSUPPORTED_SCOPE = "unsupported scope applied to resource";
     private static final String EXISTS_ONLY =
             "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating,"
                     + " ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or"
@@ -44,25 +44,30 @@ final class QuotaScopes {
             if (!SUPPORTED.containsKey(scope)) {
                 fieldValidator.invalid(scopes, "unsupported scope");
             }
-            unfit(scope, spec.get("hard")).forEach(each -> fieldValidator.invalid(scopes, UNFIT));
+            unsupportedResources(scope, spec.get("hard"))
+                    .forEach(each -> fieldValidator.invalid(scopes, UNSUPPORTED_SCOPE));
         }
         conflicts(scopes.texts()).forEach(each -> fieldValidator.invalid(scopes, "conflicting scopes"));
-        selector(spec, fieldValidator);
+        validateSelector(spec, fieldValidator);
     }
 
-    private static void selector(Field spec, FieldValidator fieldValidator) {
+    private static void validateSelector(Field spec, FieldValidator fieldValidator) {
         Field selector = spec.get("scopeSelector");
         Field expressions = selector.get("matchExpressions");
         for (Field expression : expressions.items()) {
-            Field scope = expression.get("scopeName").as(expressions.path().child("scopeName"));
+            Field scope =
+                    expression.get("scopeName").withPath(expressions.path().child("scopeName"));
             if (!SUPPORTED.containsKey(scope.text())) {
                 fieldValidator.invalidText(scope, "unsupported scope");
             }
-            unfit(scope.text(), spec.get("hard"))
+            unsupportedResources(scope.text(), spec.get("hard"))
                     .forEach(each -> fieldValidator
                             .errors()
-                            .invalid(expressions.path(), GoStructFormat.of("ScopeSelector", selector.value()), UNFIT));
-            operator(expression, expressions.path(), fieldValidator);
+                            .invalid(
+                                    expressions.path(),
+                                    GoStructFormat.of("ScopeSelector", selector.value()),
+                                    UNSUPPORTED_SCOPE));
+            validateOperator(expression, expressions.path(), fieldValidator);
         }
         List<String> scopes = expressions.items().stream()
                 .map(expression -> expression.get("scopeName").text())
@@ -76,13 +81,13 @@ final class QuotaScopes {
                                 "conflicting scopes"));
     }
 
-    private static void operator(Field expression, FieldPath path, FieldValidator fieldValidator) {
-        Field operator = expression.get("operator").as(path.child("operator"));
-        Field values = expression.get("values").as(path.child("values"));
-        boolean chosen = List.of("PriorityClass", "VolumeAttributesClass")
+    private static void validateOperator(Field expression, FieldPath path, FieldValidator fieldValidator) {
+        Field operator = expression.get("operator").withPath(path.child("operator"));
+        Field values = expression.get("values").withPath(path.child("values"));
+        boolean selected = List.of("PriorityClass", "VolumeAttributesClass")
                 .contains(expression.get("scopeName").text());
-        boolean known = SUPPORTED.containsKey(expression.get("scopeName").text());
-        if (known && !chosen && !operator.is("Exists")) {
+        boolean supported = SUPPORTED.containsKey(expression.get("scopeName").text());
+        if (supported && !selected && !operator.is("Exists")) {
             fieldValidator.invalidText(operator, EXISTS_ONLY);
         }
         switch (operator.text()) {
@@ -103,7 +108,7 @@ final class QuotaScopes {
     }
 
     /** Returns the limited resources that the scope does not support. */
-    private static List<String> unfit(String scope, Field hard) {
+    private static List<String> unsupportedResources(String scope, Field hard) {
         Set<String> supported = SUPPORTED.get(scope);
         return hard.entries().stream()
                 .map(Field.Entry::key)

@@ -15,7 +15,7 @@ import java.util.Set;
 public final class ResourceNames {
 
     private static final String DOMAIN = "kubernetes.io/";
-    private static final Set<String> OF_CONTAINERS = Set.of("cpu", "memory", "ephemeral-storage");
+    private static final Set<String> CONTAINER_RESOURCES = Set.of("cpu", "memory", "ephemeral-storage");
     private static final Set<String> OBJECTS = Set.of(
             "pods",
             "resourcequotas",
@@ -54,17 +54,17 @@ public final class ResourceNames {
     }
 
     /** Returns whether quantities of the resource must be integers. */
-    public static boolean isWhole(String name) {
+    public static boolean isIntegerResource(String name) {
         return OBJECTS.contains(name) || isExtended(name);
     }
 
     /** Returns whether the resource can be overcommitted, so that its limit may exceed its request. */
-    public static boolean mayBeOvercommitted(String name) {
+    public static boolean isOvercommitAllowed(String name) {
         return isNative(name) && !isHugePages(name);
     }
 
     static boolean isOfQuota(String name) {
-        return OF_CONTAINERS.contains(name)
+        return CONTAINER_RESOURCES.contains(name)
                 || OBJECTS.contains(name)
                 || REQUESTS_AND_LIMITS.contains(name)
                 || isHugePages(name)
@@ -75,7 +75,7 @@ public final class ResourceNames {
     public static void checkOfContainer(FieldPath path, String name, FieldValidator fieldValidator) {
         check(path, name, fieldValidator);
         if (!name.contains("/")) {
-            if (!OF_CONTAINERS.contains(name) && !isHugePages(name)) {
+            if (!CONTAINER_RESOURCES.contains(name) && !isHugePages(name)) {
                 fieldValidator.errors().invalid(path, name, "must be a standard resource for containers");
             }
         } else if (!isNative(name) && !isExtended(name)) {
@@ -92,9 +92,9 @@ public final class ResourceNames {
 
     /** Validates a resource name, and returns whether it is valid. */
     public static boolean check(FieldPath path, String name, FieldValidator fieldValidator) {
-        List<String> wrong = Labels.key(name);
-        wrong.forEach(each -> fieldValidator.errors().invalid(path, name, each));
-        if (!wrong.isEmpty()) {
+        List<String> problems = Labels.key(name);
+        problems.forEach(each -> fieldValidator.errors().invalid(path, name, each));
+        if (!problems.isEmpty()) {
             return false;
         }
         if (!name.contains("/") && !isOfQuota(name) && !name.equals("storage")) {
@@ -107,7 +107,7 @@ public final class ResourceNames {
     /** Checks that a quantity is not negative, and is an integer if the resource is indivisible. */
     public static void checkAmount(String name, Field amount, FieldValidator fieldValidator) {
         fieldValidator.notNegativeQuantity(amount);
-        if (isWhole(name) && !amount.quantity().isWhole()) {
+        if (isIntegerResource(name) && !amount.quantity().isWhole()) {
             fieldValidator.errors().invalid(amount.path(), amount.quantity().toString(), "must be an integer");
         }
     }

@@ -21,11 +21,11 @@ final class ResourceQuotaStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        amounts(spec.get("hard"), FieldValidator.into(errors));
+        validateAmounts(spec.get("hard"), FieldValidator.into(errors));
         QuotaScopes.check(spec, FieldValidator.into(errors));
     }
 
-    private static void amounts(Field amounts, FieldValidator fieldValidator) {
+    private static void validateAmounts(Field amounts, FieldValidator fieldValidator) {
         for (Field.Entry amount : amounts.entries()) {
             ResourceNames.checkOfQuota(amount.value().path(), amount.key(), fieldValidator);
             ResourceNames.checkAmount(amount.key(), amount.value(), fieldValidator);
@@ -38,15 +38,15 @@ final class ResourceQuotaStrategy extends KindStrategy {
         Field now = Field.of(object).get("spec", "scopes");
         Field before = Field.of(old).get("spec", "scopes");
         if (!Set.copyOf(now.texts()).equals(Set.copyOf(before.texts()))) {
-            errors.invalid(now.path(), now.shown(), "field is immutable");
+            errors.invalid(now.path(), now.errorValue(), "field is immutable");
         }
     }
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field status = Field.of(object).get("status");
-        amounts(status.get("hard"), FieldValidator.into(errors));
-        amounts(status.get("used"), FieldValidator.into(errors));
+        validateAmounts(status.get("hard"), FieldValidator.into(errors));
+        validateAmounts(status.get("used"), FieldValidator.into(errors));
     }
 
     @Override
@@ -56,17 +56,17 @@ final class ResourceQuotaStrategy extends KindStrategy {
         }
         Field hard = Field.of(object).get("spec", "hard");
         for (String resource : List.of("cpu", "memory", "storage", "ephemeral-storage")) {
-            String asked = "requests." + resource;
-            if (hard.key(asked).isAbsent() && (resource.equals("cpu") || resource.equals("memory"))) {
-                asked = resource;
+            String requestsKey = "requests." + resource;
+            if (hard.key(requestsKey).isAbsent() && (resource.equals("cpu") || resource.equals("memory"))) {
+                requestsKey = resource;
             }
-            Field requests = hard.key(asked);
+            Field requests = hard.key(requestsKey);
             Field limits = hard.key("limits." + resource);
             boolean above = requests.isPresent()
                     && limits.isPresent()
                     && requests.quantity().compareTo(limits.quantity()) > 0;
             if (above) {
-                warn.accept("ResourceQuota " + asked + " (" + requests.text() + ") should be less than limits."
+                warn.accept("ResourceQuota " + requestsKey + " (" + requests.text() + ") should be less than limits."
                         + resource + " (" + limits.text() + ")");
             }
         }

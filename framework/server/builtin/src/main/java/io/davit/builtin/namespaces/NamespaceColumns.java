@@ -10,7 +10,7 @@ final class NamespaceColumns {
     private NamespaceColumns() {}
 
     static TablePrinter namespaces() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text(
                         "Status",
                         "The phase of the namespace: Active or Terminating.",

@@ -15,11 +15,14 @@ final class NamespaceFinalizeStrategy extends SubresourceStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        Defaulting.keep("status", object, old);
+        Defaulting.copyField("status", object, old);
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Field.of(object).get("spec", "finalizers").items().forEach(each -> NamespaceStrategy.finalizer(each, errors));
+        Field.of(object)
+                .get("spec", "finalizers")
+                .items()
+                .forEach(each -> NamespaceStrategy.validateFinalizer(each, errors));
     }
 }

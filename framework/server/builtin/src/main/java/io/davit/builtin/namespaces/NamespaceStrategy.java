@@ -47,7 +47,7 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
     }
 
     @Override
-    protected void created(ObjectNode object) {
+    protected void beforeCreate(ObjectNode object) {
         ObjectNode spec = Defaulting.object(object, "spec");
         List<String> finalizers = Field.of(spec).get("finalizers").texts();
         if (!finalizers.contains(CONTENT)) {
@@ -58,21 +58,21 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
-        Defaulting.keep("spec", object, old);
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
+        Defaulting.copyField("spec", object, old);
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field finalizers = Field.of(object).get("spec", "finalizers");
-        finalizers.items().forEach(each -> finalizer(each.as(finalizers.path()), errors));
+        finalizers.items().forEach(each -> validateFinalizer(each.withPath(finalizers.path()), errors));
     }
 
-    static void finalizer(Field finalizer, FieldErrors errors) {
+    static void validateFinalizer(Field finalizer, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        boolean known = List.of(CONTENT, "orphan", "foregroundDeletion").contains(finalizer.text());
+        boolean isStandard = List.of(CONTENT, "orphan", "foregroundDeletion").contains(finalizer.text());
         fieldValidator.text(finalizer, Labels::key);
-        if (!finalizer.text().contains("/") && !known) {
+        if (!finalizer.text().contains("/") && !isStandard) {
             fieldValidator.invalidText(
                     finalizer, "name is neither a standard finalizer name nor is it fully qualified");
         }

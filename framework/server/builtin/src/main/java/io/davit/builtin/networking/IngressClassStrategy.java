@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Validation for IngressClasses: the controller is a domain-prefixed path, and parameters are optional. */
 final class IngressClassStrategy extends KindStrategy {
 
-    private static final int LONGEST = 250;
+    private static final int MAX_LENGTH = 250;
     private static final String PATH = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
 
     IngressClassStrategy() {
@@ -20,7 +20,7 @@ final class IngressClassStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        ObjectNode parameters = Defaulting.existing(Defaulting.existing(object, "spec"), "parameters");
+        ObjectNode parameters = Defaulting.objectOrNull(Defaulting.objectOrNull(object, "spec"), "parameters");
         if (parameters != null) {
             Defaulting.pointer(parameters, "scope", "Cluster");
         }
@@ -30,15 +30,15 @@ final class IngressClassStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        fieldValidator.tooLong(spec.get("controller"), LONGEST);
-        controller(spec.get("controller"), fieldValidator);
+        fieldValidator.tooLong(spec.get("controller"), MAX_LENGTH);
+        validateController(spec.get("controller"), fieldValidator);
         Field parameters = spec.get("parameters");
         if (parameters.isPresent()) {
-            parameters(parameters, fieldValidator);
+            validateParameters(parameters, fieldValidator);
         }
     }
 
-    private static void controller(Field controller, FieldValidator fieldValidator) {
+    private static void validateController(Field controller, FieldValidator fieldValidator) {
         if (!fieldValidator.requireNonEmpty(controller)) {
             return;
         }
@@ -48,7 +48,7 @@ final class IngressClassStrategy extends KindStrategy {
             return;
         }
         Names.dns1123Subdomain(parts[0])
-                .forEach(wrong -> fieldValidator.errors().invalid(controller.path(), parts[0], wrong));
+                .forEach(problem -> fieldValidator.errors().invalid(controller.path(), parts[0], problem));
         if (!parts[1].matches(PATH)) {
             fieldValidator
                     .errors()
@@ -56,8 +56,8 @@ final class IngressClassStrategy extends KindStrategy {
         }
     }
 
-    private static void parameters(Field parameters, FieldValidator fieldValidator) {
-        ReferenceRules.typed(parameters, fieldValidator);
+    private static void validateParameters(Field parameters, FieldValidator fieldValidator) {
+        ReferenceRules.validateTypedReference(parameters, fieldValidator);
         Field scope = parameters.get("scope");
         Field namespace = parameters.get("namespace");
         if (scope.isAbsent()) {

@@ -34,11 +34,11 @@ final class IngressRules {
             fieldValidator.errors().invalid(spec.path(), null, "either `defaultBackend` or `rules` must be specified");
         }
         if (backend.isPresent()) {
-            backend(backend);
+            validateBackend(backend);
         }
-        spec.get("rules").items().forEach(this::rule);
+        spec.get("rules").items().forEach(this::validateRule);
         for (Field tls : spec.get("tls").items()) {
-            tls.get("hosts").items().forEach(this::host);
+            tls.get("hosts").items().forEach(this::validateHost);
             if (!tls.get("secretName").isZero()) {
                 fieldValidator.text(tls.get("secretName"), Names::dns1123Subdomain);
             }
@@ -62,28 +62,28 @@ final class IngressRules {
         }
     }
 
-    private void rule(Field rule) {
+    private void validateRule(Field rule) {
         Field host = rule.get("host");
         if (!host.isZero()) {
             if (Ip.lenient(host.text()) != null) {
                 fieldValidator.invalid(host, "must be a DNS name, not an IP address");
             }
-            host(host);
+            validateHost(host);
         }
         Field http = rule.get("http");
         if (http.isPresent()) {
             if (http.get("paths").size() == 0) {
                 fieldValidator.required(http.get("paths"));
             }
-            http.get("paths").items().forEach(this::path);
+            http.get("paths").items().forEach(this::validatePath);
         }
     }
 
-    private void host(Field host) {
+    private void validateHost(Field host) {
         fieldValidator.text(host, host.text().contains("*") ? Names::wildcardSubdomain : Names::dns1123Subdomain);
     }
 
-    private void path(Field path) {
+    private void validatePath(Field path) {
         Field type = path.get("pathType");
         Field text = path.get("path");
         if (type.isAbsent()) {
@@ -92,7 +92,7 @@ final class IngressRules {
         }
         switch (type.text()) {
             case "Exact", "Prefix" -> {
-                absolute(text);
+                validateAbsolute(text);
                 for (String bad : BAD_SEQUENCES) {
                     if (text.text().contains(bad)) {
                         fieldValidator.invalid(text, "must not contain '" + bad + "'");
@@ -106,35 +106,35 @@ final class IngressRules {
             }
             case "ImplementationSpecific" -> {
                 if (!text.isZero()) {
-                    absolute(text);
+                    validateAbsolute(text);
                 }
             }
             default -> fieldValidator.oneOf(type, "Exact", "ImplementationSpecific", "Prefix");
         }
-        backend(path.get("backend"));
+        validateBackend(path.get("backend"));
     }
 
-    private void absolute(Field path) {
+    private void validateAbsolute(Field path) {
         if (!path.text().startsWith("/")) {
             fieldValidator.invalidText(path, "must be an absolute path");
         }
     }
 
-    private void backend(Field backend) {
+    private void validateBackend(Field backend) {
         Field resource = backend.get("resource");
         Field service = backend.get("service");
         if (resource.isPresent() && service.isPresent()) {
             fieldValidator.errors().invalid(backend.path(), "", "cannot set both resource and service backends");
         } else if (resource.isPresent()) {
-            ReferenceRules.typed(resource, fieldValidator);
+            ReferenceRules.validateTypedReference(resource, fieldValidator);
         } else if (service.isPresent()) {
-            service(backend, service);
+            validateService(backend, service);
         } else {
             fieldValidator.errors().invalid(backend.path(), "", "resource or service backend is required");
         }
     }
 
-    private void service(Field backend, Field service) {
+    private void validateService(Field backend, Field service) {
         fieldValidator.neededText(service.get("name"), Names::dns1123Label);
         Field name = service.get("port", "name");
         Field number = service.get("port", "number");

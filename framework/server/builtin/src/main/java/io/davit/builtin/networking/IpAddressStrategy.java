@@ -37,10 +37,10 @@ final class IpAddressStrategy extends KindStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field now = Field.of(object).get("spec", "parentRef");
-        if (!now.same(Field.of(old).get("spec", "parentRef"))) {
+        if (!now.semanticallyEquals(Field.of(old).get("spec", "parentRef"))) {
             validate(object, errors);
-            Object shown = now.isAbsent() ? null : GoStructFormat.of("ParentReference", now.value());
-            errors.invalid(now.path(), shown, "field is immutable");
+            Object badValue = now.isAbsent() ? null : GoStructFormat.of("ParentReference", now.value());
+            errors.invalid(now.path(), badValue, "field is immutable");
         }
     }
 }

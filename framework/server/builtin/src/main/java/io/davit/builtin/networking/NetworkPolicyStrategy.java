@@ -53,12 +53,12 @@ final class NetworkPolicyStrategy extends KindStrategy {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         fieldValidator.labelSelector(spec.get("podSelector"));
         for (Field rule : spec.get("ingress").items()) {
-            rule.get("ports").items().forEach(port -> port(port, fieldValidator));
-            rule.get("from").items().forEach(peer -> peer(peer, fieldValidator));
+            rule.get("ports").items().forEach(port -> validatePort(port, fieldValidator));
+            rule.get("from").items().forEach(peer -> validatePeer(peer, fieldValidator));
         }
         for (Field rule : spec.get("egress").items()) {
-            rule.get("ports").items().forEach(port -> port(port, fieldValidator));
-            rule.get("to").items().forEach(peer -> peer(peer, fieldValidator));
+            rule.get("ports").items().forEach(port -> validatePort(port, fieldValidator));
+            rule.get("to").items().forEach(peer -> validatePeer(peer, fieldValidator));
         }
         Field types = spec.get("policyTypes");
         if (types.size() > 2) {
@@ -68,7 +68,7 @@ final class NetworkPolicyStrategy extends KindStrategy {
         types.items().forEach(type -> fieldValidator.oneOf(type, "Ingress", "Egress"));
     }
 
-    private static void port(Field entry, FieldValidator fieldValidator) {
+    private static void validatePort(Field entry, FieldValidator fieldValidator) {
         if (entry.get("protocol").isPresent()) {
             fieldValidator.oneOf(entry.get("protocol"), "TCP", "UDP", "SCTP");
         }
@@ -96,14 +96,14 @@ final class NetworkPolicyStrategy extends KindStrategy {
         }
     }
 
-    private static void peer(Field peer, FieldValidator fieldValidator) {
+    private static void validatePeer(Field peer, FieldValidator fieldValidator) {
         Field pods = peer.get("podSelector");
         Field namespaces = peer.get("namespaceSelector");
         Field block = peer.get("ipBlock");
         fieldValidator.labelSelector(pods);
         fieldValidator.labelSelector(namespaces);
         if (block.isPresent()) {
-            block(block, fieldValidator);
+            validateBlock(block, fieldValidator);
             if (pods.isPresent() || namespaces.isPresent()) {
                 fieldValidator.forbidden(peer, "may not specify both ipBlock and another peer");
             }
@@ -112,7 +112,7 @@ final class NetworkPolicyStrategy extends KindStrategy {
         }
     }
 
-    private static void block(Field block, FieldValidator fieldValidator) {
+    private static void validateBlock(Field block, FieldValidator fieldValidator) {
         Field cidr = block.get("cidr");
         if (!fieldValidator.requireNonEmpty(cidr)) {
             return;

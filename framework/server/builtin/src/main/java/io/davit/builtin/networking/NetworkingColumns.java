@@ -20,7 +20,7 @@ final class NetworkingColumns {
     private NetworkingColumns() {}
 
     static TablePrinter ingresses() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text(
                         "Class",
                         "The name of the IngressClass.",
@@ -38,20 +38,20 @@ final class NetworkingColumns {
     /** Returns the first three hosts, or {@code *} if no rule has a host. */
     private static String hosts(ObjectNode ingress) {
         JsonNode rules = Cells.at(ingress, "spec", "rules");
-        List<String> shown = new ArrayList<>();
+        List<String> cells = new ArrayList<>();
         boolean more = false;
         for (JsonNode rule : rules) {
-            more = more || shown.size() == 3;
+            more = more || cells.size() == 3;
             if (!more && !Cells.text(rule, "host").isEmpty()) {
-                shown.add(Cells.text(rule, "host"));
+                cells.add(Cells.text(rule, "host"));
             }
         }
-        String joined = shown.isEmpty() ? "*" : String.join(",", shown);
+        String joined = cells.isEmpty() ? "*" : String.join(",", cells);
         return more ? joined + " + " + (rules.size() - 3) + " more..." : joined;
     }
 
     static TablePrinter ingressClasses() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text(
                         "Controller",
                         "The controller that implements the class.",
@@ -74,7 +74,7 @@ final class NetworkingColumns {
     }
 
     static TablePrinter networkPolicies() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text(
                         "Pod-Selector",
                         "The label selector for the pods to which the policy applies.",
@@ -84,20 +84,20 @@ final class NetworkingColumns {
     }
 
     static TablePrinter serviceCidrs() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text(
                         "CIDRs",
                         "The ranges from which cluster IPs are allocated.",
-                        c -> Cells.joined(Cells.at(c, "spec", "cidrs")))
+                        c -> Cells.join(Cells.at(c, "spec", "cidrs")))
                 .age()
                 .build();
     }
 
     /** Includes an age cell without a column definition, as kube-apiserver does. */
     static TablePrinter ipAddresses() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("ParentRef", "The object to which the address is allocated.", NetworkingColumns::parent)
-                .unnamed((a, now) -> StringNode.valueOf(Ages.created(a, now)))
+                .extraCell((a, now) -> StringNode.valueOf(Ages.ageOf(a, now)))
                 .build();
     }
 

@@ -9,7 +9,7 @@ final class ReferenceRules {
 
     private ReferenceRules() {}
 
-    static void typed(Field reference, FieldValidator fieldValidator) {
+    static void validateTypedReference(Field reference, FieldValidator fieldValidator) {
         if (reference.get("apiGroup").isPresent()) {
             fieldValidator.text(reference.get("apiGroup"), Names::dns1123Subdomain);
         }

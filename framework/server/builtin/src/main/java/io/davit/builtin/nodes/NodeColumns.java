@@ -16,7 +16,7 @@ final class NodeColumns {
     private NodeColumns() {}
 
     static TablePrinter nodes() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Status", "Whether the node is ready for pods.", NodeColumns::nodeStatus)
                 .text("Roles", "The roles of the node.", NodeColumns::roles)
                 .age()
@@ -74,7 +74,7 @@ final class NodeColumns {
     }
 
     static TablePrinter runtimeClasses() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Handler", "The name of the handler in the container runtime.", r -> Cells.text(r, "handler"))
                 .age()
                 .build();

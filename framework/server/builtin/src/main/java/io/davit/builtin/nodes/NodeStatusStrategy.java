@@ -20,7 +20,7 @@ final class NodeStatusStrategy extends SubresourceStrategy {
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        Defaulting.keep("spec", object, old);
+        Defaulting.copyField("spec", object, old);
         if (!old.path("status").hasNonNull("config")) {
             Defaulting.object(object, "status").remove("config");
         }

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class NodeStrategy extends KindStrategy {
 
     private static final String AVOID = "scheduler.alpha.kubernetes.io/preferAvoidPods";
-    private static final String CIDR_KEPT = "node updates may not change podCIDR except from \"\" to valid";
+    private static final String CIDR_IMMUTABLE = "node updates may not change podCIDR except from \"\" to valid";
 
     NodeStrategy() {
         super(Names::dns1123Subdomain);
@@ -53,44 +53,44 @@ final class NodeStrategy extends KindStrategy {
     }
 
     @Override
-    protected void created(ObjectNode object) {
+    protected void beforeCreate(ObjectNode object) {
         Defaulting.object(object, "status").remove("config");
         Defaulting.object(object, "spec").remove("configSource");
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
-        Defaulting.keep("status", object, old);
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
+        Defaulting.copyField("status", object, old);
         Defaulting.object(object, "spec").remove("configSource");
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        avoidedPods(Field.of(object), fieldValidator);
+        validateAvoidedPods(Field.of(object), fieldValidator);
         TaintRules.check(Field.of(object).get("spec", "taints"), fieldValidator);
         for (String list : List.of("capacity", "allocatable")) {
             for (Field.Entry amount : Field.of(object).get("status", list).entries()) {
                 FieldPath path = FieldPath.of("status", list, amount.key());
-                ResourceNames.checkAmount(amount.key(), amount.value().as(path), fieldValidator);
+                ResourceNames.checkAmount(amount.key(), amount.value().withPath(path), fieldValidator);
             }
         }
         Field ranges = Field.of(object).get("spec", "podCIDRs");
         ranges.items().forEach(range -> fieldValidator.text(range, IpValidation::block));
-        if (ranges.size() > 2 || (ranges.size() == 2 && !IpValidation.bothFamilies(ranges.texts()))) {
+        if (ranges.size() > 2 || (ranges.size() == 2 && !IpValidation.isDualStack(ranges.texts()))) {
             fieldValidator.invalid(ranges, "may specify no more than one CIDR for each IP family");
         }
     }
 
-    private static void avoidedPods(Field node, FieldValidator fieldValidator) {
+    private static void validateAvoidedPods(Field node, FieldValidator fieldValidator) {
         Field annotation = node.get("metadata", "annotations").get(AVOID);
         if (annotation.isAbsent()) {
             return;
         }
         FieldPath path = FieldPath.of("metadata", "annotations");
-        String wrong = GoJson.objectProblem(annotation.text());
-        if (!wrong.isEmpty()) {
-            fieldValidator.errors().invalid(path.child("AvoidPods"), AVOID, wrong);
+        String problem = GoJson.objectProblem(annotation.text());
+        if (!problem.isEmpty()) {
+            fieldValidator.errors().invalid(path.child("AvoidPods"), AVOID, problem);
             return;
         }
         Field entries = Field.of(Json.parse(annotation.text())).get("preferAvoidPods");
@@ -114,22 +114,22 @@ final class NodeStrategy extends KindStrategy {
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        avoidedPods(Field.of(object), fieldValidator);
+        validateAvoidedPods(Field.of(object), fieldValidator);
         addresses(Field.of(object).get("status", "addresses"), errors);
         Field now = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
         Field ranges = now.get("podCIDRs");
-        List<String> earlier = before.get("podCIDRs").texts();
-        if (!earlier.isEmpty() && ranges.size() != earlier.size()) {
-            fieldValidator.forbidden(ranges, CIDR_KEPT);
+        List<String> previous = before.get("podCIDRs").texts();
+        if (!previous.isEmpty() && ranges.size() != previous.size()) {
+            fieldValidator.forbidden(ranges, CIDR_IMMUTABLE);
         } else {
-            for (int i = 0; i < earlier.size(); i++) {
-                if (!earlier.get(i).equals(ranges.texts().get(i))) {
-                    fieldValidator.forbidden(ranges, CIDR_KEPT);
+            for (int i = 0; i < previous.size(); i++) {
+                if (!previous.get(i).equals(ranges.texts().get(i))) {
+                    fieldValidator.forbidden(ranges, CIDR_IMMUTABLE);
                 }
             }
         }
-        if (!before.get("providerID").isZero() && !before.get("providerID").same(now.get("providerID"))) {
+        if (!before.get("providerID").isZero() && !before.get("providerID").semanticallyEquals(now.get("providerID"))) {
             fieldValidator.forbidden(
                     now.get("providerID"), "node updates may not change providerID except from \"\" to valid");
         }

@@ -27,11 +27,11 @@ final class RuntimeClassStrategy extends KindStrategy {
         for (Field.Entry amount : runtimeClass.get("overhead", "podFixed").entries()) {
             FieldPath path = FieldPath.of("overhead", "limits").key(amount.key());
             ResourceNames.checkOfContainer(path, amount.key(), fieldValidator);
-            ResourceNames.checkAmount(amount.key(), amount.value().as(path), fieldValidator);
+            ResourceNames.checkAmount(amount.key(), amount.value().withPath(path), fieldValidator);
         }
         Field scheduling = runtimeClass.get("scheduling");
         fieldValidator.labels(scheduling.get("nodeSelector"));
-        SchedulingRules.tolerations(scheduling.get("tolerations"), fieldValidator);
+        SchedulingRules.validateTolerations(scheduling.get("tolerations"), fieldValidator);
         unique(scheduling.get("tolerations"), errors);
     }
 
@@ -39,7 +39,7 @@ final class RuntimeClassStrategy extends KindStrategy {
         List<Field> all = tolerations.items();
         for (int i = 1; i < all.size(); i++) {
             Field each = all.get(i);
-            if (all.subList(0, i).stream().anyMatch(each::same)) {
+            if (all.subList(0, i).stream().anyMatch(each::semanticallyEquals)) {
                 errors.duplicate(each.path(), GoStructFormat.of("Toleration", each.value()));
             }
         }

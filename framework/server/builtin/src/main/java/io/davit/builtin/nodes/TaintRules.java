@@ -20,15 +20,15 @@ final class TaintRules {
         Set<String> seen = new HashSet<>();
         for (Field taint : taints.items()) {
             FieldPath path = FieldPath.of("metadata", "taints").index(indexOf(taint));
-            fieldValidator.text(taint.get("key").as(path.child("key")), Labels::key);
+            fieldValidator.text(taint.get("key").withPath(path.child("key")), Labels::key);
             Field value = taint.get("value");
-            List<String> wrong = Labels.value(value.text());
-            if (!wrong.isEmpty()) {
-                fieldValidator.errors().invalid(path.child("value"), value.text(), String.join(";", wrong));
+            List<String> problems = Labels.value(value.text());
+            if (!problems.isEmpty()) {
+                fieldValidator.errors().invalid(path.child("value"), value.text(), String.join(";", problems));
             }
-            effect(taint.get("effect").as(path.child("effect")), fieldValidator);
+            validateEffect(taint.get("effect").withPath(path.child("effect")), fieldValidator);
             if (!seen.add(taint.get("key").text() + "=" + taint.get("effect").text())) {
-                duplicate(path, taint, fieldValidator);
+                validateDuplicate(path, taint, fieldValidator);
             }
         }
     }
@@ -38,13 +38,13 @@ final class TaintRules {
         return Integer.parseInt(path.substring(path.lastIndexOf('[') + 1, path.length() - 1));
     }
 
-    private static void effect(Field effect, FieldValidator fieldValidator) {
+    private static void validateEffect(Field effect, FieldValidator fieldValidator) {
         if (fieldValidator.requireNonEmpty(effect)) {
             fieldValidator.oneOf(effect, "NoSchedule", "PreferNoSchedule", "NoExecute");
         }
     }
 
-    private static void duplicate(FieldPath path, Field taint, FieldValidator fieldValidator) {
+    private static void validateDuplicate(FieldPath path, Field taint, FieldValidator fieldValidator) {
         FieldErrors one = new FieldErrors();
         one.duplicate(path, GoStructFormat.of("Taint", taint.value()));
         Cause cause = one.causes().getFirst();

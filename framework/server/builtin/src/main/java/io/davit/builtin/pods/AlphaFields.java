@@ -17,7 +17,7 @@ public final class AlphaFields {
     private static final String SOURCES = "volumes.projected.sources.";
 
     /** The field paths of each feature. The paths in one list are kept or dropped together. */
-    private static final List<List<String>> OF_SPECS = List.of(
+    private static final List<List<String>> SPEC_FIELDS = List.of(
             List.of("schedulingGroup"),
             List.of(SOURCES + "clusterTrustBundle"),
             List.of(SOURCES + "podCertificate"),
@@ -26,7 +26,7 @@ public final class AlphaFields {
                     "initContainers.lifecycle.stopSignal",
                     "ephemeralContainers.lifecycle.stopSignal"));
 
-    private static final List<List<String>> OF_STATUSES = List.of(
+    private static final List<List<String>> STATUS_FIELDS = List.of(
             List.of("nodeAllocatableResourceClaimStatuses"),
             List.of(
                     "containerStatuses.volumeMounts.volumeStatus",
@@ -39,14 +39,14 @@ public final class AlphaFields {
      * @param owner the pod or pod template that contains the {@code spec}; null if there is none
      */
     public static void dropFromSpec(@Nullable ObjectNode owner, @Nullable ObjectNode old) {
-        ObjectNode spec = Defaulting.existing(owner, "spec");
+        ObjectNode spec = Defaulting.objectOrNull(owner, "spec");
         List<ObjectNode> signalled = new ArrayList<>();
         for (String list : List.of("containers", "initContainers", "ephemeralContainers")) {
             Defaulting.objects(spec, list).stream()
                     .filter(container -> container.path("lifecycle").hasNonNull("stopSignal"))
                     .forEach(signalled::add);
         }
-        drop(OF_SPECS, spec, Defaulting.existing(old, "spec"));
+        drop(SPEC_FIELDS, spec, Defaulting.objectOrNull(old, "spec"));
         signalled.stream()
                 .filter(container -> container.path("lifecycle").isEmpty())
                 .forEach(container -> container.remove("lifecycle"));
@@ -58,11 +58,11 @@ public final class AlphaFields {
     }
 
     static void dropFromStatus(ObjectNode pod, ObjectNode old) {
-        drop(OF_STATUSES, Defaulting.existing(pod, "status"), Defaulting.existing(old, "status"));
+        drop(STATUS_FIELDS, Defaulting.objectOrNull(pod, "status"), Defaulting.objectOrNull(old, "status"));
     }
 
     private static @Nullable ObjectNode template(@Nullable ObjectNode workload) {
-        return Defaulting.existing(Defaulting.existing(workload, "spec"), "template");
+        return Defaulting.objectOrNull(Defaulting.objectOrNull(workload, "spec"), "template");
     }
 
     private static void drop(List<List<String>> features, @Nullable ObjectNode from, @Nullable ObjectNode old) {

@@ -39,7 +39,7 @@ final class AppArmor {
     }
 
     /** Copies the annotations to the fields of containers that have no profile. */
-    static void takeOver(ObjectNode pod) {
+    static void copyAnnotationsToFields(ObjectNode pod) {
         ObjectNode spec = Defaulting.object(pod, "spec");
         if (spec.path("os").path("name").asString("").equals("windows")) {
             return;
@@ -51,7 +51,7 @@ final class AppArmor {
             ObjectNode profile = annotation.isAbsent() ? null : profile(annotation.text());
             if (profile != null
                     && !container.path("securityContext").has(FIELD)
-                    && !SemanticEquality.same(
+                    && !SemanticEquality.equal(
                             profile, spec.path("securityContext").get(FIELD))) {
                 Defaulting.object(container, "securityContext").set(FIELD, profile);
             }
@@ -80,7 +80,7 @@ final class AppArmor {
             }
             ObjectNode profile = profile(annotation.text());
             Field ofPod = spec.get("securityContext").get(FIELD);
-            if (profile == null || !SemanticEquality.same(profile, ofPod.object())) {
+            if (profile == null || !SemanticEquality.equal(profile, ofPod.object())) {
                 warn.accept(annotation.path() + OLD);
             }
         }

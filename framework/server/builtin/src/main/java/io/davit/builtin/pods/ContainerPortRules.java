@@ -36,8 +36,8 @@ final class ContainerPortRules {
     /**
      * @param path the path of the container list in error messages
      */
-    static void hostPortsDiffer(List<Field> containers, FieldPath path, FieldValidator fieldValidator) {
-        Set<String> taken = new HashSet<>();
+    static void validateHostPortsDiffer(List<Field> containers, FieldPath path, FieldValidator fieldValidator) {
+        Set<String> usedPorts = new HashSet<>();
         for (int i = 0; i < containers.size(); i++) {
             List<Field> ports = containers.get(i).get("ports").items();
             for (int j = 0; j < ports.size(); j++) {
@@ -45,7 +45,7 @@ final class ContainerPortRules {
                 long host = port.get("hostPort").number();
                 String key =
                         port.get("protocol").text() + "/" + port.get("hostIP").text() + "/" + host;
-                if (host != 0 && !taken.add(key)) {
+                if (host != 0 && !usedPorts.add(key)) {
                     fieldValidator
                             .errors()
                             .duplicate(path.index(i).child("ports").index(j).child("hostPort"), key);
@@ -57,7 +57,7 @@ final class ContainerPortRules {
     /**
      * With {@code hostNetwork}, requires each host port to equal its container port. A template may omit the host port.
      */
-    static void matchHostPorts(Field spec, boolean isPod, FieldValidator fieldValidator) {
+    static void validateMatchHostPorts(Field spec, boolean isPod, FieldValidator fieldValidator) {
         if (!spec.get("hostNetwork").isTrue()) {
             return;
         }

@@ -21,7 +21,7 @@ final class ContainerRules {
 
     private ContainerRules() {}
 
-    static void containers(PodContext pod) {
+    static void validateContainers(PodContext pod) {
         FieldValidator fieldValidator = pod.rules();
         Field containers = pod.spec().get("containers");
         if (containers.size() == 0) {
@@ -30,28 +30,28 @@ final class ContainerRules {
         }
         Set<String> names = new HashSet<>();
         for (Field container : containers.items()) {
-            common(container, pod);
-            unique(container, names, fieldValidator);
+            validateCommon(container, pod);
+            validateUnique(container, names, fieldValidator);
             ProbeRules.lifecycle(container.get("lifecycle"), pod);
-            ProbeRules.probes(container, pod);
-            restartPolicy(container, fieldValidator);
+            ProbeRules.validateProbes(container, pod);
+            validateRestartPolicy(container, fieldValidator);
         }
-        ContainerPortRules.hostPortsDiffer(containers.items(), containers.path(), fieldValidator);
+        ContainerPortRules.validateHostPortsDiffer(containers.items(), containers.path(), fieldValidator);
     }
 
-    static void initContainers(PodContext pod) {
+    static void validateInitContainers(PodContext pod) {
         FieldValidator fieldValidator = pod.rules();
         Set<String> names = new HashSet<>(names(pod.spec().get("containers")));
         Field all = pod.spec().get("initContainers");
         for (Field container : all.items()) {
-            common(container, pod);
-            restartPolicy(container, fieldValidator);
-            unique(container, names, fieldValidator);
+            validateCommon(container, pod);
+            validateRestartPolicy(container, fieldValidator);
+            validateUnique(container, names, fieldValidator);
             // Each container is checked alone, so errors always show index 0.
-            ContainerPortRules.hostPortsDiffer(List.of(container), all.path(), fieldValidator);
+            ContainerPortRules.validateHostPortsDiffer(List.of(container), all.path(), fieldValidator);
             if (Containers.isSidecar(container)) {
                 ProbeRules.lifecycle(container.get("lifecycle"), pod);
-                ProbeRules.probes(container, pod);
+                ProbeRules.validateProbes(container, pod);
             } else {
                 for (String field : List.of("lifecycle", "livenessProbe", "readinessProbe", "startupProbe")) {
                     PodFieldChecks.forbidIfSet(container.get(field), ONLY_SIDECARS, fieldValidator);
@@ -63,14 +63,14 @@ final class ContainerRules {
         }
     }
 
-    static void ephemeralContainers(PodContext pod) {
+    static void validateEphemeralContainers(PodContext pod) {
         FieldValidator fieldValidator = pod.rules();
         Set<String> others = new HashSet<>(names(pod.spec().get("containers")));
         others.addAll(names(pod.spec().get("initContainers")));
         Set<String> names = new HashSet<>(others);
         for (Field container : pod.spec().get("ephemeralContainers").items()) {
-            common(container, pod);
-            imageWithoutBlanks(container, fieldValidator);
+            validateCommon(container, pod);
+            validateImageWithoutBlanks(container, fieldValidator);
             Field name = container.get("name");
             if (!names.add(name.text())) {
                 fieldValidator.errors().duplicate(name.path(), name.text());
@@ -99,13 +99,13 @@ final class ContainerRules {
     }
 
     /** Rejects whitespace around an image name in a pod. Templates allow it for backward compatibility. */
-    static void imageWithoutBlanks(Field container, FieldValidator fieldValidator) {
+    static void validateImageWithoutBlanks(Field container, FieldValidator fieldValidator) {
         if (PodFieldChecks.isBlankPadded(container.get("image").text())) {
             fieldValidator.invalid(container.get("image"), "must not have leading or trailing whitespace");
         }
     }
 
-    private static void common(Field container, PodContext pod) {
+    private static void validateCommon(Field container, PodContext pod) {
         FieldValidator fieldValidator = pod.rules();
         fieldValidator.neededText(container.get("name"), Names::dns1123Label);
         fieldValidator.requireNonEmpty(container.get("image"));
@@ -115,23 +115,23 @@ final class ContainerRules {
         EnvRules.check(container.get("env"), pod.volumes(), fieldValidator);
         EnvRules.checkFrom(container.get("envFrom"), fieldValidator);
         MountRules.check(container, pod);
-        PodFieldChecks.pullPolicy(container.get("imagePullPolicy"), fieldValidator);
+        PodFieldChecks.validatePullPolicy(container.get("imagePullPolicy"), fieldValidator);
         ResourceRules.check(container.get("resources"), pod.claims(), fieldValidator);
-        resizePolicy(container.get("resizePolicy"), pod);
-        SecurityRules.container(container.get("securityContext"), pod);
+        validateResizePolicy(container.get("resizePolicy"), pod);
+        SecurityRules.validateContainer(container.get("securityContext"), pod);
     }
 
-    private static void unique(Field container, Set<String> names, FieldValidator fieldValidator) {
+    private static void validateUnique(Field container, Set<String> names, FieldValidator fieldValidator) {
         Field name = container.get("name");
         if (!name.text().isEmpty() && !names.add(name.text())) {
             fieldValidator.errors().duplicate(name.path(), name.text());
         }
     }
 
-    private static void restartPolicy(Field container, FieldValidator fieldValidator) {
+    private static void validateRestartPolicy(Field container, FieldValidator fieldValidator) {
         Field policy = container.get("restartPolicy");
         Field restartRules = container.get("restartPolicyRules");
-        PodFieldChecks.oneOfIfSet(policy, fieldValidator, "Always", "Never", "OnFailure");
+        PodFieldChecks.validateOneOfIfSet(policy, fieldValidator, "Always", "Never", "OnFailure");
         if (restartRules.size() > 0 && policy.isAbsent()) {
             fieldValidator.required(policy, "must specify restartPolicy when restart rules are used");
         }
@@ -154,7 +154,7 @@ final class ContainerRules {
         }
     }
 
-    private static void resizePolicy(Field policies, PodContext pod) {
+    private static void validateResizePolicy(Field policies, PodContext pod) {
         FieldValidator fieldValidator = pod.rules();
         Set<String> resources = new HashSet<>();
         for (Field policy : policies.items()) {
@@ -162,8 +162,9 @@ final class ContainerRules {
             if (!resources.add(resource)) {
                 fieldValidator.errors().duplicate(policy.path(), resource);
             }
-            PodFieldChecks.neededOneOf(policy.get("resourceName").as(policies.path()), fieldValidator, "cpu", "memory");
-            Field restart = policy.get("restartPolicy").as(policies.path());
+            PodFieldChecks.neededOneOf(
+                    policy.get("resourceName").withPath(policies.path()), fieldValidator, "cpu", "memory");
+            Field restart = policy.get("restartPolicy").withPath(policies.path());
             PodFieldChecks.neededOneOf(restart, fieldValidator, "NotRequired", "RestartContainer");
             if (pod.spec().get("restartPolicy").is("Never") && !restart.is("NotRequired")) {
                 fieldValidator.invalidText(restart, "must be 'NotRequired' when `restartPolicy` is 'Never'");

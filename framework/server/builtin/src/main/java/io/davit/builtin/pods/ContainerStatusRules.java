@@ -52,13 +52,13 @@ final class ContainerStatusRules {
         for (int i = 0; i < before.size(); i++) {
             Field terminated = before.get(i).get("state").get("terminated");
             String name = before.get(i).get("name").text();
-            boolean runsAgain = terminated.isPresent()
+            boolean restarted = terminated.isPresent()
                     && status.get(list).items().stream()
                             .anyMatch(now -> now.get("name").is(name)
                                     && now.get("state").get("terminated").isAbsent());
-            if (runsAgain
-                    && !mayRestart(
-                            named(containers, name),
+            if (restarted
+                    && !canRestart(
+                            findByName(containers, name),
                             spec,
                             terminated.get("exitCode").number())) {
                 fieldValidator
@@ -70,7 +70,7 @@ final class ContainerStatusRules {
         }
     }
 
-    private static Optional<Field> named(List<Field> containers, String name) {
+    private static Optional<Field> findByName(List<Field> containers, String name) {
         return containers.stream().filter(each -> each.get("name").is(name)).findFirst();
     }
 
@@ -78,18 +78,20 @@ final class ContainerStatusRules {
      * Returns whether the container may restart, according to its first matching restart rule, or else its own restart
      * policy, or else the pod's.
      */
-    private static boolean mayRestart(Optional<Field> container, Field spec, long exitCode) {
+    private static boolean canRestart(Optional<Field> container, Field spec, long exitCode) {
         if (container.isEmpty()) {
             return false;
         }
-        Field own = container.get().get("restartPolicy");
-        boolean byRule = own.isPresent()
+        Field containerPolicy = container.get().get("restartPolicy");
+        boolean byRule = containerPolicy.isPresent()
                 && container.get().get("restartPolicyRules").items().stream()
                         .filter(rule -> fits(rule.get("exitCodes"), exitCode))
                         .findFirst()
                         .filter(rule -> rule.get("action").is("Restart"))
                         .isPresent();
-        String policy = own.isPresent() ? own.text() : spec.get("restartPolicy").text();
+        String policy = containerPolicy.isPresent()
+                ? containerPolicy.text()
+                : spec.get("restartPolicy").text();
         return byRule
                 || switch (policy) {
                     case "OnFailure" -> exitCode != 0;
@@ -107,22 +109,22 @@ final class ContainerStatusRules {
     /**
      * @param system the pod's {@code spec.os}; Linux if it is not set
      */
-    static void users(Field status, String system, FieldValidator fieldValidator) {
+    static void validateUsers(Field status, String system, FieldValidator fieldValidator) {
         for (String list : List.of("containerStatuses", "initContainerStatuses", LAST)) {
             for (Field container : status.get(list).items()) {
                 Field linux = container.get("user").get("linux");
                 if (linux.isPresent() && system.equals("windows")) {
                     fieldValidator.forbidden(linux, "cannot be set for a windows pod");
                 } else if (linux.isPresent() && (system.isEmpty() || system.equals("linux"))) {
-                    id(linux.get("uid"), fieldValidator);
-                    id(linux.get("gid"), fieldValidator);
-                    linux.get("supplementalGroups").items().forEach(group -> id(group, fieldValidator));
+                    validateId(linux.get("uid"), fieldValidator);
+                    validateId(linux.get("gid"), fieldValidator);
+                    linux.get("supplementalGroups").items().forEach(group -> validateId(group, fieldValidator));
                 }
             }
         }
     }
 
-    private static void id(Field id, FieldValidator fieldValidator) {
+    private static void validateId(Field id, FieldValidator fieldValidator) {
         if (id.number() < 0 || id.number() > HIGHEST_ID) {
             fieldValidator
                     .errors()
@@ -131,23 +133,26 @@ final class ContainerStatusRules {
     }
 
     /** Validates device health statuses: each must be unique and refer to a resource that the container requests. */
-    static void resources(Field status, Field spec, FieldValidator fieldValidator) {
-        resources(status.get("containerStatuses"), spec.get("containers").items(), fieldValidator);
-        resources(
+    static void validateResources(Field status, Field spec, FieldValidator fieldValidator) {
+        validateResources(
+                status.get("containerStatuses"), spec.get("containers").items(), fieldValidator);
+        validateResources(
                 status.get("initContainerStatuses"), spec.get("initContainers").items(), fieldValidator);
         for (Field container : status.get(LAST).items()) {
-            Field given = container.get("allocatedResourcesStatus");
-            if (given.size() > 0) {
-                fieldValidator.forbidden(given, "must not be specified in container status");
+            Field field = container.get("allocatedResourcesStatus");
+            if (field.size() > 0) {
+                fieldValidator.forbidden(field, "must not be specified in container status");
             }
         }
     }
 
-    private static void resources(Field statuses, List<Field> containers, FieldValidator fieldValidator) {
+    private static void validateResources(Field statuses, List<Field> containers, FieldValidator fieldValidator) {
         for (Field status : statuses.items()) {
-            Optional<Field> container = named(containers, status.get("name").text());
+            Optional<Field> container =
+                    findByName(containers, status.get("name").text());
             for (Field resource : status.get("allocatedResourcesStatus").items()) {
-                container.ifPresent(asking -> asked(resource.get("name"), asking.get("resources"), fieldValidator));
+                container.ifPresent(requester ->
+                        validateRequested(resource.get("name"), requester.get("resources"), fieldValidator));
                 Set<String> seen = new HashSet<>();
                 for (Field device : resource.get("resources").items()) {
                     fieldValidator.oneOf(device.get("health"), "Healthy", "Unhealthy", "Unknown");
@@ -160,7 +165,7 @@ final class ContainerStatusRules {
         }
     }
 
-    private static void asked(Field name, Field resources, FieldValidator fieldValidator) {
+    private static void validateRequested(Field name, Field resources, FieldValidator fieldValidator) {
         if (!name.text().startsWith("claim:")) {
             if (resources.get("requests").key(name.text()).isAbsent()) {
                 fieldValidator.invalidText(name, "must match one of the container's resource requests");

@@ -19,7 +19,7 @@ final class DnsRules {
 
     private DnsRules() {}
 
-    static void dns(Field spec, FieldValidator fieldValidator) {
+    static void validateDns(Field spec, FieldValidator fieldValidator) {
         Field config = spec.get("dnsConfig");
         if (spec.get("dnsPolicy").is("None")) {
             if (config.isAbsent()) {
@@ -37,7 +37,7 @@ final class DnsRules {
             fieldValidator.invalid(servers, "must not have more than " + NAMESERVERS_MAX + " nameservers");
         }
         servers.items().forEach(server -> fieldValidator.text(server, IpValidation::address));
-        searches(config.get("searches"), fieldValidator);
+        validateSearches(config.get("searches"), fieldValidator);
         for (Field option : config.get("options").items()) {
             if (option.get("name").text().isEmpty()) {
                 fieldValidator.required(option, "must not be empty");
@@ -45,7 +45,7 @@ final class DnsRules {
         }
     }
 
-    private static void searches(Field searches, FieldValidator fieldValidator) {
+    private static void validateSearches(Field searches, FieldValidator fieldValidator) {
         if (searches.size() > SEARCHES_MAX) {
             fieldValidator.invalid(searches, "must not have more than " + SEARCHES_MAX + " search paths");
         }
@@ -60,13 +60,13 @@ final class DnsRules {
             if (text.equals(".")) {
                 continue;
             }
-            String bare = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
-            List<String> wrong = Names.dns1123SubdomainWithUnderscore(bare);
-            wrong.forEach(each -> fieldValidator.errors().invalid(search.path(), bare, each));
+            String stripped = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
+            List<String> problems = Names.dns1123SubdomainWithUnderscore(stripped);
+            problems.forEach(each -> fieldValidator.errors().invalid(search.path(), stripped, each));
         }
     }
 
-    static void hostAliases(Field aliases, FieldValidator fieldValidator) {
+    static void validateHostAliases(Field aliases, FieldValidator fieldValidator) {
         for (Field alias : aliases.items()) {
             fieldValidator.text(alias.get("ip"), IpValidation::address);
             alias.get("hostnames").items().forEach(name -> fieldValidator.text(name, Names::dns1123Subdomain));

@@ -14,7 +14,7 @@ import java.util.Set;
  */
 final class DownwardApiRules {
 
-    static final List<String> IN_ENV = List.of(
+    static final List<String> ENV_FIELD_PATHS = List.of(
             "metadata.name",
             "metadata.namespace",
             "metadata.uid",
@@ -24,10 +24,10 @@ final class DownwardApiRules {
             "status.hostIPs",
             "status.podIP",
             "status.podIPs");
-    static final List<String> IN_VOLUME =
+    static final List<String> VOLUME_FIELD_PATHS =
             List.of("metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace", "metadata.uid");
 
-    private static final Set<String> KNOWN = Set.of(
+    private static final Set<String> KNOWN_FIELD_PATHS = Set.of(
             "metadata.annotations",
             "metadata.labels",
             "metadata.name",
@@ -57,7 +57,7 @@ final class DownwardApiRules {
 
     private DownwardApiRules() {}
 
-    static void field(Field selector, List<String> allowed, FieldValidator fieldValidator) {
+    static void validateField(Field selector, List<String> allowed, FieldValidator fieldValidator) {
         Field version = selector.get("apiVersion");
         Field field = selector.get("fieldPath");
         if (!fieldValidator.requireNonEmpty(version) || !fieldValidator.requireNonEmpty(field)) {
@@ -65,18 +65,19 @@ final class DownwardApiRules {
         }
         String path = field.text();
         int bracket = path.endsWith("']") ? path.indexOf("['") : -1;
-        String bare = bracket < 0 ? path : path.substring(0, bracket);
-        String wrong = !version.is("v1")
+        String stripped = bracket < 0 ? path : path.substring(0, bracket);
+        String problem = !version.is("v1")
                 ? "unsupported pod version: " + version.text()
-                : bracket < 0 && !KNOWN.contains(path) || bracket >= 0 && !subscripts(bare)
+                : bracket < 0 && !KNOWN_FIELD_PATHS.contains(path) || bracket >= 0 && !subscripts(stripped)
                         ? "field label not supported: " + path
                         : "";
-        if (!wrong.isEmpty()) {
-            fieldValidator.errors().invalid(field.path(), path, "error converting fieldPath: " + wrong);
+        if (!problem.isEmpty()) {
+            fieldValidator.errors().invalid(field.path(), path, "error converting fieldPath: " + problem);
         } else if (bracket >= 0) {
             String key = path.substring(bracket + 2, path.length() - 2);
-            boolean annotation = bare.equals("metadata.annotations");
-            PodFieldChecks.qualifiedName(selector, annotation ? key.toLowerCase(Locale.ROOT) : key, fieldValidator);
+            boolean annotation = stripped.equals("metadata.annotations");
+            PodFieldChecks.validateQualifiedName(
+                    selector, annotation ? key.toLowerCase(Locale.ROOT) : key, fieldValidator);
         } else if (!allowed.contains(path)) {
             fieldValidator.errors().notSupported(field.path(), path, allowed);
         }
@@ -86,7 +87,7 @@ final class DownwardApiRules {
         return path.equals("metadata.annotations") || path.equals("metadata.labels");
     }
 
-    static void resource(Field selector, boolean inVolume, FieldValidator fieldValidator) {
+    static void validateResource(Field selector, boolean inVolume, FieldValidator fieldValidator) {
         String resource = selector.get("resource").text();
         if (inVolume && selector.get("containerName").text().isEmpty()) {
             fieldValidator.required(selector.get("containerName"));
@@ -95,10 +96,10 @@ final class DownwardApiRules {
         } else if (!RESOURCES.contains(resource) && !isHugePages(resource)) {
             fieldValidator.errors().notSupported(selector.get("resource").path(), resource, RESOURCES);
         }
-        divisor(resource, selector.get("divisor"), fieldValidator);
+        validateDivisor(resource, selector.get("divisor"), fieldValidator);
     }
 
-    private static void divisor(String resource, Field divisor, FieldValidator fieldValidator) {
+    private static void validateDivisor(String resource, Field divisor, FieldValidator fieldValidator) {
         Quantity quantity = divisor.quantity();
         if (quantity.isZero()) {
             return;
@@ -114,13 +115,15 @@ final class DownwardApiRules {
                                 "only divisor's values 1m and 1 are supported with the cpu resource");
             }
         } else if (!BYTE_DIVISORS.contains(text)) {
-            String what = resource.endsWith(".memory")
+            String description = resource.endsWith(".memory")
                     ? "memory"
                     : resource.endsWith(".ephemeral-storage")
                             ? "local ephemeral storage"
                             : isHugePages(resource) ? "hugepages" : "";
-            if (!what.isEmpty()) {
-                fieldValidator.errors().invalid(divisor.path(), resource, BYTE_DIVISORS_TEXT + what + " resource");
+            if (!description.isEmpty()) {
+                fieldValidator
+                        .errors()
+                        .invalid(divisor.path(), resource, BYTE_DIVISORS_TEXT + description + " resource");
             }
         }
     }

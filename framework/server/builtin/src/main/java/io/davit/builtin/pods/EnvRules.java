@@ -19,25 +19,26 @@ final class EnvRules {
             fieldValidator.neededText(variable.get("name"), Names::relaxedEnvVarName);
             Field from = variable.get("valueFrom");
             if (from.isPresent()) {
-                source(variable, from, volumes, fieldValidator);
+                validateSource(variable, from, volumes, fieldValidator);
             }
         }
     }
 
-    private static void source(Field variable, Field from, Map<String, Field> volumes, FieldValidator fieldValidator) {
+    private static void validateSource(
+            Field variable, Field from, Map<String, Field> volumes, FieldValidator fieldValidator) {
         if (from.get("fieldRef").isPresent()) {
-            DownwardApiRules.field(from.get("fieldRef"), DownwardApiRules.IN_ENV, fieldValidator);
+            DownwardApiRules.validateField(from.get("fieldRef"), DownwardApiRules.ENV_FIELD_PATHS, fieldValidator);
         }
         if (from.get("resourceFieldRef").isPresent()) {
-            DownwardApiRules.resource(from.get("resourceFieldRef"), false, fieldValidator);
+            DownwardApiRules.validateResource(from.get("resourceFieldRef"), false, fieldValidator);
         }
         for (String kind : List.of("configMapKeyRef", "secretKeyRef")) {
             if (from.get(kind).isPresent()) {
-                key(from.get(kind), fieldValidator);
+                validateKey(from.get(kind), fieldValidator);
             }
         }
         if (from.get("fileKeyRef").isPresent()) {
-            fileKey(from.get("fileKeyRef"), volumes, fieldValidator);
+            validateFileKey(from.get("fileKeyRef"), volumes, fieldValidator);
         }
         long sources =
                 SOURCES.stream().filter(kind -> from.get(kind).isPresent()).count();
@@ -56,17 +57,17 @@ final class EnvRules {
         }
     }
 
-    private static void key(Field selector, FieldValidator fieldValidator) {
+    private static void validateKey(Field selector, FieldValidator fieldValidator) {
         fieldValidator.text(selector.get("name"), Names::dns1123Subdomain);
         fieldValidator.neededText(selector.get("key"), Names::configMapKey);
     }
 
-    private static void fileKey(Field selector, Map<String, Field> volumes, FieldValidator fieldValidator) {
+    private static void validateFileKey(Field selector, Map<String, Field> volumes, FieldValidator fieldValidator) {
         fieldValidator.neededText(selector.get("key"), Names::relaxedEnvVarName);
         Field volume = selector.get("volumeName");
         fieldValidator.requireNonEmpty(volume);
         if (fieldValidator.requireNonEmpty(selector.get("path"))) {
-            PodFieldChecks.relativeAndNotReserved(selector.get("path"), fieldValidator);
+            PodFieldChecks.validateRelativeAndNotReserved(selector.get("path"), fieldValidator);
         }
         Field source = volumes.get(volume.text());
         if (source == null) {

@@ -36,8 +36,8 @@ record EphemeralContainersSubresource() implements PodSubresourceStrategy.PodSub
             fieldValidator.errors().forbidden(FieldPath.of(""), "static pods do not support ephemeral containers");
             return;
         }
-        PodStrategy.metadataAndSpec(pod, pod.get("metadata").get("name").text(), fieldValidator);
-        PodStrategy.annotationUpdate(pod, old, fieldValidator);
-        PodUpdateRules.ephemeralContainers(pod.get("spec"), old.get("spec"), fieldValidator);
+        PodStrategy.validateMetadataAndSpec(pod, pod.get("metadata").get("name").text(), fieldValidator);
+        PodStrategy.validateAnnotationUpdate(pod, old, fieldValidator);
+        PodUpdateRules.validateEphemeralContainers(pod.get("spec"), old.get("spec"), fieldValidator);
     }
 }

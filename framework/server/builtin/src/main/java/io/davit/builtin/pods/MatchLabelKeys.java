@@ -34,7 +34,7 @@ final class MatchLabelKeys {
     }
 
     private static void term(ObjectNode term, Map<String, String> labels) {
-        ObjectNode selector = Defaulting.existing(term, "labelSelector");
+        ObjectNode selector = Defaulting.objectOrNull(term, "labelSelector");
         if (selector != null) {
             require(term.path("matchLabelKeys"), "In", selector, labels);
             require(term.path("mismatchLabelKeys"), "NotIn", selector, labels);

@@ -13,55 +13,56 @@ final class MountRules {
     private MountRules() {}
 
     static void check(Field container, PodContext pod) {
-        mounts(container, pod);
-        devices(container, pod);
+        validateMounts(container, pod);
+        validateDevices(container, pod);
     }
 
-    private static void mounts(Field container, PodContext pod) {
+    private static void validateMounts(Field container, PodContext pod) {
         FieldValidator fieldValidator = pod.rules();
         Field mounts = container.get("volumeMounts");
         Map<String, String> devices = paths(container.get("volumeDevices"), "devicePath");
-        Set<String> places = new HashSet<>();
+        Set<String> mountPaths = new HashSet<>();
         for (Field mount : mounts.items()) {
             Field name = mount.get("name");
-            Field place = mount.get("mountPath");
+            Field field = mount.get("mountPath");
             fieldValidator.requireNonEmpty(name);
             if (!pod.volumes().containsKey(name.text())) {
                 fieldValidator.errors().notFound(name.path(), name.text());
             }
-            fieldValidator.requireNonEmpty(place);
-            if (!places.add(place.text())) {
-                fieldValidator.invalidText(place, "must be unique");
+            fieldValidator.requireNonEmpty(field);
+            if (!mountPaths.add(field.text())) {
+                fieldValidator.invalidText(field, "must be unique");
             }
             if (devices.containsKey(name.text())) {
                 fieldValidator.invalidText(name, "must not already exist in volumeDevices");
             }
-            if (devices.containsValue(place.text())) {
-                fieldValidator.invalidText(place, "must not already exist as a path in volumeDevices");
+            if (devices.containsValue(field.text())) {
+                fieldValidator.invalidText(field, "must not already exist as a path in volumeDevices");
             }
-            subPaths(mount, mounts, fieldValidator);
-            propagation(mount, mounts, container, fieldValidator);
-            recursiveReadOnly(mount, mounts, fieldValidator);
+            validateSubPaths(mount, mounts, fieldValidator);
+            validatePropagation(mount, mounts, container, fieldValidator);
+            validateRecursiveReadOnly(mount, mounts, fieldValidator);
         }
     }
 
-    private static void subPaths(Field mount, Field mounts, FieldValidator fieldValidator) {
+    private static void validateSubPaths(Field mount, Field mounts, FieldValidator fieldValidator) {
         Field sub = mount.get("subPath");
         Field expression = mount.get("subPathExpr");
         if (!sub.text().isEmpty()) {
-            PodFieldChecks.relative(sub.as(mounts.get("subPath").path()), fieldValidator);
+            PodFieldChecks.validateRelative(sub.withPath(mounts.get("subPath").path()), fieldValidator);
         }
         if (!expression.text().isEmpty()) {
             if (!sub.text().isEmpty()) {
                 fieldValidator.invalid(expression, "subPathExpr and subPath are mutually exclusive");
             }
-            PodFieldChecks.relative(expression.as(mounts.get("subPathExpr").path()), fieldValidator);
+            PodFieldChecks.validateRelative(
+                    expression.withPath(mounts.get("subPathExpr").path()), fieldValidator);
         }
     }
 
-    private static void propagation(Field mount, Field mounts, Field container, FieldValidator fieldValidator) {
-        Field propagation =
-                mount.get("mountPropagation").as(mounts.get("mountPropagation").path());
+    private static void validatePropagation(Field mount, Field mounts, Field container, FieldValidator fieldValidator) {
+        Field propagation = mount.get("mountPropagation")
+                .withPath(mounts.get("mountPropagation").path());
         if (propagation.isAbsent()) {
             return;
         }
@@ -73,9 +74,9 @@ final class MountRules {
         }
     }
 
-    private static void recursiveReadOnly(Field mount, Field mounts, FieldValidator fieldValidator) {
+    private static void validateRecursiveReadOnly(Field mount, Field mounts, FieldValidator fieldValidator) {
         Field recursive = mount.get("recursiveReadOnly")
-                .as(mounts.get("recursiveReadOnly").path());
+                .withPath(mounts.get("recursiveReadOnly").path());
         if (recursive.isAbsent() || recursive.is("Disabled")) {
             return;
         }
@@ -92,14 +93,14 @@ final class MountRules {
         }
     }
 
-    private static void devices(Field container, PodContext pod) {
+    private static void validateDevices(Field container, PodContext pod) {
         FieldValidator fieldValidator = pod.rules();
         Map<String, String> mounts = paths(container.get("volumeMounts"), "mountPath");
         Set<String> names = new HashSet<>();
-        Set<String> places = new HashSet<>();
+        Set<String> mountPaths = new HashSet<>();
         for (Field device : container.get("volumeDevices").items()) {
             Field name = device.get("name");
-            Field place = device.get("devicePath");
+            Field field = device.get("devicePath");
             Field volume = pod.volumes().get(name.text());
             fieldValidator.requireNonEmpty(name);
             if (names.contains(name.text())) {
@@ -112,20 +113,20 @@ final class MountRules {
                 fieldValidator.invalidText(
                         name, "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode");
             }
-            fieldValidator.requireNonEmpty(place);
-            if (places.contains(place.text())) {
-                fieldValidator.invalidText(place, "must be unique");
+            fieldValidator.requireNonEmpty(field);
+            if (mountPaths.contains(field.text())) {
+                fieldValidator.invalidText(field, "must be unique");
             }
-            if (PodFieldChecks.hasBacksteps(place.text())) {
-                fieldValidator.invalidText(place, "can not contain backsteps ('..')");
+            if (PodFieldChecks.hasBacksteps(field.text())) {
+                fieldValidator.invalidText(field, "can not contain backsteps ('..')");
             } else {
-                places.add(place.text());
+                mountPaths.add(field.text());
             }
             if (mounts.containsKey(name.text())) {
                 fieldValidator.invalidText(name, "must not already exist in volumeMounts");
             }
-            if (mounts.containsValue(place.text())) {
-                fieldValidator.invalidText(place, "must not already exist as a path in volumeMounts");
+            if (mounts.containsValue(field.text())) {
+                fieldValidator.invalidText(field, "must not already exist as a path in volumeMounts");
             }
             if (!name.text().isEmpty()) {
                 names.add(name.text());

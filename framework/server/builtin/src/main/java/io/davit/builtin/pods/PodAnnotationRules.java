@@ -26,16 +26,17 @@ final class PodAnnotationRules {
         }
         Field ofPod = annotations.get(SECCOMP_POD);
         if (ofPod.isPresent()) {
-            seccomp(ofPod, ofPod.text(), fieldValidator);
+            validateSeccomp(ofPod, ofPod.text(), fieldValidator);
         }
         for (Field.Entry annotation : annotations.entries()) {
             if (annotation.key().startsWith(SECCOMP_CONTAINER)) {
-                seccomp(annotations.get(annotation.key()), annotation.value().text(), fieldValidator);
+                validateSeccomp(
+                        annotations.get(annotation.key()), annotation.value().text(), fieldValidator);
             }
         }
         for (Field.Entry annotation : annotations.entries()) {
             if (annotation.key().startsWith(APP_ARMOR)) {
-                appArmor(annotation, spec, fieldValidator);
+                validateAppArmor(annotation, spec, fieldValidator);
             }
         }
     }
@@ -53,22 +54,22 @@ final class PodAnnotationRules {
         }
     }
 
-    private static void seccomp(Field place, String profile, FieldValidator fieldValidator) {
+    private static void validateSeccomp(Field field, String profile, FieldValidator fieldValidator) {
         if (profile.startsWith("localhost/")) {
-            PodFieldChecks.relative(place, profile.substring("localhost/".length()), fieldValidator);
+            PodFieldChecks.validateRelative(field, profile.substring("localhost/".length()), fieldValidator);
         } else if (!profile.equals("runtime/default")
                 && !profile.equals("docker/default")
                 && !profile.equals("unconfined")) {
-            fieldValidator.errors().invalid(place.path(), profile, "must be a valid seccomp profile");
+            fieldValidator.errors().invalid(field.path(), profile, "must be a valid seccomp profile");
         }
     }
 
-    private static void appArmor(Field.Entry annotation, Field spec, FieldValidator fieldValidator) {
+    private static void validateAppArmor(Field.Entry annotation, Field spec, FieldValidator fieldValidator) {
         String container = annotation.key().substring(APP_ARMOR.length());
         String profile = annotation.value().text();
-        boolean known =
+        boolean containerExists =
                 Containers.all(spec).stream().anyMatch(each -> each.get("name").is(container));
-        if (!known) {
+        if (!containerExists) {
             fieldValidator.errors().invalid(annotation.value().path(), container, "container not found");
         }
         boolean valid = profile.isEmpty()
@@ -83,14 +84,14 @@ final class PodAnnotationRules {
     }
 
     /** Checks that annotations agree with their equivalent fields. */
-    static void matchFields(Field annotations, Field spec, FieldValidator fieldValidator) {
-        match(
+    static void validateMatchFields(Field annotations, Field spec, FieldValidator fieldValidator) {
+        validateMatch(
                 annotations.key(SECCOMP_POD),
                 spec.get("securityContext").get("seccompProfile"),
                 "seccomp",
                 fieldValidator);
         for (Field container : Containers.all(spec)) {
-            match(
+            validateMatch(
                     annotations.key(SECCOMP_CONTAINER + container.get("name").text()),
                     container.get("securityContext").get("seccompProfile"),
                     "seccomp",
@@ -101,21 +102,22 @@ final class PodAnnotationRules {
         }
         Field ofPod = spec.get("securityContext").get("appArmorProfile");
         for (Field container : Containers.all(spec)) {
-            Field own = container.get("securityContext").get("appArmorProfile");
-            match(
+            Field containerProfile = container.get("securityContext").get("appArmorProfile");
+            validateMatch(
                     annotations.key(APP_ARMOR + container.get("name").text()),
-                    own.isPresent() ? own : ofPod.as(own.path()),
+                    containerProfile.isPresent() ? containerProfile : ofPod.withPath(containerProfile.path()),
                     "apparmor",
                     fieldValidator);
         }
     }
 
-    private static void match(Field annotation, Field profile, String what, FieldValidator fieldValidator) {
+    private static void validateMatch(
+            Field annotation, Field profile, String description, FieldValidator fieldValidator) {
         if (annotation.isAbsent() || profile.isAbsent()) {
             return;
         }
         String text = annotation.text();
-        String type = what + " type in annotation and field must match";
+        String type = description + " type in annotation and field must match";
         switch (profile.get("type").text()) {
             case "Unconfined" -> {
                 if (!text.equals("unconfined")) {
@@ -123,7 +125,7 @@ final class PodAnnotationRules {
                 }
             }
             case "RuntimeDefault" -> {
-                boolean docker = what.equals("seccomp") && text.equals("docker/default");
+                boolean docker = description.equals("seccomp") && text.equals("docker/default");
                 if (!text.equals("runtime/default") && !docker) {
                     fieldValidator.forbidden(profile.get("type"), type);
                 }
@@ -134,7 +136,8 @@ final class PodAnnotationRules {
                 } else if (!text.substring("localhost/".length())
                         .equals(profile.get("localhostProfile").text())) {
                     fieldValidator.forbidden(
-                            profile.get("localhostProfile"), what + " profile in annotation and field must match");
+                            profile.get("localhostProfile"),
+                            description + " profile in annotation and field must match");
                 }
             }
             default -> {

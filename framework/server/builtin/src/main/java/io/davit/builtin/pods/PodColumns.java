@@ -23,13 +23,13 @@ final class PodColumns {
     private PodColumns() {}
 
     static TablePrinter pods() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Ready", "The number of ready containers and of all containers.", pod -> {
                     State state = State.of(pod);
                     return state.ready + "/" + state.containers;
                 })
                 .text("Status", "The aggregate status of the pod's containers.", pod -> State.of(pod).status)
-                .timed(
+                .timeColumn(
                         "Restarts",
                         "The number of container restarts and the time since the last one.",
                         (pod, now) -> State.of(pod).restarts(now))
@@ -107,7 +107,7 @@ final class PodColumns {
             if (!initializing || Cells.isTrue(pod, "Initialized")) {
                 state.mainContainers();
             }
-            state.end();
+            state.finish();
             return state;
         }
 
@@ -156,12 +156,12 @@ final class PodColumns {
 
         private void countRestarts(JsonNode container, boolean sidecar) {
             long count = Cells.integer(container, "restartCount");
-            String ended = Cells.text(container, "lastState", "terminated", "finishedAt");
+            String finishedAt = Cells.text(container, "lastState", "terminated", "finishedAt");
             restarts += count;
-            lastRestart = later(lastRestart, ended);
+            lastRestart = latest(lastRestart, finishedAt);
             if (sidecar) {
                 sidecarRestarts += count;
-                lastSidecarRestart = later(lastSidecarRestart, ended);
+                lastSidecarRestart = latest(lastSidecarRestart, finishedAt);
             }
         }
 
@@ -209,9 +209,9 @@ final class PodColumns {
             }
         }
 
-        private void end() {
+        private void finish() {
             String phase = Cells.text(pod, "status", "phase");
-            if (!Cells.terminating(pod)) {
+            if (!Cells.isTerminating(pod)) {
                 return;
             }
             if (Cells.text(pod, "status", "reason").equals("NodeLost")) {
@@ -221,7 +221,7 @@ final class PodColumns {
             }
         }
 
-        private static String later(String one, String other) {
+        private static String latest(String one, String other) {
             Instant first = Ages.instant(one);
             Instant second = Ages.instant(other);
             return second != null && (first == null || first.isBefore(second)) ? other : one;

@@ -16,8 +16,8 @@ record PodContext(Field spec, boolean isPod, Map<String, Field> volumes, Set<Str
 
     /** Returns whether the pod uses the host's user namespace, which is the default. */
     boolean hostUsers() {
-        Field own = spec.get("hostUsers");
-        return own.isAbsent() || own.isTrue();
+        Field hostUsersField = spec.get("hostUsers");
+        return hostUsersField.isAbsent() || hostUsersField.isTrue();
     }
 
     long gracePeriod() {

@@ -14,32 +14,32 @@ final class PodFieldChecks {
     private PodFieldChecks() {}
 
     /** Returns the error message for a value outside this range. */
-    static String between(long least, long most) {
-        return "must be between " + least + " and " + most + ", inclusive";
+    static String rangeMessage(long min, long max) {
+        return "must be between " + min + " and " + max + ", inclusive";
     }
 
-    static void inRange(Field number, long least, long most, FieldValidator fieldValidator) {
-        if (number.number() < least || number.number() > most) {
-            fieldValidator.errors().invalid(number.path(), number.number(), between(least, most));
+    static void validateRange(Field number, long min, long max, FieldValidator fieldValidator) {
+        if (number.number() < min || number.number() > max) {
+            fieldValidator.errors().invalid(number.path(), number.number(), rangeMessage(min, max));
         }
     }
 
     /** Validates a user or group ID. */
-    static void id(Field id, FieldValidator fieldValidator) {
+    static void validateId(Field id, FieldValidator fieldValidator) {
         if (id.isPresent()) {
-            inRange(id, 0, Integer.MAX_VALUE, fieldValidator);
+            validateRange(id, 0, Integer.MAX_VALUE, fieldValidator);
         }
     }
 
     /** Validates a file mode between 0 and 0777. */
-    static void mode(Field mode, FieldValidator fieldValidator) {
+    static void validateMode(Field mode, FieldValidator fieldValidator) {
         if (mode.isPresent() && (mode.number() < 0 || mode.number() > 0777)) {
             fieldValidator.invalid(mode, "must be a number between 0 and 0777 (octal), both inclusive");
         }
     }
 
     /** Requires one of the supported values if the field is set. */
-    static void oneOfIfSet(Field text, FieldValidator fieldValidator, String... supported) {
+    static void validateOneOfIfSet(Field text, FieldValidator fieldValidator, String... supported) {
         if (text.isPresent()) {
             fieldValidator.oneOf(text, supported);
         }
@@ -58,21 +58,21 @@ final class PodFieldChecks {
         }
     }
 
-    static void relative(Field place, FieldValidator fieldValidator) {
-        relative(place, place.text(), fieldValidator);
+    static void validateRelative(Field field, FieldValidator fieldValidator) {
+        validateRelative(field, field.text(), fieldValidator);
     }
 
     /** Requires a relative path without {@code ..} segments. */
-    static void relative(Field place, String path, FieldValidator fieldValidator) {
+    static void validateRelative(Field field, String path, FieldValidator fieldValidator) {
         if (path.startsWith("/")) {
-            fieldValidator.errors().invalid(place.path(), path, "must be a relative path");
+            fieldValidator.errors().invalid(field.path(), path, "must be a relative path");
         }
-        noBacksteps(place, path, fieldValidator);
+        validateNoBacksteps(field, path, fieldValidator);
     }
 
-    static void noBacksteps(Field place, String path, FieldValidator fieldValidator) {
+    static void validateNoBacksteps(Field field, String path, FieldValidator fieldValidator) {
         if (hasBacksteps(path)) {
-            fieldValidator.errors().invalid(place.path(), path, "must not contain '..'");
+            fieldValidator.errors().invalid(field.path(), path, "must not contain '..'");
         }
     }
 
@@ -80,18 +80,18 @@ final class PodFieldChecks {
         return Arrays.asList(path.split("/", -1)).contains("..");
     }
 
-    /** Like {@link #relative}, and rejects a leading {@code ..} prefix, which the kubelet reserves. */
-    static void relativeAndNotReserved(Field place, FieldValidator fieldValidator) {
-        relative(place, fieldValidator);
-        String path = place.text();
+    /** Like {@link #validateRelative}, and rejects a leading {@code ..} prefix, which the kubelet reserves. */
+    static void validateRelativeAndNotReserved(Field field, FieldValidator fieldValidator) {
+        validateRelative(field, fieldValidator);
+        String path = field.text();
         if (path.startsWith("..") && !path.startsWith("../")) {
-            fieldValidator.errors().invalid(place.path(), path, "must not start with '..'");
+            fieldValidator.errors().invalid(field.path(), path, "must not start with '..'");
         }
     }
 
     /** Validates a qualified name. An empty string yields two errors. */
-    static void qualifiedName(Field place, String name, FieldValidator fieldValidator) {
-        Labels.key(name).forEach(wrong -> fieldValidator.errors().invalid(place.path(), name, wrong));
+    static void validateQualifiedName(Field field, String name, FieldValidator fieldValidator) {
+        Labels.key(name).forEach(problem -> fieldValidator.errors().invalid(field.path(), name, problem));
     }
 
     static boolean isBlankPadded(String text) {
@@ -104,7 +104,7 @@ final class PodFieldChecks {
 
     static final List<String> PULL_POLICIES = List.of("Always", "IfNotPresent", "Never");
 
-    static void pullPolicy(Field policy, FieldValidator fieldValidator) {
+    static void validatePullPolicy(Field policy, FieldValidator fieldValidator) {
         neededOneOf(policy, fieldValidator, PULL_POLICIES.toArray(String[]::new));
     }
 }

@@ -14,7 +14,7 @@ public final class PodKinds {
                 BuiltInKind.of("v1", "Binding", "bindings")
                         .namespaced()
                         .verbs("create")
-                        .plain(),
+                        .withGenericStrategy(),
                 BuiltInKind.of("v1", "Pod", "pods")
                         .namespaced()
                         .shortNames("po")

@@ -29,7 +29,7 @@ final class PodOnlyDefaults {
         }
         PodSpecDefaults.apply(spec);
         podRequests(spec);
-        ObjectNode status = Defaulting.existing(pod, "status");
+        ObjectNode status = Defaulting.objectOrNull(pod, "status");
         if (status != null) {
             addresses(status);
         }
@@ -48,8 +48,8 @@ final class PodOnlyDefaults {
 
     /** Defaults each missing request to the corresponding limit. */
     private static void requestsFromLimits(ObjectNode container) {
-        ObjectNode resources = Defaulting.existing(container, "resources");
-        ObjectNode limits = Defaulting.existing(resources, "limits");
+        ObjectNode resources = Defaulting.objectOrNull(container, "resources");
+        ObjectNode limits = Defaulting.objectOrNull(resources, "limits");
         if (resources == null || limits == null || limits.isEmpty()) {
             return;
         }
@@ -75,8 +75,8 @@ final class PodOnlyDefaults {
      * the limits.
      */
     private static void podRequests(ObjectNode spec) {
-        ObjectNode resources = Defaulting.existing(spec, "resources");
-        ObjectNode limits = Defaulting.existing(resources, "limits");
+        ObjectNode resources = Defaulting.objectOrNull(spec, "resources");
+        ObjectNode limits = Defaulting.objectOrNull(resources, "limits");
         if (resources == null || limits == null || limits.isEmpty()) {
             return;
         }

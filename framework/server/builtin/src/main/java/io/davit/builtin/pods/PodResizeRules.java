@@ -24,43 +24,45 @@ final class PodResizeRules {
 
     /** Returns whether this pod cannot be resized at all, and if so reports the reason. */
     static boolean impossible(Field old, FieldValidator fieldValidator) {
-        String why = "";
+        String reason = "";
         if (old.get("metadata")
                 .get("annotations")
                 .key(PodAnnotationRules.MIRROR)
                 .isPresent()) {
-            why = "static pods cannot be resized";
+            reason = "static pods cannot be resized";
         } else if (old.get("spec").get("os").get("name").is("windows")) {
-            why = "windows pods cannot be resized";
+            reason = "windows pods cannot be resized";
         }
-        if (!why.isEmpty()) {
-            fieldValidator.errors().forbidden(FieldPath.of(""), why);
+        if (!reason.isEmpty()) {
+            fieldValidator.errors().forbidden(FieldPath.of(""), reason);
         }
-        return !why.isEmpty();
+        return !reason.isEmpty();
     }
 
     static void check(Field spec, Field oldPod, FieldValidator fieldValidator) {
         Field old = oldPod.get("spec");
         String before = oldPod.get("status").get("qosClass").text();
-        String kept = before.isEmpty() ? QosClass.of(old) : before;
+        String retained = before.isEmpty() ? QosClass.of(old) : before;
         // The stored class may have been computed by an earlier release.
-        if (!kept.equals(QosClass.of(spec)) && !QosClass.of(old).equals(QosClass.of(spec))) {
-            fieldValidator.errors().invalid(spec.path(), kept, "Pod QOS Class may not change as a result of resizing");
+        if (!retained.equals(QosClass.of(spec)) && !QosClass.of(old).equals(QosClass.of(spec))) {
+            fieldValidator
+                    .errors()
+                    .invalid(spec.path(), retained, "Pod QOS Class may not change as a result of resizing");
         }
-        if (!nodeKnowsResize(oldPod)) {
+        if (!nodeSupportsResize(oldPod)) {
             fieldValidator.forbidden(spec, "Pod running on node without support for resize");
         }
-        boolean containersKept = sameNames(spec, old, "containers", fieldValidator);
-        if (!sameNames(spec, old, "initContainers", fieldValidator) || !containersKept) {
+        boolean sameContainers = sameNames(spec, old, "containers", fieldValidator);
+        if (!sameNames(spec, old, "initContainers", fieldValidator) || !sameContainers) {
             return;
         }
-        initContainers(spec, old, fieldValidator);
+        validateInitContainers(spec, old, fieldValidator);
         List<Field> containers = spec.get("containers").items();
         for (int i = 0; i < containers.size(); i++) {
-            resized(containers.get(i), old.get("containers").items().get(i), fieldValidator);
+            validateResize(containers.get(i), old.get("containers").items().get(i), fieldValidator);
         }
-        onlyCpuAndMemory(spec, old, fieldValidator);
-        if (fieldValidator.errors().isEmpty() && !sameButResources(spec, old)) {
+        validateOnlyCpuAndMemory(spec, old, fieldValidator);
+        if (fieldValidator.errors().isEmpty() && !equalExceptResources(spec, old)) {
             fieldValidator.forbidden(spec, "only cpu and memory resources are mutable");
         }
     }
@@ -75,7 +77,7 @@ final class PodResizeRules {
         boolean same = true;
         for (int i = 0; i < containers.size(); i++) {
             Field name = containers.get(i).get("name");
-            if (!name.same(stored.get(i).get("name"))) {
+            if (!name.semanticallyEquals(stored.get(i).get("name"))) {
                 fieldValidator.forbidden(name, list + " may not be renamed or reordered on resize");
                 same = false;
             }
@@ -83,17 +85,17 @@ final class PodResizeRules {
         return same;
     }
 
-    private static void initContainers(Field spec, Field old, FieldValidator fieldValidator) {
+    private static void validateInitContainers(Field spec, Field old, FieldValidator fieldValidator) {
         List<Field> containers = spec.get("initContainers").items();
         for (int i = 0; i < containers.size(); i++) {
             Field before = old.get("initContainers").items().get(i);
             if (Containers.isSidecar(before)) {
-                resized(containers.get(i), before, fieldValidator);
+                validateResize(containers.get(i), before, fieldValidator);
             }
         }
     }
 
-    private static boolean nodeKnowsResize(Field pod) {
+    private static boolean nodeSupportsResize(Field pod) {
         for (Field status : pod.get("status").get("containerStatuses").items()) {
             if (status.get("state").get("running").isPresent()) {
                 return status.get("resources").isPresent();
@@ -102,7 +104,7 @@ final class PodResizeRules {
         return true;
     }
 
-    private static void resized(Field container, Field old, FieldValidator fieldValidator) {
+    private static void validateResize(Field container, Field old, FieldValidator fieldValidator) {
         Field now = container.get("resources");
         Field before = old.get("resources");
         if (removed(now.get("requests"), before.get("requests"))) {
@@ -117,17 +119,17 @@ final class PodResizeRules {
         return before.entries().stream().anyMatch(entry -> now.get(entry.key()).isAbsent());
     }
 
-    private static void onlyCpuAndMemory(Field spec, Field old, FieldValidator fieldValidator) {
+    private static void validateOnlyCpuAndMemory(Field spec, Field old, FieldValidator fieldValidator) {
         for (String list : List.of("containers", "initContainers")) {
             List<Field> containers = spec.get(list).items();
             for (int i = 0; i < containers.size(); i++) {
                 Field before = old.get(list).items().get(i);
                 boolean init = list.equals("initContainers");
                 if (init && !Containers.isSidecar(before)) {
-                    if (!containers.get(i).same(before)) {
+                    if (!containers.get(i).semanticallyEquals(before)) {
                         fieldValidator.forbidden(spec, "resources for non-sidecar init containers are immutable");
                     }
-                } else if (!SemanticEquality.same(undone(containers.get(i), before), before.value())) {
+                } else if (!SemanticEquality.equal(undone(containers.get(i), before), before.value())) {
                     String of = init ? " for sidecar containers" : "";
                     fieldValidator.forbidden(spec, "only cpu and memory resources" + of + " are mutable");
                 }
@@ -135,14 +137,14 @@ final class PodResizeRules {
         }
     }
 
-    private static boolean sameButResources(Field spec, Field old) {
+    private static boolean equalExceptResources(Field spec, Field old) {
         ObjectNode now = copy(spec);
         ObjectNode before = copy(old);
         for (String list : List.of("containers", "initContainers")) {
             now.remove(list);
             before.remove(list);
         }
-        return SemanticEquality.same(now, before);
+        return SemanticEquality.equal(now, before);
     }
 
     /** Returns the container with its CPU and memory reset to the old values. */

@@ -14,7 +14,7 @@ final class PodResourceClaimStatusRules {
 
     private PodResourceClaimStatusRules() {}
 
-    static void claims(Field statuses, Field claims, FieldValidator fieldValidator) {
+    static void validateClaims(Field statuses, Field claims, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field status : statuses.items()) {
             Field name = status.get("name");
@@ -24,15 +24,15 @@ final class PodResourceClaimStatusRules {
             if (!seen.add(name.text())) {
                 fieldValidator.errors().duplicate(name.path(), name.text());
             }
-            Field made = status.get("resourceClaimName");
-            if (made.isPresent()) {
-                fieldValidator.text(made.as(name.path()), Names::dns1123Subdomain);
+            Field created = status.get("resourceClaimName");
+            if (created.isPresent()) {
+                fieldValidator.text(created.withPath(name.path()), Names::dns1123Subdomain);
             }
         }
     }
 
     /** Validates the status of the ResourceClaim that backs the containers' extended resources. */
-    static void extended(Field status, Field spec, FieldValidator fieldValidator) {
+    static void validateExtendedResourceClaim(Field status, Field spec, FieldValidator fieldValidator) {
         if (status.isAbsent()) {
             return;
         }
@@ -51,12 +51,13 @@ final class PodResourceClaimStatusRules {
             Field container = mapping.get("containerName");
             Field resource = mapping.get("resourceName");
             Field request = mapping.get("requestName");
-            Field asking = containers.get(container.text());
-            if (asking == null) {
+            Field requester = containers.get(container.text());
+            if (requester == null) {
                 fieldValidator.invalidText(
                         container,
                         "must match the name of an entry in spec.initContainers.name or spec.containers.name");
-            } else if (asking.get("resources")
+            } else if (requester
+                    .get("resources")
                     .get("requests")
                     .key(resource.text())
                     .isAbsent()) {
@@ -65,7 +66,7 @@ final class PodResourceClaimStatusRules {
                         "must match the extended resource name of an entry in spec.initContainers.resources.requests or"
                                 + " spec.containers.resources.requests");
             }
-            fieldValidator.text(request.as(status.get("requestName").path()), Names::dns1123Label);
+            fieldValidator.text(request.withPath(status.get("requestName").path()), Names::dns1123Label);
             if (!seen.add(List.of(container.text(), resource.text(), request.text()))) {
                 List.of(container, resource, request)
                         .forEach(each -> fieldValidator.errors().duplicate(each.path(), each.text()));

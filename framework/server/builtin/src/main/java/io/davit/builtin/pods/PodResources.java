@@ -25,13 +25,13 @@ final class PodResources {
         Map<String, Quantity> sidecars = new TreeMap<>();
         Map<String, Quantity> starting = new TreeMap<>();
         for (Field container : spec.get("initContainers").items()) {
-            Map<String, Quantity> own = amounts(container, side);
+            Map<String, Quantity> containerAmounts = amounts(container, side);
             if (container.get("restartPolicy").is("Always")) {
-                add(running, own);
-                add(sidecars, own);
+                add(running, containerAmounts);
+                add(sidecars, containerAmounts);
                 max(starting, sidecars);
             } else {
-                Map<String, Quantity> with = new TreeMap<>(own);
+                Map<String, Quantity> with = new TreeMap<>(containerAmounts);
                 add(with, sidecars);
                 max(starting, with);
             }

@@ -22,30 +22,30 @@ public final class PodSpecDefaults {
         Defaulting.object(spec, "securityContext");
         Defaulting.number(spec, "terminationGracePeriodSeconds", 30);
         Defaulting.text(spec, "schedulerName", "default-scheduler");
-        serviceAccount(spec);
+        defaultServiceAccount(spec);
         for (String list : List.of("containers", "initContainers", "ephemeralContainers")) {
-            Defaulting.objects(spec, list).forEach(PodSpecDefaults::container);
+            Defaulting.objects(spec, list).forEach(PodSpecDefaults::defaultContainer);
         }
         Defaulting.objects(spec, "volumes").forEach(VolumeDefaults::apply);
         round(spec, "overhead");
-        resources(Defaulting.existing(spec, "resources"));
+        defaultResources(Defaulting.objectOrNull(spec, "resources"));
     }
 
     /** Keeps the deprecated {@code serviceAccount} in sync with {@code serviceAccountName}, which takes precedence. */
-    private static void serviceAccount(ObjectNode spec) {
+    private static void defaultServiceAccount(ObjectNode spec) {
         String name = spec.path("serviceAccountName").asString("");
         String old = spec.path("serviceAccount").asString("");
-        String kept = name.isEmpty() ? old : name;
-        if (kept.isEmpty()) {
+        String retained = name.isEmpty() ? old : name;
+        if (retained.isEmpty()) {
             spec.remove("serviceAccount");
             spec.remove("serviceAccountName");
         } else {
-            spec.put("serviceAccountName", kept);
-            spec.put("serviceAccount", kept);
+            spec.put("serviceAccountName", retained);
+            spec.put("serviceAccount", retained);
         }
     }
 
-    private static void container(ObjectNode container) {
+    private static void defaultContainer(ObjectNode container) {
         Defaulting.text(
                 container,
                 "imagePullPolicy",
@@ -53,42 +53,42 @@ public final class PodSpecDefaults {
         Defaulting.text(container, "terminationMessagePath", "/dev/termination-log");
         Defaulting.text(container, "terminationMessagePolicy", "File");
         Defaulting.objects(container, "ports").forEach(port -> Defaulting.text(port, "protocol", "TCP"));
-        Defaulting.objects(container, "env").forEach(PodSpecDefaults::variable);
-        resources(Defaulting.existing(container, "resources"));
-        PROBES.forEach(probe -> probe(Defaulting.existing(container, probe)));
+        Defaulting.objects(container, "env").forEach(PodSpecDefaults::defaultVariable);
+        defaultResources(Defaulting.objectOrNull(container, "resources"));
+        PROBES.forEach(probe -> defaultProbe(Defaulting.objectOrNull(container, probe)));
         for (String hook : List.of("postStart", "preStop")) {
-            http(Defaulting.existing(
-                    Defaulting.existing(Defaulting.existing(container, "lifecycle"), hook), "httpGet"));
+            defaultHttp(Defaulting.objectOrNull(
+                    Defaulting.objectOrNull(Defaulting.objectOrNull(container, "lifecycle"), hook), "httpGet"));
         }
-        ObjectNode context = Defaulting.existing(container, "securityContext");
+        ObjectNode context = Defaulting.objectOrNull(container, "securityContext");
         if (context != null && context.path("procMount").isString()) {
             Defaulting.pointer(context, "procMount", "Default");
         }
     }
 
-    private static void variable(ObjectNode variable) {
-        ObjectNode from = Defaulting.existing(variable, "valueFrom");
-        fieldRef(Defaulting.existing(from, "fieldRef"));
-        divisor(Defaulting.existing(from, "resourceFieldRef"));
-        ObjectNode file = Defaulting.existing(from, "fileKeyRef");
+    private static void defaultVariable(ObjectNode variable) {
+        ObjectNode from = Defaulting.objectOrNull(variable, "valueFrom");
+        defaultFieldRef(Defaulting.objectOrNull(from, "fieldRef"));
+        defaultDivisor(Defaulting.objectOrNull(from, "resourceFieldRef"));
+        ObjectNode file = Defaulting.objectOrNull(from, "fileKeyRef");
         if (file != null) {
             Defaulting.flag(file, "optional", false);
         }
     }
 
-    static void fieldRef(@Nullable ObjectNode selector) {
+    static void defaultFieldRef(@Nullable ObjectNode selector) {
         if (selector != null) {
             Defaulting.text(selector, "apiVersion", "v1");
         }
     }
 
-    static void divisor(@Nullable ObjectNode selector) {
+    static void defaultDivisor(@Nullable ObjectNode selector) {
         if (selector != null) {
             Defaulting.text(selector, "divisor", "0");
         }
     }
 
-    private static void probe(@Nullable ObjectNode probe) {
+    private static void defaultProbe(@Nullable ObjectNode probe) {
         if (probe == null) {
             return;
         }
@@ -96,21 +96,21 @@ public final class PodSpecDefaults {
         Defaulting.positive(probe, "periodSeconds", 10);
         Defaulting.positive(probe, "successThreshold", 1);
         Defaulting.positive(probe, "failureThreshold", 3);
-        http(Defaulting.existing(probe, "httpGet"));
-        ObjectNode grpc = Defaulting.existing(probe, "grpc");
+        defaultHttp(Defaulting.objectOrNull(probe, "httpGet"));
+        ObjectNode grpc = Defaulting.objectOrNull(probe, "grpc");
         if (grpc != null && !grpc.path("service").isString()) {
             grpc.put("service", "");
         }
     }
 
-    private static void http(@Nullable ObjectNode action) {
+    private static void defaultHttp(@Nullable ObjectNode action) {
         if (action != null) {
             Defaulting.text(action, "path", "/");
             Defaulting.text(action, "scheme", "HTTP");
         }
     }
 
-    private static void resources(@Nullable ObjectNode resources) {
+    private static void defaultResources(@Nullable ObjectNode resources) {
         if (resources != null) {
             round(resources, "limits");
             round(resources, "requests");
@@ -119,7 +119,7 @@ public final class PodSpecDefaults {
 
     /** Rounds quantities up to milli-units. */
     private static void round(ObjectNode owner, String field) {
-        ObjectNode list = Defaulting.existing(owner, field);
+        ObjectNode list = Defaulting.objectOrNull(owner, field);
         if (list == null) {
             return;
         }

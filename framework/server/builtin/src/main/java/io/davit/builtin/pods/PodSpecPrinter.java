@@ -16,21 +16,21 @@ public final class PodSpecPrinter {
     private PodSpecPrinter() {}
 
     public static JsonNode spec(JsonNode spec) {
-        return GoStructFormat.of("PodSpec", moved(spec));
+        return GoStructFormat.of("PodSpec", toInternalLayout(spec));
     }
 
     public static JsonNode template(JsonNode template) {
         ObjectNode copy = template instanceof ObjectNode object ? object.deepCopy() : Json.object();
-        copy.set("spec", moved(copy.path("spec")));
+        copy.set("spec", toInternalLayout(copy.path("spec")));
         return GoStructFormat.of("PodTemplateSpec", copy);
     }
 
     /** Returns a line-by-line diff of two specs. */
     static String difference(JsonNode before, JsonNode after) {
-        return GoStructFormat.difference("PodSpec", moved(before), moved(after));
+        return GoStructFormat.difference("PodSpec", toInternalLayout(before), toInternalLayout(after));
     }
 
-    private static ObjectNode moved(JsonNode spec) {
+    private static ObjectNode toInternalLayout(JsonNode spec) {
         ObjectNode copy = spec instanceof ObjectNode object ? object.deepCopy() : Json.object();
         for (String field : MOVED) {
             JsonNode value = copy.get(field);

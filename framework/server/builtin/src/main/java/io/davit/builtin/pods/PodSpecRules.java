@@ -32,38 +32,38 @@ final class PodSpecRules {
                 .map(claim -> claim.get("name").text())
                 .filter(name -> !name.isEmpty())
                 .forEach(claims::add);
-        claims(spec.get("resourceClaims"), fieldValidator);
+        validateClaims(spec.get("resourceClaims"), fieldValidator);
         PodContext pod = new PodContext(spec, isPod, volumes, claims, fieldValidator);
-        ContainerRules.containers(pod);
-        ContainerRules.initContainers(pod);
-        ContainerRules.ephemeralContainers(pod);
+        ContainerRules.validateContainers(pod);
+        ContainerRules.validateInitContainers(pod);
+        ContainerRules.validateEphemeralContainers(pod);
         ResourceRules.checkPod(spec, claims, fieldValidator);
-        ContainerPortRules.matchHostPorts(spec, isPod, fieldValidator);
+        ContainerPortRules.validateMatchHostPorts(spec, isPod, fieldValidator);
         PodFieldChecks.neededOneOf(spec.get("restartPolicy"), fieldValidator, "Always", "OnFailure", "Never");
         PodFieldChecks.neededOneOf(
                 spec.get("dnsPolicy"), fieldValidator, "ClusterFirstWithHostNet", "ClusterFirst", "Default", "None");
         fieldValidator.labels(spec.get("nodeSelector"));
-        SecurityRules.pod(spec, fieldValidator);
-        SchedulingRules.affinity(spec.get("affinity"), fieldValidator);
-        DnsRules.dns(spec, fieldValidator);
-        SchedulingRules.readinessGates(spec.get("readinessGates"), fieldValidator);
-        SchedulingRules.gates(spec.get("schedulingGates"), fieldValidator);
-        SchedulingRules.spreading(spec.get("topologySpreadConstraints"), fieldValidator);
-        WindowsRules.hostProcess(spec, fieldValidator);
-        SecurityRules.ownUsers(spec, fieldValidator);
-        identity(spec, fieldValidator);
-        overheadAndPlatform(spec, fieldValidator);
+        SecurityRules.validatePod(spec, fieldValidator);
+        SchedulingRules.validateAffinity(spec.get("affinity"), fieldValidator);
+        DnsRules.validateDns(spec, fieldValidator);
+        SchedulingRules.validateReadinessGates(spec.get("readinessGates"), fieldValidator);
+        SchedulingRules.validateGates(spec.get("schedulingGates"), fieldValidator);
+        SchedulingRules.validateTopologySpread(spec.get("topologySpreadConstraints"), fieldValidator);
+        WindowsRules.validateHostProcess(spec, fieldValidator);
+        SecurityRules.validateHostUsers(spec, fieldValidator);
+        validateIdentity(spec, fieldValidator);
+        validateOverheadAndPlatform(spec, fieldValidator);
     }
 
-    private static void identity(Field spec, FieldValidator fieldValidator) {
-        nameIfSet(spec.get("serviceAccountName"), fieldValidator);
-        nameIfSet(spec.get("nodeName"), fieldValidator);
+    private static void validateIdentity(Field spec, FieldValidator fieldValidator) {
+        validateNameIfSet(spec.get("serviceAccountName"), fieldValidator);
+        validateNameIfSet(spec.get("nodeName"), fieldValidator);
         Field deadline = spec.get("activeDeadlineSeconds");
         if (deadline.isPresent()) {
-            PodFieldChecks.inRange(deadline, 1, Integer.MAX_VALUE, fieldValidator);
+            PodFieldChecks.validateRange(deadline, 1, Integer.MAX_VALUE, fieldValidator);
         }
-        labelIfSet(spec.get("hostname"), fieldValidator);
-        labelIfSet(spec.get("subdomain"), fieldValidator);
+        validateLabelIfSet(spec.get("hostname"), fieldValidator);
+        validateLabelIfSet(spec.get("subdomain"), fieldValidator);
         Field override = spec.get("hostnameOverride");
         if (override.isPresent()) {
             fieldValidator.text(override, Names::dns1123Subdomain);
@@ -79,10 +79,10 @@ final class PodSpecRules {
         }
     }
 
-    private static void overheadAndPlatform(Field spec, FieldValidator fieldValidator) {
-        SchedulingRules.tolerations(spec.get("tolerations"), fieldValidator);
-        DnsRules.hostAliases(spec.get("hostAliases"), fieldValidator);
-        nameIfSet(spec.get("priorityClassName"), fieldValidator);
+    private static void validateOverheadAndPlatform(Field spec, FieldValidator fieldValidator) {
+        SchedulingRules.validateTolerations(spec.get("tolerations"), fieldValidator);
+        DnsRules.validateHostAliases(spec.get("hostAliases"), fieldValidator);
+        validateNameIfSet(spec.get("priorityClassName"), fieldValidator);
         if (spec.get("runtimeClassName").isPresent()) {
             fieldValidator.text(spec.get("runtimeClassName"), Names::dns1123Subdomain);
         }
@@ -91,22 +91,22 @@ final class PodSpecRules {
             PodFieldChecks.neededOneOf(preemption, fieldValidator, "PreemptLowerPriority", "Never");
         }
         ResourceRules.checkOverhead(spec.get("overhead"), fieldValidator);
-        WindowsRules.operatingSystem(spec, fieldValidator);
+        WindowsRules.validateOperatingSystem(spec, fieldValidator);
     }
 
-    private static void nameIfSet(Field name, FieldValidator fieldValidator) {
+    private static void validateNameIfSet(Field name, FieldValidator fieldValidator) {
         if (!name.text().isEmpty()) {
             fieldValidator.text(name, Names::dns1123Subdomain);
         }
     }
 
-    private static void labelIfSet(Field label, FieldValidator fieldValidator) {
+    private static void validateLabelIfSet(Field label, FieldValidator fieldValidator) {
         if (!label.text().isEmpty()) {
             fieldValidator.text(label, Names::dns1123Label);
         }
     }
 
-    private static void claims(Field claims, FieldValidator fieldValidator) {
+    private static void validateClaims(Field claims, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field claim : claims.items()) {
             Field name = claim.get("name");
@@ -117,9 +117,9 @@ final class PodSpecRules {
                     fieldValidator.errors().duplicate(name.path(), name.text());
                 }
             }
-            Field own = claim.get("resourceClaimName");
+            Field claimName = claim.get("resourceClaimName");
             Field template = claim.get("resourceClaimTemplateName");
-            if (own.isPresent() && template.isPresent()) {
+            if (claimName.isPresent() && template.isPresent()) {
                 fieldValidator
                         .errors()
                         .invalid(
@@ -127,7 +127,7 @@ final class PodSpecRules {
                                 GoStructFormat.of("PodResourceClaim", claim.value()),
                                 "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified");
             }
-            if (own.isAbsent() && template.isAbsent()) {
+            if (claimName.isAbsent() && template.isAbsent()) {
                 fieldValidator
                         .errors()
                         .invalid(
@@ -135,8 +135,8 @@ final class PodSpecRules {
                                 GoStructFormat.of("PodResourceClaim", claim.value()),
                                 "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`");
             }
-            if (own.isPresent()) {
-                fieldValidator.text(own, Names::dns1123Subdomain);
+            if (claimName.isPresent()) {
+                fieldValidator.text(claimName, Names::dns1123Subdomain);
             }
             if (template.isPresent()) {
                 fieldValidator.text(template, Names::dns1123Subdomain);

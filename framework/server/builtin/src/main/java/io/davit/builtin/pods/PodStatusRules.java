@@ -22,26 +22,28 @@ final class PodStatusRules {
         Field status = pod.get("status");
         Field oldStatus = old.get("status");
         Field spec = pod.get("spec");
-        conditions(status.get("conditions"), fieldValidator);
+        validateConditions(status.get("conditions"), fieldValidator);
         if (!spec.get("nodeName").text().equals(old.get("spec").get("nodeName").text())) {
             fieldValidator.forbidden(status.get("nodeName"), "may not be changed directly");
         }
-        nominated(status.get("nominatedNodeName"), oldStatus, old.get("spec"), fieldValidator);
-        generation(status.get("observedGeneration"), fieldValidator);
+        validateNominatedNode(status.get("nominatedNodeName"), oldStatus, old.get("spec"), fieldValidator);
+        validateGeneration(status.get("observedGeneration"), fieldValidator);
         if (!status.get("qosClass").text().equals(oldStatus.get("qosClass").text())) {
             fieldValidator.invalidText(status.get("qosClass"), "field is immutable");
         }
         ContainerStatusRules.restarts(status, oldStatus, old.get("spec"), fieldValidator);
-        PodResourceClaimStatusRules.claims(
+        PodResourceClaimStatusRules.validateClaims(
                 status.get("resourceClaimStatuses"), spec.get("resourceClaims"), fieldValidator);
-        PodResourceClaimStatusRules.extended(status.get("extendedResourceClaimStatus"), spec, fieldValidator);
-        addresses(status.get("podIPs"), "PodIP", oldStatus.get("podIPs"), fieldValidator);
-        hostAddresses(status, oldStatus, fieldValidator);
-        ContainerStatusRules.users(status, spec.get("os").get("name").text(), fieldValidator);
-        ContainerStatusRules.resources(status, spec, fieldValidator);
+        PodResourceClaimStatusRules.validateExtendedResourceClaim(
+                status.get("extendedResourceClaimStatus"), spec, fieldValidator);
+        validateAddresses(status.get("podIPs"), "PodIP", oldStatus.get("podIPs"), fieldValidator);
+        validateHostAddresses(status, oldStatus, fieldValidator);
+        ContainerStatusRules.validateUsers(status, spec.get("os").get("name").text(), fieldValidator);
+        ContainerStatusRules.validateResources(status, spec, fieldValidator);
     }
 
-    private static void nominated(Field node, Field oldStatus, Field oldSpec, FieldValidator fieldValidator) {
+    private static void validateNominatedNode(
+            Field node, Field oldStatus, Field oldSpec, FieldValidator fieldValidator) {
         if (node.text().isEmpty()
                 || node.text().equals(oldStatus.get("nominatedNodeName").text())) {
             return;
@@ -52,32 +54,32 @@ final class PodStatusRules {
         }
     }
 
-    private static void conditions(Field conditions, FieldValidator fieldValidator) {
+    private static void validateConditions(Field conditions, FieldValidator fieldValidator) {
         for (Field condition : conditions.items()) {
-            generation(condition.get("observedGeneration"), fieldValidator);
+            validateGeneration(condition.get("observedGeneration"), fieldValidator);
             String type = condition.get("type").text();
             if (!SYSTEM_CONDITIONS.contains(type)) {
-                FieldPath place = condition.path().child("Type");
-                Labels.key(type).forEach(wrong -> fieldValidator.errors().invalid(place, type, wrong));
+                FieldPath path = condition.path().child("Type");
+                Labels.key(type).forEach(problem -> fieldValidator.errors().invalid(path, type, problem));
             }
         }
     }
 
     /** Validates IP addresses, tolerating invalid ones that were already stored. */
-    private static void addresses(Field addresses, String type, Field before, FieldValidator fieldValidator) {
-        List<String> known =
+    private static void validateAddresses(Field addresses, String type, Field before, FieldValidator fieldValidator) {
+        List<String> previous =
                 before.items().stream().map(each -> each.get("ip").text()).toList();
         for (Field address : addresses.items()) {
             String text = address.get("ip").text();
-            if (!known.contains(text)) {
+            if (!previous.contains(text)) {
                 IpValidation.address(text)
-                        .forEach(wrong -> fieldValidator.errors().invalid(address.path(), text, wrong));
+                        .forEach(problem -> fieldValidator.errors().invalid(address.path(), text, problem));
             }
         }
-        oneOfEachFamily(addresses, type, fieldValidator);
+        validateOneOfEachFamily(addresses, type, fieldValidator);
     }
 
-    private static void hostAddresses(Field status, Field oldStatus, FieldValidator fieldValidator) {
+    private static void validateHostAddresses(Field status, Field oldStatus, FieldValidator fieldValidator) {
         Field addresses = status.get("hostIPs");
         if (addresses.size() == 0) {
             return;
@@ -86,22 +88,22 @@ final class PodStatusRules {
         if (!first.text().equals(status.get("hostIP").text())) {
             fieldValidator.invalidText(first, "must be equal to `hostIP`");
         }
-        addresses(addresses, "HostIP", oldStatus.get("hostIPs"), fieldValidator);
+        validateAddresses(addresses, "HostIP", oldStatus.get("hostIPs"), fieldValidator);
     }
 
-    private static void oneOfEachFamily(Field addresses, String type, FieldValidator fieldValidator) {
+    private static void validateOneOfEachFamily(Field addresses, String type, FieldValidator fieldValidator) {
         if (addresses.size() < 2) {
             return;
         }
         List<String> texts = addresses.items().stream()
                 .map(address -> address.get("ip").text())
                 .toList();
-        if (!IpValidation.bothFamilies(texts) || texts.size() > 2) {
+        if (!IpValidation.isDualStack(texts) || texts.size() > 2) {
             fieldValidator.errors().invalid(addresses.path(), GoStructFormat.listOf(type, addresses.value()), ONE_EACH);
         }
     }
 
-    private static void generation(Field generation, FieldValidator fieldValidator) {
+    private static void validateGeneration(Field generation, FieldValidator fieldValidator) {
         if (generation.number() < 0) {
             fieldValidator.invalid(generation, "must be a non-negative integer");
         }

@@ -13,15 +13,17 @@ record PodStatusSubresource() implements PodSubresourceStrategy.PodSubresource {
 
     @Override
     public void prepare(ObjectNode pod, ObjectNode old) {
-        Defaulting.keep("spec", pod, old);
-        Defaulting.keep("ownerReferences", Meta.of(pod).node(), Meta.of(old).node());
-        Defaulting.keep("deletionTimestamp", Meta.of(pod).node(), Meta.of(old).node());
+        Defaulting.copyField("spec", pod, old);
+        Defaulting.copyField(
+                "ownerReferences", Meta.of(pod).node(), Meta.of(old).node());
+        Defaulting.copyField(
+                "deletionTimestamp", Meta.of(pod).node(), Meta.of(old).node());
         ObjectNode status = Defaulting.object(pod, "status");
         AlphaFields.dropFromStatus(pod, old);
         if (status.path("qosClass").asString("").isEmpty()) {
-            Defaulting.keep("qosClass", status, Defaulting.existing(old, "status"));
+            Defaulting.copyField("qosClass", status, Defaulting.objectOrNull(old, "status"));
         }
-        keepObservedGenerations(status, Defaulting.existing(old, "status"));
+        keepObservedGenerations(status, Defaulting.objectOrNull(old, "status"));
     }
 
     /** Clients that predate {@code observedGeneration} omit it. Conditions of one type are matched in order. */
@@ -40,13 +42,13 @@ record PodStatusSubresource() implements PodSubresourceStrategy.PodSubresource {
 
     private static void keepObservedGeneration(ObjectNode object, @Nullable ObjectNode old) {
         if (Field.of(object).get("observedGeneration").isZero()) {
-            Defaulting.keep("observedGeneration", object, old);
+            Defaulting.copyField("observedGeneration", object, old);
         }
     }
 
     @Override
     public void check(Field pod, Field old, FieldValidator fieldValidator) {
-        PodStrategy.annotationUpdate(pod, old, fieldValidator);
+        PodStrategy.validateAnnotationUpdate(pod, old, fieldValidator);
         PodStatusRules.check(pod, old, fieldValidator);
     }
 }

@@ -35,22 +35,22 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
     }
 
     @Override
-    protected void created(ObjectNode pod) {
+    protected void beforeCreate(ObjectNode pod) {
         Field spec = Field.of(pod).get("spec");
         String quality = pod.path("status").path("qosClass").asString("");
         ObjectNode status = Json.object().put("phase", "Pending");
         status.put("qosClass", quality.isEmpty() ? QosClass.of(spec) : quality);
         if (spec.get("schedulingGates").size() > 0) {
-            status.set("conditions", gated());
+            status.set("conditions", schedulingGatedConditions());
         }
         pod.set("status", status);
         AlphaFields.dropFromSpec(pod, null);
-        AppArmor.takeOver(pod);
+        AppArmor.copyAnnotationsToFields(pod);
         MatchLabelKeys.merge(pod);
     }
 
     /** Returns the conditions of a pod that has scheduling gates. */
-    private ArrayNode gated() {
+    private ArrayNode schedulingGatedConditions() {
         return Json.array()
                 .add(Json.object()
                         .put("type", "PodScheduled")
@@ -64,8 +64,8 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
     }
 
     @Override
-    protected void updated(ObjectNode pod, ObjectNode old) {
-        Defaulting.keep("status", pod, old);
+    protected void beforeUpdate(ObjectNode pod, ObjectNode old) {
+        Defaulting.copyField("status", pod, old);
         AlphaFields.dropFromSpec(pod, old);
     }
 
@@ -73,7 +73,7 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
     public void validate(ObjectNode object, FieldErrors errors) {
         Field pod = Field.of(object);
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        metadataAndSpec(pod, Meta.of(object).name(), fieldValidator);
+        validateMetadataAndSpec(pod, Meta.of(object).name(), fieldValidator);
         Field spec = pod.get("spec");
         if (spec.get("ephemeralContainers").size() > 0) {
             fieldValidator.forbidden(spec.get("ephemeralContainers"), "cannot be set on create");
@@ -82,20 +82,20 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
                 && spec.get("schedulingGates").size() > 0) {
             fieldValidator.forbidden(spec.get("nodeName"), "cannot be set until all schedulingGates have been cleared");
         }
-        PodAnnotationRules.matchFields(pod.get("metadata").get("annotations"), spec, fieldValidator);
+        PodAnnotationRules.validateMatchFields(pod.get("metadata").get("annotations"), spec, fieldValidator);
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field pod = Field.of(object);
-        metadataAndSpec(pod, Meta.of(object).name(), fieldValidator);
-        annotationUpdate(pod, Field.of(old), fieldValidator);
+        validateMetadataAndSpec(pod, Meta.of(object).name(), fieldValidator);
+        validateAnnotationUpdate(pod, Field.of(old), fieldValidator);
         PodUpdateRules.check(pod.get("spec"), Field.of(old).get("spec"), fieldValidator);
     }
 
     /** Runs the validation that applies to both create and update. */
-    static void metadataAndSpec(Field pod, String name, FieldValidator fieldValidator) {
+    static void validateMetadataAndSpec(Field pod, String name, FieldValidator fieldValidator) {
         Field spec = pod.get("spec");
         PodAnnotationRules.check(pod.get("metadata").get("annotations"), spec, fieldValidator);
         PodSpecRules.check(spec, true, name, fieldValidator.errors());
@@ -111,13 +111,13 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
         }
         spec.get("containers")
                 .items()
-                .forEach(container -> ContainerRules.imageWithoutBlanks(container, fieldValidator));
+                .forEach(container -> ContainerRules.validateImageWithoutBlanks(container, fieldValidator));
         spec.get("initContainers")
                 .items()
-                .forEach(container -> ContainerRules.imageWithoutBlanks(container, fieldValidator));
+                .forEach(container -> ContainerRules.validateImageWithoutBlanks(container, fieldValidator));
     }
 
-    static void annotationUpdate(Field pod, Field old, FieldValidator fieldValidator) {
+    static void validateAnnotationUpdate(Field pod, Field old, FieldValidator fieldValidator) {
         Field annotations = pod.get("metadata").get("annotations");
         PodAnnotationRules.checkUpdate(annotations, old.get("metadata").get("annotations"), fieldValidator);
         PodAnnotationRules.check(annotations, pod.get("spec"), fieldValidator);
@@ -132,25 +132,25 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
     @Override
     public void warnings(ObjectNode pod, @Nullable ObjectNode old, Consumer<String> warn) {
         if (old == null) {
-            List<String> wrong = Names.dns1123Label(Meta.of(pod).name());
-            if (!wrong.isEmpty()) {
+            List<String> problems = Names.dns1123Label(Meta.of(pod).name());
+            if (!problems.isEmpty()) {
                 warn.accept(
                         "metadata.name: this is used in the Pod's hostname, which can result in surprising behavior; a DNS"
-                                + " label is recommended: [" + String.join(" ", wrong) + "]");
+                                + " label is recommended: [" + String.join(" ", problems) + "]");
             }
             PodWarnings.pod(Field.of(pod), warn);
         }
     }
 
     @Override
-    public @Nullable Long gracePeriod(ObjectNode object, @Nullable Long asked) {
+    public @Nullable Long gracePeriod(ObjectNode object, @Nullable Long requested) {
         Field pod = Field.of(object);
-        Field own = pod.get("spec").get("terminationGracePeriodSeconds");
-        long seconds = asked != null ? asked : own.number();
+        Field specified = pod.get("spec").get("terminationGracePeriodSeconds");
+        long seconds = requested != null ? requested : specified.number();
         String phase = pod.get("status").get("phase").text();
-        boolean nothingRuns =
+        boolean isNotRunning =
                 pod.get("spec").get("nodeName").text().isEmpty() || phase.equals("Succeeded") || phase.equals("Failed");
-        if (nothingRuns) {
+        if (isNotRunning) {
             return 0L;
         }
         return seconds < 0 ? 1L : seconds;

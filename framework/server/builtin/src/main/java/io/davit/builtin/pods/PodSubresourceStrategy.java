@@ -32,7 +32,7 @@ final class PodSubresourceStrategy extends SubresourceStrategy {
     public void prepareForUpdate(ObjectNode pod, ObjectNode old) {
         podSubresource.prepare(pod, old);
         long generation = Meta.of(old).generation();
-        if (!SemanticEquality.same(pod.get("spec"), old.get("spec"))) {
+        if (!SemanticEquality.equal(pod.get("spec"), old.get("spec"))) {
             Meta.of(pod).generation(generation + 1);
         } else if (generation > 0) {
             Meta.of(pod).generation(generation);

@@ -10,15 +10,15 @@ final class PodTemplateColumns {
     private PodTemplateColumns() {}
 
     static TablePrinter podTemplates() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text(
                         "Containers",
                         "The names of the containers.",
-                        t -> Cells.joined(Cells.at(t, "template", "spec", "containers"), "name"))
+                        t -> Cells.join(Cells.at(t, "template", "spec", "containers"), "name"))
                 .text(
                         "Images",
                         "The images of the containers.",
-                        t -> Cells.joined(Cells.at(t, "template", "spec", "containers"), "image"))
+                        t -> Cells.join(Cells.at(t, "template", "spec", "containers"), "image"))
                 .text(
                         "Pod Labels",
                         "The labels of pods that are created from the template.",

@@ -13,9 +13,9 @@ public final class PodTemplateRules {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field metadata = template.get("metadata");
         Field spec = template.get("spec");
-        metadata(template, fieldValidator);
+        validateMetadata(template, fieldValidator);
         PodSpecRules.check(spec, false, "", errors);
-        PodAnnotationRules.matchFields(metadata.get("annotations"), spec, fieldValidator);
+        PodAnnotationRules.validateMatchFields(metadata.get("annotations"), spec, fieldValidator);
         if (spec.get("ephemeralContainers").size() > 0) {
             fieldValidator.forbidden(
                     spec.get("ephemeralContainers"), "ephemeral containers not allowed in pod template");
@@ -23,12 +23,13 @@ public final class PodTemplateRules {
     }
 
     /** Validates the template's labels and annotations. As in Kubernetes, error paths omit {@code metadata}. */
-    public static void metadata(Field template, FieldValidator fieldValidator) {
+    public static void validateMetadata(Field template, FieldValidator fieldValidator) {
         Field metadata = template.get("metadata");
-        fieldValidator.labels(metadata.get("labels").as(template.get("labels").path()));
+        fieldValidator.labels(
+                metadata.get("labels").withPath(template.get("labels").path()));
         Field annotations =
-                metadata.get("annotations").as(template.get("annotations").path());
-        TemplateMetadata.annotations(annotations, fieldValidator);
+                metadata.get("annotations").withPath(template.get("annotations").path());
+        TemplateMetadata.validateAnnotations(annotations, fieldValidator);
         PodAnnotationRules.check(annotations, template.get("spec"), fieldValidator);
     }
 
@@ -36,7 +37,7 @@ public final class PodTemplateRules {
      * Requires {@code restartPolicy: Always} and no {@code activeDeadlineSeconds}, for long-running workloads. {@code
      * kind} appears in the message.
      */
-    public static void restartsAlways(Field template, String kind, FieldValidator fieldValidator) {
+    public static void validateRestartsAlways(Field template, String kind, FieldValidator fieldValidator) {
         Field policy = template.get("spec").get("restartPolicy");
         if (!policy.is("Always")) {
             fieldValidator.oneOf(policy, "Always");

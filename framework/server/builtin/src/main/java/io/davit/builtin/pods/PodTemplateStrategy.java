@@ -23,18 +23,18 @@ final class PodTemplateStrategy extends KindStrategy {
     }
 
     @Override
-    protected void created(ObjectNode object) {
-        AlphaFields.dropFromSpec(Defaulting.existing(object, "template"), null);
+    protected void beforeCreate(ObjectNode object) {
+        AlphaFields.dropFromSpec(Defaulting.objectOrNull(object, "template"), null);
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
-        AlphaFields.dropFromSpec(Defaulting.existing(object, "template"), Defaulting.existing(old, "template"));
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
+        AlphaFields.dropFromSpec(Defaulting.objectOrNull(object, "template"), Defaulting.objectOrNull(old, "template"));
     }
 
     @Override
     protected boolean contentChanged(ObjectNode object, ObjectNode old) {
-        return !SemanticEquality.same(object.get("template"), old.get("template"));
+        return !SemanticEquality.equal(object.get("template"), old.get("template"));
     }
 
     @Override
@@ -45,7 +45,7 @@ final class PodTemplateStrategy extends KindStrategy {
     @Override
     public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         if (old == null || contentChanged(object, old)) {
-            PodWarnings.template(Field.of(object).get("template"), warn);
+            PodWarnings.checkTemplate(Field.of(object).get("template"), warn);
         }
     }
 }

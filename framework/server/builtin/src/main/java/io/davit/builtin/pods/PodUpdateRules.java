@@ -37,17 +37,17 @@ final class PodUpdateRules {
                 || !deadline(spec.get("activeDeadlineSeconds"), old.get("activeDeadlineSeconds"), fieldValidator)) {
             return;
         }
-        tolerations(spec.get("tolerations"), old.get("tolerations"), fieldValidator);
-        gates(spec.get("schedulingGates"), old.get("schedulingGates"), fieldValidator);
-        if (spec.same(old)) {
+        validateTolerations(spec.get("tolerations"), old.get("tolerations"), fieldValidator);
+        validateGates(spec.get("schedulingGates"), old.get("schedulingGates"), fieldValidator);
+        if (spec.semanticallyEquals(old)) {
             return;
         }
         ObjectNode before = copy(old);
         ObjectNode allowed = withAllowedChangesUndone(spec, old);
         if (old.get("schedulingGates").size() > 0) {
-            gatedPod(allowed, before, spec, fieldValidator);
+            validateGatedPod(allowed, before, spec, fieldValidator);
         }
-        if (!SemanticEquality.same(allowed, before)) {
+        if (!SemanticEquality.equal(allowed, before)) {
             fieldValidator.forbidden(
                     spec,
                     "pod updates may not change fields other than " + UPDATABLE + "\n"
@@ -62,7 +62,7 @@ final class PodUpdateRules {
         }
         for (Field container : containers.items()) {
             fieldValidator.requireNonEmpty(container.get("image"));
-            ContainerRules.imageWithoutBlanks(container, fieldValidator);
+            ContainerRules.validateImageWithoutBlanks(container, fieldValidator);
         }
         return true;
     }
@@ -77,7 +77,7 @@ final class PodUpdateRules {
             return true;
         }
         if (deadline.number() < 0 || deadline.number() > Integer.MAX_VALUE) {
-            fieldValidator.invalid(deadline, PodFieldChecks.between(0, Integer.MAX_VALUE));
+            fieldValidator.invalid(deadline, PodFieldChecks.rangeMessage(0, Integer.MAX_VALUE));
             return false;
         }
         if (old.isPresent() && old.number() < deadline.number()) {
@@ -87,32 +87,32 @@ final class PodUpdateRules {
         return true;
     }
 
-    private static void tolerations(Field tolerations, Field old, FieldValidator fieldValidator) {
+    private static void validateTolerations(Field tolerations, Field old, FieldValidator fieldValidator) {
         for (Field before : old.items()) {
-            boolean kept = tolerations.items().stream().anyMatch(now -> sameButSeconds(now, before));
-            if (!kept) {
+            boolean retained = tolerations.items().stream().anyMatch(now -> equalExceptSeconds(now, before));
+            if (!retained) {
                 fieldValidator.forbidden(
                         tolerations, "existing toleration can not be modified except its tolerationSeconds");
                 return;
             }
         }
-        SchedulingRules.tolerations(tolerations, fieldValidator);
+        SchedulingRules.validateTolerations(tolerations, fieldValidator);
     }
 
-    private static boolean sameButSeconds(Field now, Field before) {
+    private static boolean equalExceptSeconds(Field now, Field before) {
         ObjectNode a = copy(now);
         ObjectNode b = copy(before);
         a.remove("tolerationSeconds");
         b.remove("tolerationSeconds");
-        return SemanticEquality.same(a, b);
+        return SemanticEquality.equal(a, b);
     }
 
-    private static void gates(Field gates, Field old, FieldValidator fieldValidator) {
-        Set<String> known = new HashSet<>();
-        old.items().forEach(gate -> known.add(gate.get("name").text()));
+    private static void validateGates(Field gates, Field old, FieldValidator fieldValidator) {
+        Set<String> existing = new HashSet<>();
+        old.items().forEach(gate -> existing.add(gate.get("name").text()));
         for (Field gate : gates.items()) {
             String name = gate.get("name").text();
-            if (!known.contains(name)) {
+            if (!existing.contains(name)) {
                 fieldValidator.forbidden(
                         gate.get("name"), "only deletion is allowed, but found new scheduling gate '" + name + "'");
             }
@@ -129,37 +129,38 @@ final class PodUpdateRules {
             List<ObjectNode> containers = Defaulting.objects(allowed, list);
             List<Field> before = old.get(list).items();
             for (int i = 0; i < containers.size(); i++) {
-                Defaulting.keep("image", containers.get(i), before.get(i).object());
+                Defaulting.copyField("image", containers.get(i), before.get(i).object());
             }
         }
         for (String field : List.of("activeDeadlineSeconds", "schedulingGates", "tolerations")) {
-            Defaulting.keep(field, allowed, old.object());
+            Defaulting.copyField(field, allowed, old.object());
         }
         boolean graceRepaired = old.get("terminationGracePeriodSeconds").number() < 0
                 && spec.get("terminationGracePeriodSeconds").number() == 1;
         if (graceRepaired) {
-            Defaulting.keep("terminationGracePeriodSeconds", allowed, old.object());
+            Defaulting.copyField("terminationGracePeriodSeconds", allowed, old.object());
         }
         return allowed;
     }
 
     /** Allows a pod with scheduling gates to narrow its node selector and node affinity. */
-    private static void gatedPod(ObjectNode allowed, ObjectNode before, Field spec, FieldValidator fieldValidator) {
+    private static void validateGatedPod(
+            ObjectNode allowed, ObjectNode before, Field spec, FieldValidator fieldValidator) {
         JsonNode selector = before.get("nodeSelector");
-        if (!SemanticEquality.same(allowed.get("nodeSelector"), selector)) {
+        if (!SemanticEquality.equal(allowed.get("nodeSelector"), selector)) {
             if (!containsAll(allowed.path("nodeSelector"), before.path("nodeSelector"))) {
                 fieldValidator.invalid(
                         spec.get("nodeSelector"),
                         "only additions to spec.nodeSelector are allowed (no mutations or deletions)");
             }
-            Defaulting.keep("nodeSelector", allowed, before);
+            Defaulting.copyField("nodeSelector", allowed, before);
         }
         JsonNode oldNode = before.path("affinity").get("nodeAffinity");
         JsonNode newNode = allowed.path("affinity").get("nodeAffinity");
-        if (SemanticEquality.same(oldNode, newNode)) {
+        if (SemanticEquality.equal(oldNode, newNode)) {
             return;
         }
-        nodeAffinity(
+        validateNodeAffinity(
                 spec.get("affinity").get("nodeAffinity"),
                 Field.of(oldNode == null ? Json.object() : oldNode),
                 fieldValidator);
@@ -167,7 +168,7 @@ final class PodUpdateRules {
     }
 
     private static void undoNodeAffinity(ObjectNode allowed, ObjectNode before, @Nullable JsonNode oldNode) {
-        ObjectNode affinity = Defaulting.existing(allowed, "affinity");
+        ObjectNode affinity = Defaulting.objectOrNull(allowed, "affinity");
         boolean onlyNode = affinity != null && !affinity.has("podAffinity") && !affinity.has("podAntiAffinity");
         if (!before.has("affinity") && onlyNode) {
             allowed.remove("affinity");
@@ -182,7 +183,7 @@ final class PodUpdateRules {
         return old.properties().stream().allMatch(entry -> entry.getValue().equals(selector.get(entry.getKey())));
     }
 
-    private static void nodeAffinity(Field affinity, Field old, FieldValidator fieldValidator) {
+    private static void validateNodeAffinity(Field affinity, Field old, FieldValidator fieldValidator) {
         List<Field> before = old.get(REQUIRED).get("nodeSelectorTerms").items();
         Field terms = affinity.get(REQUIRED).get("nodeSelectorTerms");
         List<Field> now = terms.items();
@@ -222,11 +223,11 @@ final class PodUpdateRules {
                 && startsWith(term.get("matchFields"), old.get("matchFields"));
     }
 
-    private static boolean startsWith(Field list, Field beginning) {
+    private static boolean startsWith(Field list, Field prefix) {
         List<Field> items = list.items();
-        List<Field> first = beginning.items();
+        List<Field> first = prefix.items();
         for (int i = 0; i < first.size(); i++) {
-            if (i >= items.size() || !items.get(i).same(first.get(i))) {
+            if (i >= items.size() || !items.get(i).semanticallyEquals(first.get(i))) {
                 return false;
             }
         }
@@ -234,7 +235,7 @@ final class PodUpdateRules {
     }
 
     /** Allows ephemeral containers to be added, but not changed or removed. */
-    static void ephemeralContainers(Field spec, Field old, FieldValidator fieldValidator) {
+    static void validateEphemeralContainers(Field spec, Field old, FieldValidator fieldValidator) {
         Map<String, Field> now = new HashMap<>();
         Field all = spec.get("ephemeralContainers");
         all.items().forEach(container -> now.put(container.get("name").text(), container));
@@ -244,7 +245,7 @@ final class PodUpdateRules {
             if (container == null) {
                 fieldValidator.forbidden(
                         all, "existing ephemeral containers " + Json.quote(name) + " may not be removed\n");
-            } else if (!container.same(before)) {
+            } else if (!container.semanticallyEquals(before)) {
                 fieldValidator.forbidden(
                         all,
                         "existing ephemeral containers " + Json.quote(name) + " may not be changed\n"

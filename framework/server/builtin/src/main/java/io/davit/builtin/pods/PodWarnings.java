@@ -32,7 +32,7 @@ public final class PodWarnings {
      * The maximum number of duplicates that a port is compared with. The pairs grow quadratically, and a response
      * cannot carry more warnings anyway.
      */
-    private static final int MOST_OTHERS = 64;
+    private static final int MAX_OTHERS = 64;
 
     private final Field spec;
     private final Field annotations;
@@ -51,31 +51,31 @@ public final class PodWarnings {
     }
 
     /** Adds the warnings for a pod template, with paths relative to the enclosing object. */
-    public static void template(Field template, Consumer<String> warn) {
+    public static void checkTemplate(Field template, Consumer<String> warn) {
         new PodWarnings(template, false, warn).all();
     }
 
     private void all() {
-        nodes();
-        spreading();
-        oldAnnotations();
+        checkNodes();
+        checkTopologySpread();
+        checkOldAnnotations();
         VolumeWarnings.check(spec.get("volumes"), warn);
-        duplicates();
+        checkDuplicates();
         fractions(spec.get("overhead"));
         if (spec.get("securityContext").get("seccompProfile").isAbsent()) {
-            annotation(PodAnnotationRules.SECCOMP_POD, SECCOMP);
+            checkAnnotation(PodAnnotationRules.SECCOMP_POD, SECCOMP);
         }
-        Containers.all(spec).forEach(this::container);
-        ports();
+        Containers.all(spec).forEach(this::checkContainer);
+        checkPorts();
         if (spec.get("terminationGracePeriodSeconds").number() < 0) {
             warn.accept(spec.get("terminationGracePeriodSeconds").path()
                     + ": must be >= 0; negative values are invalid and will be treated as 1");
         }
         affinities();
-        addresses();
+        checkAddresses();
     }
 
-    private void nodes() {
+    private void checkNodes() {
         for (Field.Entry label : spec.get("nodeSelector").entries()) {
             String old = OLD_LABELS.get(label.key());
             if (old != null) {
@@ -89,47 +89,47 @@ public final class PodWarnings {
 
     private void nodeTerm(Field term) {
         for (Field expression : term.get("matchExpressions").items()) {
-            oldLabel(expression.get("key"));
+            checkOldLabel(expression.get("key"));
         }
     }
 
-    private void oldLabel(Field key) {
+    private void checkOldLabel(Field key) {
         String old = OLD_LABELS.get(key.text());
         if (old != null) {
             warn.accept(key.path() + ": " + key.text() + " is " + old);
         }
     }
 
-    private void spreading() {
+    private void checkTopologySpread() {
         for (Field constraint : spec.get("topologySpreadConstraints").items()) {
-            oldLabel(constraint.get("topologyKey"));
+            checkOldLabel(constraint.get("topologyKey"));
             if (constraint.get("labelSelector").isAbsent()) {
                 warn.accept(constraint.get("labelSelector").path() + NO_POD);
             }
         }
     }
 
-    private void oldAnnotations() {
-        annotation(
+    private void checkOldAnnotations() {
+        checkAnnotation(
                 "scheduler.alpha.kubernetes.io/critical-pod",
                 ": non-functional in v1.16+; use the \"priorityClassName\" field instead");
-        annotation(
+        checkAnnotation(
                 "security.alpha.kubernetes.io/sysctls",
                 ": non-functional in v1.11+; use the \"sysctls\" field instead");
-        annotation(
+        checkAnnotation(
                 "security.alpha.kubernetes.io/unsafe-sysctls",
                 ": non-functional in v1.11+; use the \"sysctls\" field instead");
     }
 
-    private void annotation(String key, String text) {
+    private void checkAnnotation(String key, String text) {
         if (annotations.key(key).isPresent()) {
             warn.accept(annotations.key(key).path() + text);
         }
     }
 
-    private void duplicates() {
-        duplicates(spec.get("hostAliases"), "ip");
-        duplicates(spec.get("imagePullSecrets"), "name");
+    private void checkDuplicates() {
+        checkDuplicates(spec.get("hostAliases"), "ip");
+        checkDuplicates(spec.get("imagePullSecrets"), "name");
         for (Field secret : spec.get("imagePullSecrets").items()) {
             if (secret.get("name").text().isEmpty()) {
                 warn.accept(secret.get("name").path() + ": invalid empty name \"\"");
@@ -137,7 +137,7 @@ public final class PodWarnings {
         }
     }
 
-    private void duplicates(Field list, String key) {
+    private void checkDuplicates(Field list, String key) {
         Set<String> seen = new HashSet<>();
         for (Field each : list.items()) {
             if (!seen.add(each.get(key).text())) {
@@ -147,30 +147,30 @@ public final class PodWarnings {
         }
     }
 
-    private void container(Field container) {
+    private void checkContainer(Field container) {
         String name = container.get("name").text();
         if (container.get("securityContext").get("seccompProfile").isAbsent()) {
-            annotation(PodAnnotationRules.SECCOMP_CONTAINER + name, SECCOMP);
+            checkAnnotation(PodAnnotationRules.SECCOMP_CONTAINER + name, SECCOMP);
         }
         boolean confined = spec.get("securityContext").get("appArmorProfile").isPresent()
                 || container.get("securityContext").get("appArmorProfile").isPresent();
         if (!isPod && !confined) {
-            annotation(PodAnnotationRules.APP_ARMOR + name, AppArmor.OLD);
+            checkAnnotation(PodAnnotationRules.APP_ARMOR + name, AppArmor.OLD);
         }
         Field resources = container.get("resources");
         for (String unit : List.of("memory", "ephemeral-storage")) {
-            fraction(resources.get("limits").key(unit));
-            fraction(resources.get("requests").key(unit));
+            checkFraction(resources.get("limits").key(unit));
+            checkFraction(resources.get("requests").key(unit));
         }
-        hiddenVariables(container.get("env"));
+        checkHiddenVariables(container.get("env"));
     }
 
     private void fractions(Field list) {
-        fraction(list.key("memory"));
-        fraction(list.key("ephemeral-storage"));
+        checkFraction(list.key("memory"));
+        checkFraction(list.key("ephemeral-storage"));
     }
 
-    private void fraction(Field quantity) {
+    private void checkFraction(Field quantity) {
         if (quantity.isPresent() && !quantity.quantity().isWhole()) {
             warn.accept(quantity.path() + ": fractional byte value "
                     + Json.quote(quantity.quantity().toString()) + " is invalid, must be an integer");
@@ -178,7 +178,7 @@ public final class PodWarnings {
     }
 
     /** Warns about a redefined environment variable, unless the new value refers to the previous one. */
-    private void hiddenVariables(Field env) {
+    private void checkHiddenVariables(Field env) {
         Set<String> seen = new HashSet<>();
         for (Field variable : env.items()) {
             String name = variable.get("name").text();
@@ -196,21 +196,23 @@ public final class PodWarnings {
         }
     }
 
-    private void ports() {
-        Map<String, List<Field>> taken = new HashMap<>();
+    private void checkPorts() {
+        Map<String, List<Field>> usedPorts = new HashMap<>();
         Map<String, FieldPath> names = new HashMap<>();
         for (Field container : Containers.all(spec)) {
             for (Field port : container.get("ports").items()) {
                 String key = port.get("containerPort").number() + "/"
                         + port.get("protocol").text();
-                port(port, taken.getOrDefault(key, List.of()));
-                taken.computeIfAbsent(key, each -> new java.util.ArrayList<>()).add(port);
-                portName(port, names);
+                checkPort(port, usedPorts.getOrDefault(key, List.of()));
+                usedPorts
+                        .computeIfAbsent(key, each -> new java.util.ArrayList<>())
+                        .add(port);
+                checkPortName(port, names);
             }
         }
     }
 
-    private void port(Field port, List<Field> others) {
+    private void checkPort(Field port, List<Field> others) {
         String address = port.get("hostIP").text();
         long number = port.get("hostPort").number();
         if (!address.isEmpty() && number == 0) {
@@ -219,7 +221,7 @@ public final class PodWarnings {
                     + port.get("containerPort").number() + " Protocol:"
                     + port.get("protocol").text() + " HostIP:" + address + "}");
         }
-        for (Field other : others.subList(0, Math.min(others.size(), MOST_OTHERS))) {
+        for (Field other : others.subList(0, Math.min(others.size(), MAX_OTHERS))) {
             String otherAddress = other.get("hostIP").text();
             long otherNumber = other.get("hostPort").number();
             if (address.equals(otherAddress) && number == otherNumber) {
@@ -232,7 +234,7 @@ public final class PodWarnings {
         }
     }
 
-    private void portName(Field port, Map<String, FieldPath> names) {
+    private void checkPortName(Field port, Map<String, FieldPath> names) {
         String name = port.get("name").text();
         if (name.isEmpty()) {
             return;
@@ -247,18 +249,18 @@ public final class PodWarnings {
     private void affinities() {
         for (String kind : List.of("podAffinity", "podAntiAffinity")) {
             Field affinity = spec.get("affinity").get(kind);
-            affinity.get(REQUIRED).items().forEach(this::affinityTerm);
-            affinity.get(PREFERRED).items().forEach(term -> affinityTerm(term.get("podAffinityTerm")));
+            affinity.get(REQUIRED).items().forEach(this::checkAffinityTerm);
+            affinity.get(PREFERRED).items().forEach(term -> checkAffinityTerm(term.get("podAffinityTerm")));
         }
     }
 
-    private void affinityTerm(Field term) {
+    private void checkAffinityTerm(Field term) {
         if (term.get("labelSelector").isAbsent()) {
             warn.accept(term.get("labelSelector").path() + NO_POD);
         }
     }
 
-    private void addresses() {
+    private void checkAddresses() {
         for (Field server : spec.get("dnsConfig").get("nameservers").items()) {
             IpValidation.addressWarning(server.path().toString(), server.text()).forEach(warn);
         }

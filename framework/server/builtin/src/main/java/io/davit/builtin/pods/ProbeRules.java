@@ -11,37 +11,37 @@ final class ProbeRules {
 
     private ProbeRules() {}
 
-    static void probes(Field container, PodContext pod) {
+    static void validateProbes(Field container, PodContext pod) {
         FieldValidator fieldValidator = pod.rules();
         Field liveness = container.get("livenessProbe");
         Field readiness = container.get("readinessProbe");
         Field startup = container.get("startupProbe");
         if (liveness.isPresent()) {
-            probe(liveness, fieldValidator);
-            succeedsOnce(liveness, fieldValidator);
+            validateProbe(liveness, fieldValidator);
+            validateSuccessThreshold(liveness, fieldValidator);
         }
         if (readiness.isPresent()) {
-            probe(readiness, fieldValidator);
+            validateProbe(readiness, fieldValidator);
             Field grace = readiness.get("terminationGracePeriodSeconds");
             if (grace.isPresent()) {
                 fieldValidator.invalid(grace, "must not be set for readinessProbes");
             }
         }
         if (startup.isPresent()) {
-            probe(startup, fieldValidator);
-            succeedsOnce(startup, fieldValidator);
+            validateProbe(startup, fieldValidator);
+            validateSuccessThreshold(startup, fieldValidator);
         }
     }
 
-    private static void succeedsOnce(Field probe, FieldValidator fieldValidator) {
+    private static void validateSuccessThreshold(Field probe, FieldValidator fieldValidator) {
         Field threshold = probe.get("successThreshold");
         if (threshold.number() != 1) {
             fieldValidator.errors().invalid(threshold.path(), threshold.number(), "must be 1");
         }
     }
 
-    private static void probe(Field probe, FieldValidator fieldValidator) {
-        handler(probe, List.of("exec", "httpGet", "tcpSocket", "grpc"), null, fieldValidator);
+    private static void validateProbe(Field probe, FieldValidator fieldValidator) {
+        validateHandler(probe, List.of("exec", "httpGet", "tcpSocket", "grpc"), null, fieldValidator);
         for (String field : List.of(
                 "initialDelaySeconds", "timeoutSeconds", "periodSeconds", "successThreshold", "failureThreshold")) {
             fieldValidator.notNegative(probe.get(field));
@@ -58,13 +58,14 @@ final class ProbeRules {
         }
         for (String hook : List.of("postStart", "preStop")) {
             if (lifecycle.get(hook).isPresent()) {
-                handler(lifecycle.get(hook), List.of("exec", "httpGet", "tcpSocket", "sleep"), pod, pod.rules());
+                validateHandler(
+                        lifecycle.get(hook), List.of("exec", "httpGet", "tcpSocket", "sleep"), pod, pod.rules());
             }
         }
     }
 
     /** Requires exactly one handler type. {@code pod} is needed only if {@code sleep} is allowed. */
-    private static void handler(
+    private static void validateHandler(
             Field handler, List<String> kinds, @Nullable PodContext pod, FieldValidator fieldValidator) {
         int handlers = 0;
         for (String kind : kinds) {
@@ -76,7 +77,7 @@ final class ProbeRules {
             if (handlers > 1) {
                 fieldValidator.forbidden(action, "may not specify more than 1 handler type");
             } else {
-                action(kind, action, pod, fieldValidator);
+                validateAction(kind, action, pod, fieldValidator);
             }
         }
         if (handlers == 0) {
@@ -84,7 +85,8 @@ final class ProbeRules {
         }
     }
 
-    private static void action(String kind, Field action, @Nullable PodContext pod, FieldValidator fieldValidator) {
+    private static void validateAction(
+            String kind, Field action, @Nullable PodContext pod, FieldValidator fieldValidator) {
         switch (kind) {
             case "exec" -> {
                 if (action.get("command").size() == 0) {
@@ -97,15 +99,17 @@ final class ProbeRules {
                 fieldValidator.oneOf(action.get("scheme"), "HTTP", "HTTPS");
                 for (Field header : action.get("httpHeaders").items()) {
                     fieldValidator.text(
-                            header.get("name").as(action.get("httpHeaders").path()), Names::httpHeaderName);
+                            header.get("name")
+                                    .withPath(action.get("httpHeaders").path()),
+                            Names::httpHeaderName);
                 }
             }
-            case "sleep" -> sleep(action, pod == null ? 0 : pod.gracePeriod(), fieldValidator);
+            case "sleep" -> validateSleep(action, pod == null ? 0 : pod.gracePeriod(), fieldValidator);
             default -> fieldValidator.portNumberOrName(action.get("port"));
         }
     }
 
-    private static void sleep(Field action, long grace, FieldValidator fieldValidator) {
+    private static void validateSleep(Field action, long grace, FieldValidator fieldValidator) {
         long seconds = action.get("seconds").number();
         if (seconds < 0 || seconds > grace) {
             fieldValidator

@@ -14,29 +14,29 @@ import java.util.Set;
  */
 final class ProjectedVolumeRules {
 
-    private static final long LEAST_SECONDS = 600;
-    private static final long MOST_SECONDS = 1L << 32;
+    private static final long MIN_SECONDS = 600;
+    private static final long MAX_SECONDS = 1L << 32;
     private static final List<String> KINDS = List.of(
             "secret", "configMap", "downwardAPI", "serviceAccountToken", "clusterTrustBundle", "podCertificate");
 
     private ProjectedVolumeRules() {}
 
     static void check(Field projected, FieldValidator fieldValidator) {
-        PodFieldChecks.mode(projected.get("defaultMode"), fieldValidator);
+        PodFieldChecks.validateMode(projected.get("defaultMode"), fieldValidator);
         Set<String> paths = new HashSet<>();
         for (Field source : projected.get("sources").items()) {
-            named(source.get("secret"), projected, paths, fieldValidator);
-            named(source.get("configMap"), projected, paths, fieldValidator);
-            downward(source.get("downwardAPI"), projected, paths, fieldValidator);
-            token(source.get("serviceAccountToken"), projected, fieldValidator);
+            validateNamedSource(source.get("secret"), projected, paths, fieldValidator);
+            validateNamedSource(source.get("configMap"), projected, paths, fieldValidator);
+            validateDownward(source.get("downwardAPI"), projected, paths, fieldValidator);
+            validateToken(source.get("serviceAccountToken"), projected, fieldValidator);
             if (source.get("clusterTrustBundle").isPresent()) {
-                trustBundle(
+                validateTrustBundle(
                         source.get("clusterTrustBundle")
-                                .as(source.get("clusterTrustBundlePEM").path()),
+                                .withPath(source.get("clusterTrustBundlePEM").path()),
                         fieldValidator);
-                path(source.get("clusterTrustBundle").get("path").text(), "", projected, paths, fieldValidator);
+                validatePath(source.get("clusterTrustBundle").get("path").text(), "", projected, paths, fieldValidator);
             }
-            podCertificate(source.get("podCertificate"), projected, paths, fieldValidator);
+            validatePodCertificate(source.get("podCertificate"), projected, paths, fieldValidator);
             long kinds =
                     KINDS.stream().filter(kind -> source.get(kind).isPresent()).count();
             if (kinds > 1) {
@@ -45,50 +45,52 @@ final class ProjectedVolumeRules {
         }
     }
 
-    private static void named(Field source, Field projected, Set<String> paths, FieldValidator fieldValidator) {
+    private static void validateNamedSource(
+            Field source, Field projected, Set<String> paths, FieldValidator fieldValidator) {
         if (source.isAbsent()) {
             return;
         }
         fieldValidator.requireNonEmpty(source.get("name"));
         for (Field item : source.get("items").items()) {
-            VolumeRules.keyToPath(item, fieldValidator);
-            path(item.get("path").text(), source.get("name").text(), projected, paths, fieldValidator);
+            VolumeRules.validateKeyToPath(item, fieldValidator);
+            validatePath(item.get("path").text(), source.get("name").text(), projected, paths, fieldValidator);
         }
     }
 
-    private static void downward(Field source, Field projected, Set<String> paths, FieldValidator fieldValidator) {
+    private static void validateDownward(
+            Field source, Field projected, Set<String> paths, FieldValidator fieldValidator) {
         for (Field file : source.get("items").items()) {
-            downwardFile(file.as(source.path()), fieldValidator);
+            validateDownwardFile(file.withPath(source.path()), fieldValidator);
             String path = file.get("path").text();
-            path(path, path, projected, paths, fieldValidator);
+            validatePath(path, path, projected, paths, fieldValidator);
         }
     }
 
     /**
-     * Rejects a file path that another source of the volume already uses. {@code shown} is the value in the error
+     * Rejects a file path that another source of the volume already uses. {@code badValue} is the value in the error
      * message.
      */
-    private static void path(
-            String path, String shown, Field projected, Set<String> paths, FieldValidator fieldValidator) {
+    private static void validatePath(
+            String path, String badValue, Field projected, Set<String> paths, FieldValidator fieldValidator) {
         if (!path.isEmpty() && !paths.add(path)) {
             fieldValidator
                     .errors()
-                    .invalid(projected.path(), shown.isEmpty() ? path : shown, "conflicting duplicate paths");
+                    .invalid(projected.path(), badValue.isEmpty() ? path : badValue, "conflicting duplicate paths");
         }
     }
 
-    static void downwardFiles(Field source, FieldValidator fieldValidator) {
-        source.get("items").items().forEach(file -> downwardFile(file.as(source.path()), fieldValidator));
+    static void validateDownwardFiles(Field source, FieldValidator fieldValidator) {
+        source.get("items").items().forEach(file -> validateDownwardFile(file.withPath(source.path()), fieldValidator));
     }
 
     /** Validates a downward API item. As in Kubernetes, error paths have no item index. */
-    private static void downwardFile(Field file, FieldValidator fieldValidator) {
+    private static void validateDownwardFile(Field file, FieldValidator fieldValidator) {
         fieldValidator.requireNonEmpty(file.get("path"));
-        PodFieldChecks.relativeAndNotReserved(file.get("path"), fieldValidator);
+        PodFieldChecks.validateRelativeAndNotReserved(file.get("path"), fieldValidator);
         Field field = file.get("fieldRef");
         Field resource = file.get("resourceFieldRef");
         if (field.isPresent()) {
-            DownwardApiRules.field(field, DownwardApiRules.IN_VOLUME, fieldValidator);
+            DownwardApiRules.validateField(field, DownwardApiRules.VOLUME_FIELD_PATHS, fieldValidator);
             if (resource.isPresent()) {
                 fieldValidator
                         .errors()
@@ -98,31 +100,31 @@ final class ProjectedVolumeRules {
                                 "fieldRef and resourceFieldRef can not be specified simultaneously");
             }
         } else if (resource.isPresent()) {
-            DownwardApiRules.resource(resource, true, fieldValidator);
+            DownwardApiRules.validateResource(resource, true, fieldValidator);
         } else {
             fieldValidator.required(file, "one of fieldRef and resourceFieldRef is required");
         }
-        PodFieldChecks.mode(file.get("mode"), fieldValidator);
+        PodFieldChecks.validateMode(file.get("mode"), fieldValidator);
     }
 
-    private static void token(Field token, Field projected, FieldValidator fieldValidator) {
+    private static void validateToken(Field token, Field projected, FieldValidator fieldValidator) {
         if (token.isAbsent()) {
             return;
         }
         Field seconds = token.get("expirationSeconds");
-        if (seconds.number() < LEAST_SECONDS) {
+        if (seconds.number() < MIN_SECONDS) {
             fieldValidator.invalid(seconds, "may not specify a duration less than 10 minutes");
         }
-        if (seconds.number() > MOST_SECONDS) {
+        if (seconds.number() > MAX_SECONDS) {
             fieldValidator.invalid(seconds, "may not specify a duration larger than 2^32 seconds");
         }
-        Field path = token.get("path").as(projected.get("path").path());
+        Field path = token.get("path").withPath(projected.get("path").path());
         if (fieldValidator.requireNonEmpty(path)) {
-            PodFieldChecks.relativeAndNotReserved(path, fieldValidator);
+            PodFieldChecks.validateRelativeAndNotReserved(path, fieldValidator);
         }
     }
 
-    private static void trustBundle(Field bundle, FieldValidator fieldValidator) {
+    private static void validateTrustBundle(Field bundle, FieldValidator fieldValidator) {
         Field name = bundle.get("name");
         Field signer = bundle.get("signerName");
         Field selector = bundle.get("labelSelector");
@@ -132,8 +134,8 @@ final class ProjectedVolumeRules {
             if (name.text().isEmpty()) {
                 fieldValidator.required(name, "must be a valid object name");
             }
-            for (String wrong : Names.dns1123Subdomain(name.text().replace(':', '.'))) {
-                fieldValidator.invalid(name, "not a valid clustertrustbundlename: " + wrong);
+            for (String problem : Names.dns1123Subdomain(name.text().replace(':', '.'))) {
+                fieldValidator.invalid(name, "not a valid clustertrustbundlename: " + problem);
             }
             if (selector.isPresent()) {
                 fieldValidator.invalid(selector, "labelSelector must be unset if name is specified");
@@ -148,10 +150,10 @@ final class ProjectedVolumeRules {
             fieldValidator.required(bundle, "either name or signerName must be specified");
         }
         fieldValidator.requireNonEmpty(bundle.get("path"));
-        PodFieldChecks.relativeAndNotReserved(bundle.get("path"), fieldValidator);
+        PodFieldChecks.validateRelativeAndNotReserved(bundle.get("path"), fieldValidator);
     }
 
-    private static void podCertificate(
+    private static void validatePodCertificate(
             Field certificate, Field projected, Set<String> paths, FieldValidator fieldValidator) {
         if (certificate.isAbsent()) {
             return;
@@ -168,8 +170,8 @@ final class ProjectedVolumeRules {
             Field path = certificate.get(field);
             if (!path.text().isEmpty()) {
                 any = true;
-                PodFieldChecks.relativeAndNotReserved(path, fieldValidator);
-                path(path.text(), path.text(), projected, paths, fieldValidator);
+                PodFieldChecks.validateRelativeAndNotReserved(path, fieldValidator);
+                validatePath(path.text(), path.text(), projected, paths, fieldValidator);
             }
         }
         if (!any) {

@@ -16,7 +16,7 @@ final class PullPolicyDefault {
     private static final Pattern IDENTIFIER = Pattern.compile("[a-f0-9]{64}");
 
     /** Longer strings are treated as invalid references, which bounds the cost of matching. */
-    private static final int MOST = 1024;
+    private static final int MAX_IMAGE_LENGTH = 1024;
 
     private static final int MAX_PATH_LENGTH = 255;
 
@@ -31,7 +31,7 @@ final class PullPolicyDefault {
     }
 
     private static boolean isLatest(String image) {
-        if (image.length() > MOST) {
+        if (image.length() > MAX_IMAGE_LENGTH) {
             return false;
         }
         int slash = image.indexOf('/');

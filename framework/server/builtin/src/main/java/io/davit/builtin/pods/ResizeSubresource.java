@@ -13,19 +13,19 @@ record ResizeSubresource() implements PodSubresourceStrategy.PodSubresource {
 
     @Override
     public void prepare(ObjectNode pod, ObjectNode old) {
-        ObjectNode asked = pod.deepCopy();
+        ObjectNode requested = pod.deepCopy();
         PodSubresourceStrategy.restore(pod, old);
         for (String list : LISTS) {
-            List<ObjectNode> kept = Defaulting.objects(pod.path("spec"), list);
-            List<ObjectNode> resized = Defaulting.objects(asked.path("spec"), list);
-            if (!names(kept).equals(names(resized))) {
+            List<ObjectNode> retained = Defaulting.objects(pod.path("spec"), list);
+            List<ObjectNode> resized = Defaulting.objects(requested.path("spec"), list);
+            if (!names(retained).equals(names(resized))) {
                 // Validation rejects it.
-                Defaulting.keep(list, Defaulting.object(pod, "spec"), Defaulting.existing(asked, "spec"));
+                Defaulting.copyField(list, Defaulting.object(pod, "spec"), Defaulting.objectOrNull(requested, "spec"));
                 continue;
             }
-            for (int i = 0; i < kept.size(); i++) {
-                Defaulting.keep("resources", kept.get(i), resized.get(i));
-                Defaulting.keep("resizePolicy", kept.get(i), resized.get(i));
+            for (int i = 0; i < retained.size(); i++) {
+                Defaulting.copyField("resources", retained.get(i), resized.get(i));
+                Defaulting.copyField("resizePolicy", retained.get(i), resized.get(i));
             }
         }
     }
@@ -41,7 +41,7 @@ record ResizeSubresource() implements PodSubresourceStrategy.PodSubresource {
         if (PodResizeRules.impossible(old, fieldValidator)) {
             return;
         }
-        PodStrategy.metadataAndSpec(pod, pod.get("metadata").get("name").text(), fieldValidator);
+        PodStrategy.validateMetadataAndSpec(pod, pod.get("metadata").get("name").text(), fieldValidator);
         PodResizeRules.check(pod.get("spec"), old, fieldValidator);
     }
 }

@@ -51,30 +51,30 @@ final class ResourceRules {
         List<Field> containers = spec.get("containers").items();
         for (int i = 0; i < containers.size(); i++) {
             // Kubernetes reports these errors under the path of the pod's resources.
-            FieldPath place = resources.path().child("containers").index(i);
+            FieldPath path = resources.path().child("containers").index(i);
             for (Field.Entry limit :
                     containers.get(i).get("resources").get("limits").entries()) {
-                Field most = resources.get("limits").key(limit.key());
-                if (most.isPresent() && limit.value().quantity().compareTo(most.quantity()) > 0) {
+                Field max = resources.get("limits").key(limit.key());
+                if (max.isPresent() && limit.value().quantity().compareTo(max.quantity()) > 0) {
                     fieldValidator
                             .errors()
                             .invalid(
-                                    place.key(limit.key()).child("limits"),
+                                    path.key(limit.key()).child("limits"),
                                     limit.value().quantity().toString(),
-                                    "must be less than or equal to pod limits of " + most.quantity());
+                                    "must be less than or equal to pod limits of " + max.quantity());
                 }
             }
         }
     }
 
     private static void covers(Field resources, String side, String name, Quantity sum, FieldValidator fieldValidator) {
-        Field own = resources.get(side).key(name);
-        if (own.isPresent() && sum.compareTo(own.quantity()) > 0) {
+        Field amountField = resources.get(side).key(name);
+        if (amountField.isPresent() && sum.compareTo(amountField.quantity()) > 0) {
             fieldValidator
                     .errors()
                     .invalid(
-                            own.path(),
-                            own.quantity().toString(),
+                            amountField.path(),
+                            amountField.quantity().toString(),
                             "must be greater than or equal to aggregate container " + side + " of " + sum);
         }
     }
@@ -82,8 +82,8 @@ final class ResourceRules {
     /** Validates the pod overhead with the same rules as limits. */
     static void checkOverhead(Field overhead, FieldValidator fieldValidator) {
         for (Field.Entry entry : overhead.entries()) {
-            Field value =
-                    entry.value().as(overhead.get("limits").key(entry.key()).path());
+            Field value = entry.value()
+                    .withPath(overhead.get("limits").key(entry.key()).path());
             ResourceNames.checkOfContainer(value.path(), entry.key(), fieldValidator);
             ResourceNames.checkAmount(entry.key(), value, fieldValidator);
         }
@@ -97,74 +97,78 @@ final class ResourceRules {
         for (Field.Entry limit : limits.entries()) {
             name(limit.value(), limit.key(), ofPod, fieldValidator);
             ResourceNames.checkAmount(limit.key(), limit.value(), fieldValidator);
-            hugePages(limit.value(), limit.key(), fieldValidator);
+            validateHugePages(limit.value(), limit.key(), fieldValidator);
             hugePages |= ResourceNames.isHugePages(limit.key());
             cpuOrMemory |= isCpuOrMemory(limit.key());
         }
         for (Field.Entry request : requests.entries()) {
             name(request.value(), request.key(), ofPod, fieldValidator);
             ResourceNames.checkAmount(request.key(), request.value(), fieldValidator);
-            againstLimit(request, requests, limits, fieldValidator);
-            hugePages(request.value(), request.key(), fieldValidator);
+            validateAgainstLimit(request, requests, limits, fieldValidator);
+            validateHugePages(request.value(), request.key(), fieldValidator);
             hugePages |= ResourceNames.isHugePages(request.key());
             cpuOrMemory |= isCpuOrMemory(request.key());
         }
         if (hugePages && !cpuOrMemory) {
             fieldValidator.forbidden(resources, "HugePages require cpu or memory");
         }
-        claims(resources.get("claims"), claims, fieldValidator);
+        validateClaims(resources.get("claims"), claims, fieldValidator);
     }
 
-    private static void againstLimit(Field.Entry request, Field requests, Field limits, FieldValidator fieldValidator) {
-        Quantity asked = request.value().quantity();
+    private static void validateAgainstLimit(
+            Field.Entry request, Field requests, Field limits, FieldValidator fieldValidator) {
+        Quantity requested = request.value().quantity();
         Field limit = limits.key(request.key());
-        boolean overcommit = ResourceNames.mayBeOvercommitted(request.key());
+        boolean overcommit = ResourceNames.isOvercommitAllowed(request.key());
         if (limit.isAbsent()) {
             if (!overcommit) {
                 fieldValidator.required(limits, "Limit must be set for non overcommitable resources");
             }
             return;
         }
-        Quantity most = limit.quantity();
-        if (!overcommit && asked.compareTo(most) != 0) {
+        Quantity max = limit.quantity();
+        if (!overcommit && requested.compareTo(max) != 0) {
             fieldValidator
                     .errors()
                     .invalid(
                             requests.path(),
-                            asked.toString(),
-                            "must be equal to " + request.key() + " limit of " + most);
-        } else if (asked.compareTo(most) > 0) {
+                            requested.toString(),
+                            "must be equal to " + request.key() + " limit of " + max);
+        } else if (requested.compareTo(max) > 0) {
             fieldValidator
                     .errors()
                     .invalid(
                             requests.path(),
-                            asked.toString(),
-                            "must be less than or equal to " + request.key() + " limit of " + most);
+                            requested.toString(),
+                            "must be less than or equal to " + request.key() + " limit of " + max);
         }
     }
 
-    private static void name(Field place, String name, boolean ofPod, FieldValidator fieldValidator) {
+    private static void name(Field field, String name, boolean ofPod, FieldValidator fieldValidator) {
         if (!ofPod) {
-            ResourceNames.checkOfContainer(place.path(), name, fieldValidator);
-        } else if (ResourceNames.check(place.path(), name, fieldValidator)
+            ResourceNames.checkOfContainer(field.path(), name, fieldValidator);
+        } else if (ResourceNames.check(field.path(), name, fieldValidator)
                 && !isCpuOrMemory(name)
                 && !ResourceNames.isHugePages(name)) {
-            fieldValidator.errors().notSupported(place.path(), name, List.of("cpu", "hugepages-", "memory"));
+            fieldValidator.errors().notSupported(field.path(), name, List.of("cpu", "hugepages-", "memory"));
         }
     }
 
-    private static void hugePages(Field place, String name, FieldValidator fieldValidator) {
+    private static void validateHugePages(Field field, String name, FieldValidator fieldValidator) {
         if (!ResourceNames.isHugePages(name)) {
             return;
         }
-        Quantity asked = place.quantity();
+        Quantity requested = field.quantity();
         Quantity page = pageSize(name);
         boolean divides =
-                page.signum() > 0 && asked.amount().remainder(page.amount()).compareTo(BigDecimal.ZERO) == 0;
+                page.signum() > 0 && requested.amount().remainder(page.amount()).compareTo(BigDecimal.ZERO) == 0;
         if (!divides) {
             fieldValidator
                     .errors()
-                    .invalid(place.path(), asked.toString(), asked + " is not positive integer multiple of " + name);
+                    .invalid(
+                            field.path(),
+                            requested.toString(),
+                            requested + " is not positive integer multiple of " + name);
         }
     }
 
@@ -176,7 +180,7 @@ final class ResourceRules {
         }
     }
 
-    private static void claims(Field used, Set<String> claims, FieldValidator fieldValidator) {
+    private static void validateClaims(Field used, Set<String> claims, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field claim : used.items()) {
             String name = claim.get("name").text();
@@ -200,10 +204,12 @@ final class ResourceRules {
                 seen.add(key);
             }
             if (!claims.contains(name)) {
-                String known = claims.isEmpty() ? " which is empty" : ": " + String.join(", ", new TreeSet<>(claims));
+                String available =
+                        claims.isEmpty() ? " which is empty" : ": " + String.join(", ", new TreeSet<>(claims));
                 fieldValidator
                         .errors()
-                        .notFound(claim.path(), name, "must be one of the names in pod.spec.resourceClaims" + known);
+                        .notFound(
+                                claim.path(), name, "must be one of the names in pod.spec.resourceClaims" + available);
             }
         }
     }

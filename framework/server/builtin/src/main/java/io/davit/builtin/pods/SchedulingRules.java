@@ -15,43 +15,43 @@ import java.util.Set;
  */
 public final class SchedulingRules {
 
-    private static final String IN_BOTH = "exists in both matchLabelKeys and labelSelector";
+    private static final String DUPLICATE_KEY_MESSAGE = "exists in both matchLabelKeys and labelSelector";
 
     private SchedulingRules() {}
 
-    static void affinity(Field affinity, FieldValidator fieldValidator) {
+    static void validateAffinity(Field affinity, FieldValidator fieldValidator) {
         Field node = affinity.get("nodeAffinity");
         Field required = node.get("requiredDuringSchedulingIgnoredDuringExecution");
         if (required.isPresent()) {
-            nodeSelector(required, fieldValidator);
+            validateNodeSelector(required, fieldValidator);
         }
         for (Field term :
                 node.get("preferredDuringSchedulingIgnoredDuringExecution").items()) {
-            weight(term.get("weight"), fieldValidator);
-            nodeSelectorTerm(term.get("preference"), false, fieldValidator);
+            validateWeight(term.get("weight"), fieldValidator);
+            validateNodeSelectorTerm(term.get("preference"), false, fieldValidator);
         }
-        podAffinity(affinity.get("podAffinity"), fieldValidator);
-        podAffinity(affinity.get("podAntiAffinity"), fieldValidator);
+        validatePodAffinity(affinity.get("podAffinity"), fieldValidator);
+        validatePodAffinity(affinity.get("podAntiAffinity"), fieldValidator);
     }
 
-    public static void nodeSelector(Field selector, FieldValidator fieldValidator) {
+    public static void validateNodeSelector(Field selector, FieldValidator fieldValidator) {
         Field terms = selector.get("nodeSelectorTerms");
         if (terms.size() == 0) {
             fieldValidator.required(terms, "must have at least one node selector term");
         }
-        terms.items().forEach(term -> nodeSelectorTerm(term, true, fieldValidator));
+        terms.items().forEach(term -> validateNodeSelectorTerm(term, true, fieldValidator));
     }
 
-    private static void nodeSelectorTerm(Field term, boolean required, FieldValidator fieldValidator) {
+    private static void validateNodeSelectorTerm(Field term, boolean required, FieldValidator fieldValidator) {
         for (Field requirement : term.get("matchExpressions").items()) {
-            nodeLabel(requirement, required, fieldValidator);
+            validateNodeLabel(requirement, required, fieldValidator);
         }
         for (Field requirement : term.get("matchFields").items()) {
-            nodeField(requirement, fieldValidator);
+            validateNodeField(requirement, fieldValidator);
         }
     }
 
-    private static void nodeLabel(Field requirement, boolean required, FieldValidator fieldValidator) {
+    private static void validateNodeLabel(Field requirement, boolean required, FieldValidator fieldValidator) {
         Field values = requirement.get("values");
         Field operator = requirement.get("operator");
         switch (operator.text()) {
@@ -79,7 +79,7 @@ public final class SchedulingRules {
         }
     }
 
-    private static void nodeField(Field requirement, FieldValidator fieldValidator) {
+    private static void validateNodeField(Field requirement, FieldValidator fieldValidator) {
         Field values = requirement.get("values");
         Field operator = requirement.get("operator");
         if (!operator.is("In") && !operator.is("NotIn")) {
@@ -95,31 +95,31 @@ public final class SchedulingRules {
         }
     }
 
-    private static void podAffinity(Field affinity, FieldValidator fieldValidator) {
+    private static void validatePodAffinity(Field affinity, FieldValidator fieldValidator) {
         for (Field term :
                 affinity.get("requiredDuringSchedulingIgnoredDuringExecution").items()) {
-            podAffinityTerm(term, fieldValidator);
+            validatePodAffinityTerm(term, fieldValidator);
         }
         for (Field term :
                 affinity.get("preferredDuringSchedulingIgnoredDuringExecution").items()) {
-            weight(term.get("weight"), fieldValidator);
-            podAffinityTerm(term.get("podAffinityTerm"), fieldValidator);
+            validateWeight(term.get("weight"), fieldValidator);
+            validatePodAffinityTerm(term.get("podAffinityTerm"), fieldValidator);
         }
     }
 
-    private static void weight(Field weight, FieldValidator fieldValidator) {
+    private static void validateWeight(Field weight, FieldValidator fieldValidator) {
         if (weight.number() < 1 || weight.number() > 100) {
             fieldValidator.errors().invalid(weight.path(), weight.number(), "must be in the range 1-100");
         }
     }
 
-    private static void podAffinityTerm(Field term, FieldValidator fieldValidator) {
+    private static void validatePodAffinityTerm(Field term, FieldValidator fieldValidator) {
         fieldValidator.labelSelector(term.get("labelSelector"));
         fieldValidator.labelSelector(term.get("namespaceSelector"));
         for (Field namespace : term.get("namespaces").items()) {
-            fieldValidator.text(namespace.as(term.get("namespace").path()), Names::dns1123Label);
+            fieldValidator.text(namespace.withPath(term.get("namespace").path()), Names::dns1123Label);
         }
-        labelKeys(term, fieldValidator);
+        validateLabelKeys(term, fieldValidator);
         Field key = term.get("topologyKey");
         if (key.text().isEmpty()) {
             fieldValidator.required(key, "can not be empty");
@@ -127,7 +127,7 @@ public final class SchedulingRules {
         fieldValidator.text(key, Labels::key);
     }
 
-    private static void labelKeys(Field term, FieldValidator fieldValidator) {
+    private static void validateLabelKeys(Field term, FieldValidator fieldValidator) {
         Field match = term.get("matchLabelKeys");
         Field mismatch = term.get("mismatchLabelKeys");
         Field selector = term.get("labelSelector");
@@ -144,7 +144,7 @@ public final class SchedulingRules {
             String key = expression.get("key").text();
             int index = match.texts().lastIndexOf(key);
             if (index >= 0 && seen.contains(key)) {
-                fieldValidator.errors().invalid(term.path().index(index), key, IN_BOTH);
+                fieldValidator.errors().invalid(term.path().index(index), key, DUPLICATE_KEY_MESSAGE);
             }
             seen.add(key);
         }
@@ -155,13 +155,13 @@ public final class SchedulingRules {
         }
     }
 
-    public static void tolerations(Field tolerations, FieldValidator fieldValidator) {
+    public static void validateTolerations(Field tolerations, FieldValidator fieldValidator) {
         for (Field toleration : tolerations.items()) {
-            toleration(toleration, fieldValidator);
+            validateToleration(toleration, fieldValidator);
         }
     }
 
-    private static void toleration(Field toleration, FieldValidator fieldValidator) {
+    private static void validateToleration(Field toleration, FieldValidator fieldValidator) {
         Field key = toleration.get("key");
         Field operator = toleration.get("operator");
         Field effect = toleration.get("effect");
@@ -178,9 +178,9 @@ public final class SchedulingRules {
         }
         switch (operator.text()) {
             case "", "Equal" -> {
-                List<String> wrong = Labels.value(value);
-                if (!wrong.isEmpty()) {
-                    fieldValidator.errors().invalid(operator.path(), value, String.join(";", wrong));
+                List<String> problems = Labels.value(value);
+                if (!problems.isEmpty()) {
+                    fieldValidator.errors().invalid(operator.path(), value, String.join(";", problems));
                 }
             }
             case "Exists" -> {
@@ -203,22 +203,22 @@ public final class SchedulingRules {
         }
     }
 
-    static void spreading(Field constraints, FieldValidator fieldValidator) {
+    static void validateTopologySpread(Field constraints, FieldValidator fieldValidator) {
         List<Field> all = constraints.items();
         for (int i = 0; i < all.size(); i++) {
-            spreading(all.get(i), all.subList(i + 1, all.size()), fieldValidator);
+            validateTopologySpread(all.get(i), all.subList(i + 1, all.size()), fieldValidator);
         }
     }
 
-    private static void spreading(Field constraint, List<Field> later, FieldValidator fieldValidator) {
-        positive(constraint.get("maxSkew"), fieldValidator);
+    private static void validateTopologySpread(Field constraint, List<Field> following, FieldValidator fieldValidator) {
+        validatePositive(constraint.get("maxSkew"), fieldValidator);
         if (constraint.get("topologyKey").text().isEmpty()) {
             fieldValidator.required(constraint.get("topologyKey"), "can not be empty");
         }
         Field action = constraint.get("whenUnsatisfiable");
         fieldValidator.oneOf(action, "DoNotSchedule", "ScheduleAnyway");
         String pair = "{" + constraint.get("topologyKey").text() + ", " + action.text() + "}";
-        for (Field other : later) {
+        for (Field other : following) {
             String otherPair = "{" + other.get("topologyKey").text() + ", "
                     + other.get("whenUnsatisfiable").text() + "}";
             if (otherPair.equals(pair)) {
@@ -234,19 +234,19 @@ public final class SchedulingRules {
         }
         Field domains = constraint.get("minDomains");
         if (domains.isPresent()) {
-            positive(domains, fieldValidator);
+            validatePositive(domains, fieldValidator);
             if (!action.is("DoNotSchedule")) {
                 fieldValidator.invalid(
                         domains, "can only use minDomains if whenUnsatisfiable=DoNotSchedule, not " + action.text());
             }
         }
-        PodFieldChecks.oneOfIfSet(constraint.get("nodeAffinityPolicy"), fieldValidator, "Honor", "Ignore");
-        PodFieldChecks.oneOfIfSet(constraint.get("nodeTaintsPolicy"), fieldValidator, "Honor", "Ignore");
-        spreadingKeys(constraint, fieldValidator);
+        PodFieldChecks.validateOneOfIfSet(constraint.get("nodeAffinityPolicy"), fieldValidator, "Honor", "Ignore");
+        PodFieldChecks.validateOneOfIfSet(constraint.get("nodeTaintsPolicy"), fieldValidator, "Honor", "Ignore");
+        validateSpreadingKeys(constraint, fieldValidator);
         fieldValidator.labelSelector(constraint.get("labelSelector"));
     }
 
-    private static void spreadingKeys(Field constraint, FieldValidator fieldValidator) {
+    private static void validateSpreadingKeys(Field constraint, FieldValidator fieldValidator) {
         Field keys = constraint.get("matchLabelKeys");
         Field selector = constraint.get("labelSelector");
         if (keys.size() == 0) {
@@ -256,41 +256,41 @@ public final class SchedulingRules {
             fieldValidator.forbidden(keys, "must not be specified when labelSelector is not set");
         }
         Set<String> selected = new HashSet<>();
-        Set<String> twice = new HashSet<>();
+        Set<String> duplicates = new HashSet<>();
         selector.get("matchLabels").entries().forEach(label -> selected.add(label.key()));
         for (Field expression : selector.get("matchExpressions").items()) {
             // The keys are merged into the selector on create, so a key appears twice only if the selector already had
             // it.
             if (!selected.add(expression.get("key").text())) {
-                twice.add(expression.get("key").text());
+                duplicates.add(expression.get("key").text());
             }
         }
         for (Field key : keys.items()) {
             fieldValidator.text(key, Labels::key);
-            if (twice.contains(key.text())) {
-                fieldValidator.invalid(key, IN_BOTH);
+            if (duplicates.contains(key.text())) {
+                fieldValidator.invalid(key, DUPLICATE_KEY_MESSAGE);
             }
         }
     }
 
-    private static void positive(Field number, FieldValidator fieldValidator) {
+    private static void validatePositive(Field number, FieldValidator fieldValidator) {
         if (number.number() <= 0) {
             fieldValidator.errors().invalid(number.path(), number.number(), "must be greater than zero");
         }
     }
 
-    static void gates(Field gates, FieldValidator fieldValidator) {
+    static void validateGates(Field gates, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field gate : gates.items()) {
             String name = gate.get("name").text();
-            PodFieldChecks.qualifiedName(gate, name, fieldValidator);
+            PodFieldChecks.validateQualifiedName(gate, name, fieldValidator);
             if (!seen.add(name)) {
                 fieldValidator.errors().duplicate(gate.path(), name);
             }
         }
     }
 
-    static void readinessGates(Field gates, FieldValidator fieldValidator) {
+    static void validateReadinessGates(Field gates, FieldValidator fieldValidator) {
         gates.items().forEach(gate -> fieldValidator.text(gate.get("conditionType"), Labels::key));
     }
 }

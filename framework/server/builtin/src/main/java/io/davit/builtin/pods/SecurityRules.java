@@ -21,13 +21,13 @@ final class SecurityRules {
 
     private SecurityRules() {}
 
-    static void container(Field context, PodContext pod) {
+    static void validateContainer(Field context, PodContext pod) {
         if (context.isAbsent()) {
             return;
         }
         FieldValidator fieldValidator = pod.rules();
-        PodFieldChecks.id(context.get("runAsUser"), fieldValidator);
-        PodFieldChecks.id(context.get("runAsGroup"), fieldValidator);
+        PodFieldChecks.validateId(context.get("runAsUser"), fieldValidator);
+        PodFieldChecks.validateId(context.get("runAsGroup"), fieldValidator);
         Field procMount = context.get("procMount");
         if (procMount.isPresent()) {
             fieldValidator.oneOf(procMount, "Default", "Unmasked");
@@ -35,13 +35,13 @@ final class SecurityRules {
                 fieldValidator.invalid(procMount, "`hostUsers` must be false to use `Unmasked`");
             }
         }
-        seccomp(context.get("seccompProfile"), fieldValidator);
-        escalation(context, fieldValidator);
-        WindowsRules.options(context.get("windowsOptions"), fieldValidator);
-        appArmor(context.get("appArmorProfile"), fieldValidator);
+        validateSeccomp(context.get("seccompProfile"), fieldValidator);
+        validateEscalation(context, fieldValidator);
+        WindowsRules.validateOptions(context.get("windowsOptions"), fieldValidator);
+        validateAppArmor(context.get("appArmorProfile"), fieldValidator);
     }
 
-    private static void escalation(Field context, FieldValidator fieldValidator) {
+    private static void validateEscalation(Field context, FieldValidator fieldValidator) {
         if (!PodFieldChecks.is(context.get("allowPrivilegeEscalation").value(), false)) {
             return;
         }
@@ -65,12 +65,12 @@ final class SecurityRules {
         }
     }
 
-    static void pod(Field spec, FieldValidator fieldValidator) {
+    static void validatePod(Field spec, FieldValidator fieldValidator) {
         Field context = spec.get("securityContext");
-        PodFieldChecks.id(context.get("fsGroup"), fieldValidator);
-        PodFieldChecks.id(context.get("runAsUser"), fieldValidator);
-        PodFieldChecks.id(context.get("runAsGroup"), fieldValidator);
-        context.get("supplementalGroups").items().forEach(group -> PodFieldChecks.id(group, fieldValidator));
+        PodFieldChecks.validateId(context.get("fsGroup"), fieldValidator);
+        PodFieldChecks.validateId(context.get("runAsUser"), fieldValidator);
+        PodFieldChecks.validateId(context.get("runAsGroup"), fieldValidator);
+        context.get("supplementalGroups").items().forEach(group -> PodFieldChecks.validateId(group, fieldValidator));
         if (spec.get("shareProcessNamespace").isTrue() && spec.get("hostPID").isTrue()) {
             fieldValidator
                     .errors()
@@ -79,16 +79,17 @@ final class SecurityRules {
                             true,
                             "ShareProcessNamespace and HostPID cannot both be enabled");
         }
-        sysctls(spec, context.get("sysctls"), fieldValidator);
-        PodFieldChecks.oneOfIfSet(context.get("fsGroupChangePolicy"), fieldValidator, "Always", "OnRootMismatch");
-        seccomp(context.get("seccompProfile"), fieldValidator);
-        WindowsRules.options(context.get("windowsOptions"), fieldValidator);
-        appArmor(context.get("appArmorProfile"), fieldValidator);
-        PodFieldChecks.oneOfIfSet(context.get("supplementalGroupsPolicy"), fieldValidator, "Merge", "Strict");
-        PodFieldChecks.oneOfIfSet(context.get("seLinuxChangePolicy"), fieldValidator, "Recursive");
+        validateSysctls(spec, context.get("sysctls"), fieldValidator);
+        PodFieldChecks.validateOneOfIfSet(
+                context.get("fsGroupChangePolicy"), fieldValidator, "Always", "OnRootMismatch");
+        validateSeccomp(context.get("seccompProfile"), fieldValidator);
+        WindowsRules.validateOptions(context.get("windowsOptions"), fieldValidator);
+        validateAppArmor(context.get("appArmorProfile"), fieldValidator);
+        PodFieldChecks.validateOneOfIfSet(context.get("supplementalGroupsPolicy"), fieldValidator, "Merge", "Strict");
+        PodFieldChecks.validateOneOfIfSet(context.get("seLinuxChangePolicy"), fieldValidator, "Recursive");
     }
 
-    private static void sysctls(Field spec, Field sysctls, FieldValidator fieldValidator) {
+    private static void validateSysctls(Field spec, Field sysctls, FieldValidator fieldValidator) {
         Set<String> names = new HashSet<>();
         for (Field sysctl : sysctls.items()) {
             Field name = sysctl.get("name");
@@ -101,14 +102,14 @@ final class SecurityRules {
             } else if (names.contains(name.text())) {
                 fieldValidator.errors().duplicate(name.path(), name.text());
             }
-            sysctlOfHost(spec, name, fieldValidator);
+            validateSysctlOfHost(spec, name, fieldValidator);
             names.add(name.text());
         }
     }
 
     /** Rejects a sysctl in a kernel namespace that the pod shares with the host, because it would change the host. */
-    private static void sysctlOfHost(Field spec, Field name, FieldValidator fieldValidator) {
-        String dotted = dotted(name.text());
+    private static void validateSysctlOfHost(Field spec, Field name, FieldValidator fieldValidator) {
+        String dotted = normalizeSysctl(name.text());
         boolean ofNetwork = dotted.startsWith("net.");
         boolean ofIpc = dotted.startsWith("kernel.shm")
                 || dotted.startsWith("kernel.msg")
@@ -122,14 +123,14 @@ final class SecurityRules {
     }
 
     /** Normalizes a sysctl name to dots. Slashes are the separators if one precedes the first dot. */
-    private static String dotted(String name) {
+    private static String normalizeSysctl(String name) {
         int slash = name.indexOf('/');
         int dot = name.indexOf('.');
         boolean slashes = slash >= 0 && (dot < 0 || slash < dot);
         return slashes ? name.replace('.', ' ').replace('/', '.').replace(' ', '/') : name;
     }
 
-    private static void seccomp(Field profile, FieldValidator fieldValidator) {
+    private static void validateSeccomp(Field profile, FieldValidator fieldValidator) {
         if (profile.isAbsent()) {
             return;
         }
@@ -144,7 +145,7 @@ final class SecurityRules {
             if (local.isAbsent()) {
                 fieldValidator.required(local, "must be set when seccomp type is Localhost");
             } else {
-                PodFieldChecks.relative(local, fieldValidator);
+                PodFieldChecks.validateRelative(local, fieldValidator);
             }
         } else if (local.isPresent()) {
             fieldValidator
@@ -156,14 +157,14 @@ final class SecurityRules {
         }
     }
 
-    private static void appArmor(Field profile, FieldValidator fieldValidator) {
+    private static void validateAppArmor(Field profile, FieldValidator fieldValidator) {
         if (profile.isAbsent()) {
             return;
         }
         Field type = profile.get("type");
         Field local = profile.get("localhostProfile");
         switch (type.text()) {
-            case "Localhost" -> appArmorFile(local, fieldValidator);
+            case "Localhost" -> validateAppArmorFile(local, fieldValidator);
             case "RuntimeDefault", "Unconfined" -> {
                 if (local.isPresent()) {
                     fieldValidator.invalid(local, "can only be set when AppArmor type is Localhost");
@@ -174,7 +175,7 @@ final class SecurityRules {
         }
     }
 
-    private static void appArmorFile(Field local, FieldValidator fieldValidator) {
+    private static void validateAppArmorFile(Field local, FieldValidator fieldValidator) {
         if (local.isAbsent()) {
             fieldValidator.required(local, "must be set when AppArmor type is Localhost");
             return;
@@ -188,7 +189,7 @@ final class SecurityRules {
     }
 
     /** Rejects host namespaces in a pod with {@code hostUsers: false}. */
-    static void ownUsers(Field spec, FieldValidator fieldValidator) {
+    static void validateHostUsers(Field spec, FieldValidator fieldValidator) {
         if (!PodFieldChecks.is(spec.get("hostUsers").value(), false)) {
             return;
         }

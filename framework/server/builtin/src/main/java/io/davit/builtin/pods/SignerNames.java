@@ -47,11 +47,11 @@ public final class SignerNames {
     private static void checkLabels(
             Field signer, String part, Function<String, List<String>> check, FieldValidator fieldValidator) {
         for (String label : part.split("\\.", -1)) {
-            List<String> wrong = check.apply(label);
-            wrong.forEach(each -> fieldValidator
+            List<String> problems = check.apply(label);
+            problems.forEach(each -> fieldValidator
                     .errors()
                     .invalid(signer.path(), part, "validating label " + Json.quote(label) + ": " + each));
-            if (!wrong.isEmpty()) {
+            if (!problems.isEmpty()) {
                 return;
             }
         }

@@ -13,11 +13,11 @@ public final class TemplateMetadata {
     private TemplateMetadata() {}
 
     /** Checks that annotation keys are qualified names, ignoring case, and that the total size is within the limit. */
-    public static void annotations(Field annotations, FieldValidator fieldValidator) {
+    public static void validateAnnotations(Field annotations, FieldValidator fieldValidator) {
         int size = 0;
         for (Field.Entry annotation : annotations.entries()) {
-            for (String wrong : Labels.key(annotation.key().toLowerCase(Locale.ROOT))) {
-                fieldValidator.errors().invalid(annotations.path(), annotation.key(), wrong);
+            for (String problem : Labels.key(annotation.key().toLowerCase(Locale.ROOT))) {
+                fieldValidator.errors().invalid(annotations.path(), annotation.key(), problem);
             }
             size += annotation.key().length() + annotation.value().text().length();
         }

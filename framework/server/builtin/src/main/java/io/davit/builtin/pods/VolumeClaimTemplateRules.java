@@ -8,14 +8,14 @@ import java.util.List;
 /** Validates PVC templates, as in ephemeral volumes and StatefulSets. */
 public final class VolumeClaimTemplateRules {
 
-    private static final List<String> KEPT_METADATA = List.of("labels", "annotations", "creationTimestamp");
+    private static final List<String> ALLOWED_METADATA = List.of("labels", "annotations", "creationTimestamp");
 
     private VolumeClaimTemplateRules() {}
 
     /** Validates the template's metadata, which may have only labels and annotations. */
-    static void metadata(Field metadata, FieldValidator fieldValidator) {
+    static void validateMetadata(Field metadata, FieldValidator fieldValidator) {
         fieldValidator.labels(metadata.get("labels"));
-        TemplateMetadata.annotations(metadata.get("annotations"), fieldValidator);
+        TemplateMetadata.validateAnnotations(metadata.get("annotations"), fieldValidator);
         for (String field : List.of(
                 "name",
                 "generateName",
@@ -29,13 +29,13 @@ public final class VolumeClaimTemplateRules {
                 "ownerReferences",
                 "finalizers",
                 "managedFields")) {
-            if (!KEPT_METADATA.contains(field) && !metadata.get(field).isZero()) {
+            if (!ALLOWED_METADATA.contains(field) && !metadata.get(field).isZero()) {
                 fieldValidator.forbidden(metadata.get(field), "cannot be set");
             }
         }
     }
 
-    public static void spec(Field spec, FieldValidator fieldValidator) {
+    public static void validateSpec(Field spec, FieldValidator fieldValidator) {
         Field modes = spec.get("accessModes");
         if (modes.size() == 0) {
             fieldValidator.required(modes, "at least 1 access mode is required");
@@ -43,32 +43,32 @@ public final class VolumeClaimTemplateRules {
         fieldValidator.labelSelector(spec.get("selector"));
         for (Field mode : modes.items()) {
             fieldValidator.oneOf(
-                    mode.as(modes.path()), "ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod");
+                    mode.withPath(modes.path()), "ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod");
         }
         if (modes.size() > 1 && modes.texts().contains("ReadWriteOncePod")) {
             fieldValidator.forbidden(modes, "may not use ReadWriteOncePod with other access modes");
         }
         Field storage = spec.get("resources").get("requests").get("storage");
-        Field place = storage.as(spec.get("resources").key("storage").path());
+        Field field = storage.withPath(spec.get("resources").key("storage").path());
         if (storage.isAbsent()) {
-            fieldValidator.required(place);
+            fieldValidator.required(field);
         } else {
-            fieldValidator.positiveQuantity(place);
+            fieldValidator.positiveQuantity(field);
         }
         Field storageClass = spec.get("storageClassName");
         if (!storageClass.text().isEmpty()) {
             fieldValidator.text(storageClass, Names::dns1123Subdomain);
         }
-        PodFieldChecks.oneOfIfSet(spec.get("volumeMode"), fieldValidator, "Block", "Filesystem");
-        dataSource(spec.get("dataSource"), fieldValidator);
-        dataSource(spec.get("dataSourceRef"), fieldValidator);
+        PodFieldChecks.validateOneOfIfSet(spec.get("volumeMode"), fieldValidator, "Block", "Filesystem");
+        validateDataSource(spec.get("dataSource"), fieldValidator);
+        validateDataSource(spec.get("dataSourceRef"), fieldValidator);
         Field attributes = spec.get("volumeAttributesClassName");
         if (!attributes.text().isEmpty()) {
             fieldValidator.text(attributes, Names::dns1123Subdomain);
         }
     }
 
-    private static void dataSource(Field source, FieldValidator fieldValidator) {
+    private static void validateDataSource(Field source, FieldValidator fieldValidator) {
         if (source.isAbsent()) {
             return;
         }

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Sets the defaults of a pod's volumes. */
 final class VolumeDefaults {
 
-    private static final int MODE = 0644;
+    private static final int DEFAULT_MODE = 0644;
     private static final int TOKEN_SECONDS = 3600;
 
     private VolumeDefaults() {}
@@ -21,7 +21,7 @@ final class VolumeDefaults {
             Defaulting.object(volume, "emptyDir");
         }
         for (String type : List.of("secret", "configMap", "downwardAPI", "projected")) {
-            with(volume, type, source -> Defaulting.number(source, "defaultMode", MODE));
+            with(volume, type, source -> Defaulting.number(source, "defaultMode", DEFAULT_MODE));
         }
         with(volume, "downwardAPI", VolumeDefaults::files);
         with(
@@ -72,13 +72,13 @@ final class VolumeDefaults {
 
     private static void files(ObjectNode source) {
         for (ObjectNode file : Defaulting.objects(source, "items")) {
-            PodSpecDefaults.fieldRef(Defaulting.existing(file, "fieldRef"));
-            PodSpecDefaults.divisor(Defaulting.existing(file, "resourceFieldRef"));
+            PodSpecDefaults.defaultFieldRef(Defaulting.objectOrNull(file, "fieldRef"));
+            PodSpecDefaults.defaultDivisor(Defaulting.objectOrNull(file, "resourceFieldRef"));
         }
     }
 
     private static void with(ObjectNode owner, String field, Consumer<ObjectNode> then) {
-        ObjectNode existing = Defaulting.existing(owner, field);
+        ObjectNode existing = Defaulting.objectOrNull(owner, field);
         if (existing != null) {
             then.accept(existing);
         }

@@ -63,37 +63,37 @@ final class VolumeRules {
      */
     static Map<String, Field> check(Field volumes, boolean isPod, String podName, FieldValidator fieldValidator) {
         Set<String> names = new HashSet<>();
-        Set<String> claimsToCome = new HashSet<>();
+        Set<String> ephemeralClaimNames = new HashSet<>();
         if (!podName.isEmpty()) {
             volumes.items().stream()
                     .filter(volume -> volume.get("ephemeral").isPresent())
-                    .forEach(volume ->
-                            claimsToCome.add(podName + "-" + volume.get("name").text()));
+                    .forEach(volume -> ephemeralClaimNames.add(
+                            podName + "-" + volume.get("name").text()));
         }
         Map<String, Field> valid = new HashMap<>();
         for (Field volume : volumes.items()) {
-            FieldErrors own = new FieldErrors();
-            FieldValidator ownRules = FieldValidator.into(own);
+            FieldErrors volumeErrors = new FieldErrors();
+            FieldValidator volumeValidator = FieldValidator.into(volumeErrors);
             Field name = volume.get("name");
-            source(volume, isPod, podName, ownRules);
-            ownRules.neededText(name, Names::dns1123Label);
+            validateSource(volume, isPod, podName, volumeValidator);
+            volumeValidator.neededText(name, Names::dns1123Label);
             if (names.contains(name.text())) {
-                own.duplicate(name.path(), name.text());
+                volumeErrors.duplicate(name.path(), name.text());
             }
-            if (own.isEmpty()) {
+            if (volumeErrors.isEmpty()) {
                 names.add(name.text());
                 valid.put(name.text(), volume);
             }
-            fieldValidator.errors().addAll(own.causes());
+            fieldValidator.errors().addAll(volumeErrors.causes());
             Field claim = volume.get("persistentVolumeClaim").get("claimName");
-            if (claim.isPresent() && claimsToCome.contains(claim.text())) {
+            if (claim.isPresent() && ephemeralClaimNames.contains(claim.text())) {
                 fieldValidator.invalid(claim, "must not reference a PVC that gets created for an ephemeral volume");
             }
         }
         return valid;
     }
 
-    private static void source(Field volume, boolean isPod, String podName, FieldValidator fieldValidator) {
+    private static void validateSource(Field volume, boolean isPod, String podName, FieldValidator fieldValidator) {
         int sources = 0;
         for (String type : TYPES) {
             Field source = volume.get(type);
@@ -106,11 +106,11 @@ final class VolumeRules {
             } else {
                 check(type, source, isPod, fieldValidator);
                 if (type.equals("ephemeral")) {
-                    claimName(volume, podName, fieldValidator);
+                    validateClaimName(volume, podName, fieldValidator);
                 }
             }
             if (type.equals("iscsi")) {
-                iscsiName(volume, source, fieldValidator);
+                validateIscsiName(volume, source, fieldValidator);
             }
         }
         if (sources == 0) {
@@ -118,18 +118,18 @@ final class VolumeRules {
         }
     }
 
-    private static void claimName(Field volume, String podName, FieldValidator fieldValidator) {
+    private static void validateClaimName(Field volume, String podName, FieldValidator fieldValidator) {
         Field name = volume.get("name");
         if (podName.isEmpty() || name.text().isEmpty()) {
             return;
         }
         String claim = podName + "-" + name.text();
-        for (String wrong : Names.dns1123Subdomain(claim)) {
-            fieldValidator.invalid(name, "PVC name \"" + claim + "\": " + wrong);
+        for (String problem : Names.dns1123Subdomain(claim)) {
+            fieldValidator.invalid(name, "PVC name \"" + claim + "\": " + problem);
         }
     }
 
-    private static void iscsiName(Field volume, Field source, FieldValidator fieldValidator) {
+    private static void validateIscsiName(Field volume, Field source, FieldValidator fieldValidator) {
         int length = volume.get("name").text().length()
                 + 1
                 + source.get("targetPortal").text().length();
@@ -143,61 +143,61 @@ final class VolumeRules {
 
     private static void check(String type, Field source, boolean isPod, FieldValidator fieldValidator) {
         switch (type) {
-            case "emptyDir" -> emptyDir(source, fieldValidator);
+            case "emptyDir" -> validateEmptyDir(source, fieldValidator);
             case "secret" -> {
                 fieldValidator.requireNonEmpty(source.get("secretName"));
-                filesOf(source, fieldValidator);
+                validateFilesOf(source, fieldValidator);
             }
             case "configMap" -> {
                 fieldValidator.requireNonEmpty(source.get("name"));
-                filesOf(source, fieldValidator);
+                validateFilesOf(source, fieldValidator);
             }
             case "persistentVolumeClaim" -> fieldValidator.requireNonEmpty(source.get("claimName"));
             case "downwardAPI" -> {
-                PodFieldChecks.mode(source.get("defaultMode"), fieldValidator);
-                ProjectedVolumeRules.downwardFiles(source, fieldValidator);
+                PodFieldChecks.validateMode(source.get("defaultMode"), fieldValidator);
+                ProjectedVolumeRules.validateDownwardFiles(source, fieldValidator);
             }
             case "projected" -> ProjectedVolumeRules.check(source, fieldValidator);
-            case "csi" -> csi(source, fieldValidator);
-            case "ephemeral" -> ephemeral(source, fieldValidator);
+            case "csi" -> validateCsi(source, fieldValidator);
+            case "ephemeral" -> validateEphemeral(source, fieldValidator);
             case "image" -> {
                 if (isPod) {
                     fieldValidator.requireNonEmpty(source.get("reference"));
                 }
-                PodFieldChecks.pullPolicy(source.get("pullPolicy"), fieldValidator);
+                PodFieldChecks.validatePullPolicy(source.get("pullPolicy"), fieldValidator);
             }
             default -> VolumeSourceRules.ofPod(fieldValidator).check(type, source);
         }
     }
 
-    private static void emptyDir(Field source, FieldValidator fieldValidator) {
+    private static void validateEmptyDir(Field source, FieldValidator fieldValidator) {
         Field limit = source.get("sizeLimit");
         if (limit.quantity().signum() < 0) {
             fieldValidator.forbidden(limit, "SizeLimit field must be a valid resource quantity");
         }
     }
 
-    private static void filesOf(Field source, FieldValidator fieldValidator) {
-        PodFieldChecks.mode(source.get("defaultMode"), fieldValidator);
-        source.get("items").items().forEach(item -> keyToPath(item, fieldValidator));
+    private static void validateFilesOf(Field source, FieldValidator fieldValidator) {
+        PodFieldChecks.validateMode(source.get("defaultMode"), fieldValidator);
+        source.get("items").items().forEach(item -> validateKeyToPath(item, fieldValidator));
     }
 
-    static void keyToPath(Field item, FieldValidator fieldValidator) {
+    static void validateKeyToPath(Field item, FieldValidator fieldValidator) {
         fieldValidator.requireNonEmpty(item.get("key"));
         fieldValidator.requireNonEmpty(item.get("path"));
-        PodFieldChecks.relativeAndNotReserved(item.get("path"), fieldValidator);
-        PodFieldChecks.mode(item.get("mode"), fieldValidator);
+        PodFieldChecks.validateRelativeAndNotReserved(item.get("path"), fieldValidator);
+        PodFieldChecks.validateMode(item.get("mode"), fieldValidator);
     }
 
-    private static void csi(Field source, FieldValidator fieldValidator) {
+    private static void validateCsi(Field source, FieldValidator fieldValidator) {
         Field driver = source.get("driver");
         if (fieldValidator.requireNonEmpty(driver)) {
             if (driver.text().length() > Names.LABEL_MAX) {
                 fieldValidator.errors().tooLong(driver.path(), Names.LABEL_MAX);
             }
             String lower = driver.text().toLowerCase(java.util.Locale.ROOT);
-            for (String wrong : Names.dns1123Subdomain(lower)) {
-                fieldValidator.invalid(driver, wrong);
+            for (String problem : Names.dns1123Subdomain(lower)) {
+                fieldValidator.invalid(driver, problem);
             }
         }
         Field secret = source.get("nodePublishSecretRef");
@@ -206,13 +206,13 @@ final class VolumeRules {
         }
     }
 
-    private static void ephemeral(Field source, FieldValidator fieldValidator) {
+    private static void validateEphemeral(Field source, FieldValidator fieldValidator) {
         Field template = source.get("volumeClaimTemplate");
         if (template.isAbsent()) {
             fieldValidator.required(template);
             return;
         }
-        VolumeClaimTemplateRules.metadata(template.get("metadata"), fieldValidator);
-        VolumeClaimTemplateRules.spec(template.get("spec"), fieldValidator);
+        VolumeClaimTemplateRules.validateMetadata(template.get("metadata"), fieldValidator);
+        VolumeClaimTemplateRules.validateSpec(template.get("spec"), fieldValidator);
     }
 }

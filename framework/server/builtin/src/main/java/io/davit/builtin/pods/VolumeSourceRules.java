@@ -45,46 +45,47 @@ public final class VolumeSourceRules {
      */
     public void check(String type, Field source) {
         switch (type) {
-            case "hostPath" -> hostPath(source);
+            case "hostPath" -> validateHostPath(source);
             case "gitRepo" -> {
                 fieldValidator.requireNonEmpty(source.get("repository"));
-                PodFieldChecks.relative(source.get("directory"), fieldValidator);
+                PodFieldChecks.validateRelative(source.get("directory"), fieldValidator);
             }
-            case "gcePersistentDisk" -> disk(source.as(renamed(source, type, "persistentDisk")), "pdName");
-            case "awsElasticBlockStore" -> disk(source, "volumeID");
+            case "gcePersistentDisk" ->
+                validateDisk(source.withPath(renamedPath(source, type, "persistentDisk")), "pdName");
+            case "awsElasticBlockStore" -> validateDisk(source, "volumeID");
             case "nfs" -> {
-                need(source, "server", "path");
+                requireFields(source, "server", "path");
                 if (!source.get("path").text().startsWith("/")) {
                     fieldValidator.invalidText(source.get("path"), "must be an absolute path");
                 }
             }
-            case "iscsi" -> iscsi(source);
-            case "glusterfs" -> glusterfs(source);
-            case "flocker" -> flocker(source);
+            case "iscsi" -> validateIscsi(source);
+            case "glusterfs" -> validateGlusterfs(source);
+            case "flocker" -> validateFlocker(source);
             case "rbd" -> {
                 needList(source.get("monitors"));
                 fieldValidator.requireNonEmpty(source.get("image"));
             }
             case "cinder" -> {
                 fieldValidator.requireNonEmpty(source.get("volumeID"));
-                secret(source);
+                validateSecret(source);
             }
             case "cephfs" -> needList(source.get("monitors"));
-            case "quobyte" -> quobyte(source);
-            case "fc" -> fibreChannel(source);
-            case "flexVolume" -> flex(source);
-            case "azureFile" -> azureFile(source);
+            case "quobyte" -> validateQuobyte(source);
+            case "fc" -> validateFibreChannel(source);
+            case "flexVolume" -> validateFlex(source);
+            case "azureFile" -> validateAzureFile(source);
             case "vsphereVolume" -> fieldValidator.requireNonEmpty(source.get("volumePath"));
             case "photonPersistentDisk" -> fieldValidator.requireNonEmpty(source.get("pdID"));
             case "portworxVolume" -> fieldValidator.requireNonEmpty(source.get("volumeID"));
-            case "azureDisk" -> azureDisk(source);
-            case "storageos" -> storageOs(source);
-            case "scaleIO" -> need(source, "gateway", "system", "volumeName");
+            case "azureDisk" -> validateAzureDisk(source);
+            case "storageos" -> validateStorageOs(source);
+            case "scaleIO" -> requireFields(source, "gateway", "system", "volumeName");
             default -> throw new IllegalArgumentException("no rules for volumes of type " + type);
         }
     }
 
-    private void need(Field source, String... fields) {
+    private void requireFields(Field source, String... fields) {
         for (String field : fields) {
             fieldValidator.requireNonEmpty(source.get(field));
         }
@@ -96,20 +97,20 @@ public final class VolumeSourceRules {
         }
     }
 
-    private static FieldPath renamed(Field source, String name, String other) {
+    private static FieldPath renamedPath(Field source, String name, String other) {
         String path = source.path().toString();
         return FieldPath.of(path.substring(0, path.length() - name.length()) + other);
     }
 
-    private void disk(Field source, String id) {
+    private void validateDisk(Field source, String id) {
         fieldValidator.requireNonEmpty(source.get(id));
         Field partition = source.get("partition");
         if (partition.number() < 0 || partition.number() > 255) {
-            fieldValidator.invalid(partition, PodFieldChecks.between(1, 255));
+            fieldValidator.invalid(partition, PodFieldChecks.rangeMessage(1, 255));
         }
     }
 
-    private void secret(Field source) {
+    private void validateSecret(Field source) {
         Field secret = source.get("secretRef");
         if (secret.isPresent()) {
             fieldValidator.requireNonEmpty(secret.get("name"));
@@ -119,12 +120,13 @@ public final class VolumeSourceRules {
         }
     }
 
-    private void hostPath(Field source) {
+    private void validateHostPath(Field source) {
         if (!fieldValidator.requireNonEmpty(source.get("path"))) {
             return;
         }
-        PodFieldChecks.noBacksteps(source.get("path"), source.get("path").text(), fieldValidator);
-        PodFieldChecks.oneOfIfSet(
+        PodFieldChecks.validateNoBacksteps(
+                source.get("path"), source.get("path").text(), fieldValidator);
+        PodFieldChecks.validateOneOfIfSet(
                 source.get("type"),
                 fieldValidator,
                 "",
@@ -137,8 +139,8 @@ public final class VolumeSourceRules {
                 "Socket");
     }
 
-    private void glusterfs(Field source) {
-        need(source, "endpoints", "path");
+    private void validateGlusterfs(Field source) {
+        requireFields(source, "endpoints", "path");
         Field namespace = source.get("endpointsNamespace");
         if (persistent && namespace.isPresent()) {
             if (namespace.text().isEmpty()) {
@@ -149,20 +151,20 @@ public final class VolumeSourceRules {
         }
     }
 
-    private void azureFile(Field source) {
-        need(source, "secretName", "shareName");
+    private void validateAzureFile(Field source) {
+        requireFields(source, "secretName", "shareName");
         if (persistent && source.get("secretNamespace").isPresent()) {
             fieldValidator.requireNonEmpty(source.get("secretNamespace"));
         }
     }
 
-    private void iscsi(Field source) {
+    private void validateIscsi(Field source) {
         fieldValidator.requireNonEmpty(source.get("targetPortal"));
         Field iqn = source.get("iqn");
         if (fieldValidator.requireNonEmpty(iqn)) {
-            iscsiName(iqn, iqn.text());
+            validateIscsiName(iqn, iqn.text());
         }
-        PodFieldChecks.inRange(source.get("lun"), 0, 255, fieldValidator);
+        PodFieldChecks.validateRange(source.get("lun"), 0, 255, fieldValidator);
         boolean authenticates = source.get("chapAuthDiscovery").isTrue()
                 || source.get("chapAuthSession").isTrue();
         if (authenticates && source.get("secretRef").isAbsent()) {
@@ -173,23 +175,23 @@ public final class VolumeSourceRules {
         }
         Field initiator = source.get("initiatorName");
         if (initiator.isPresent()) {
-            iscsiName(source.get("initiatorname"), initiator.text());
+            validateIscsiName(source.get("initiatorname"), initiator.text());
         }
     }
 
-    private void iscsiName(Field place, String name) {
+    private void validateIscsiName(Field field, String name) {
         if (!name.startsWith("iqn") && !name.startsWith("eui") && !name.startsWith("naa")) {
             String start = persistent ? "" : " starting with iqn, eui, or naa";
-            fieldValidator.errors().invalid(place.path(), name, "must be valid format" + start);
+            fieldValidator.errors().invalid(field.path(), name, "must be valid format" + start);
             return;
         }
         Pattern pattern = name.startsWith("iqn") ? IQN : name.startsWith("eui") ? EUI : NAA;
         if (!pattern.matcher(name).find()) {
-            fieldValidator.errors().invalid(place.path(), name, "must be valid format");
+            fieldValidator.errors().invalid(field.path(), name, "must be valid format");
         }
     }
 
-    private void flocker(Field source) {
+    private void validateFlocker(Field source) {
         Field name = source.get("datasetName");
         Field uuid = source.get("datasetUUID");
         if (name.text().isEmpty() && uuid.text().isEmpty()) {
@@ -208,7 +210,7 @@ public final class VolumeSourceRules {
         }
     }
 
-    private void quobyte(Field source) {
+    private void validateQuobyte(Field source) {
         String hosts = "must be a host:port pair or multiple pairs separated by commas";
         Field registry = source.get("registry");
         if (registry.text().isEmpty()) {
@@ -235,7 +237,7 @@ public final class VolumeSourceRules {
         return host.startsWith("[") ? host.endsWith("]") : host.indexOf(':') < 0;
     }
 
-    private void fibreChannel(Field source) {
+    private void validateFibreChannel(Field source) {
         Field names = source.get("targetWWNs");
         Field ids = source.get("wwids");
         if (names.size() == 0 && ids.size() == 0) {
@@ -249,12 +251,12 @@ public final class VolumeSourceRules {
             if (lun.isAbsent()) {
                 fieldValidator.required(lun, "lun is required if targetWWNs is specified");
             } else {
-                PodFieldChecks.inRange(lun, 0, 255, fieldValidator);
+                PodFieldChecks.validateRange(lun, 0, 255, fieldValidator);
             }
         }
     }
 
-    private void flex(Field source) {
+    private void validateFlex(Field source) {
         fieldValidator.requireNonEmpty(source.get("driver"));
         for (Field.Entry option : source.get("options").entries()) {
             String domain = "." + option.key().split("/", 2)[0].toLowerCase(Locale.ROOT);
@@ -272,11 +274,11 @@ public final class VolumeSourceRules {
         }
     }
 
-    private void azureDisk(Field source) {
-        need(source, "diskName", "diskURI");
-        PodFieldChecks.oneOfIfSet(source.get("cachingMode"), fieldValidator, "None", "ReadOnly", "ReadWrite");
+    private void validateAzureDisk(Field source) {
+        requireFields(source, "diskName", "diskURI");
+        PodFieldChecks.validateOneOfIfSet(source.get("cachingMode"), fieldValidator, "None", "ReadOnly", "ReadWrite");
         Field kind = source.get("kind");
-        PodFieldChecks.oneOfIfSet(kind, fieldValidator, "Dedicated", "Managed", "Shared");
+        PodFieldChecks.validateOneOfIfSet(kind, fieldValidator, "Dedicated", "Managed", "Shared");
         Field uri = source.get("diskURI");
         if (kind.is("Managed") && !uri.text().startsWith("/subscriptions/")) {
             fieldValidator.errors().notSupported(uri.path(), uri.text(), List.of(MANAGED_DISK));
@@ -286,7 +288,7 @@ public final class VolumeSourceRules {
         }
     }
 
-    private void storageOs(Field source) {
+    private void validateStorageOs(Field source) {
         Field name = source.get("volumeName");
         if (fieldValidator.requireNonEmpty(name)) {
             fieldValidator.text(name, Names::dns1123Label);
@@ -295,6 +297,6 @@ public final class VolumeSourceRules {
         if (!namespace.text().isEmpty()) {
             fieldValidator.text(namespace, Names::dns1123Label);
         }
-        secret(source);
+        validateSecret(source);
     }
 }

@@ -13,18 +13,18 @@ import java.util.regex.Pattern;
 final class VolumeWarnings {
 
     /** The deprecated volume types in Kubernetes' order, mapped to their names in the warning. */
-    private static final Map<String, String> GONE = gone();
+    private static final Map<String, String> DEPRECATED_TYPES = deprecatedTypes();
 
     private static final Pattern LAST_SLASHES = Pattern.compile("/+$");
 
-    private record Place(String path, String source) {
+    private record ProjectedPath(String path, String source) {
 
         @Override
         public String toString() {
             return source.isEmpty() ? Json.quote(path) : Json.quote(path) + " (" + source + ")";
         }
 
-        boolean overlaps(Place other) {
+        boolean overlaps(ProjectedPath other) {
             return path.equals(other.path) || path.startsWith(other.path + "/") || other.path.startsWith(path + "/");
         }
     }
@@ -33,17 +33,17 @@ final class VolumeWarnings {
 
     static void check(Field volumes, Consumer<String> warn) {
         for (Field volume : volumes.items()) {
-            GONE.forEach((type, text) -> {
+            DEPRECATED_TYPES.forEach((type, text) -> {
                 if (volume.get(type).isPresent()) {
-                    String shown = type.equals("storageos") ? "storageOS" : type;
-                    warn.accept(volume.path().child(shown) + ": " + text);
+                    String displayName = type.equals("storageos") ? "storageOS" : type;
+                    warn.accept(volume.path().child(displayName) + ": " + text);
                 }
             });
         }
         volumes.items().forEach(volume -> overlaps(volume, warn));
     }
 
-    private static Map<String, String> gone() {
+    private static Map<String, String> deprecatedTypes() {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("photonPersistentDisk", "deprecated in v1.11, non-functional in v1.16+");
         all.put("gitRepo", "deprecated in v1.11, and disabled by default in v1.33+");
@@ -76,18 +76,18 @@ final class VolumeWarnings {
                     warn);
         }
         overlaps(files(volume.get("downwardAPI"), ""), name, "DownwardAPI", warn);
-        List<Place> projected = new ArrayList<>();
+        List<ProjectedPath> projected = new ArrayList<>();
         for (Field source : volume.get("projected").get("sources").items()) {
             if (source.size() == 0) {
                 warn.accept("volume " + name + " (Projected) has no sources provided");
             }
-            projected.addAll(projected(source));
+            projected.addAll(projectedPaths(source));
         }
         overlaps(projected, name, "Projected", warn);
     }
 
-    private static List<Place> projected(Field source) {
-        List<Place> all = new ArrayList<>();
+    private static List<ProjectedPath> projectedPaths(Field source) {
+        List<ProjectedPath> all = new ArrayList<>();
         Field configMap = source.get("configMap");
         Field secret = source.get("secret");
         if (configMap.isPresent()) {
@@ -100,33 +100,33 @@ final class VolumeWarnings {
         all.addAll(files(source.get("downwardAPI"), "DownwardAPI"));
         Field token = source.get("serviceAccountToken");
         if (token.isPresent()) {
-            all.add(place(token, "ServiceAccountToken"));
+            all.add(projectedPath(token, "ServiceAccountToken"));
         }
         Field bundle = source.get("clusterTrustBundle");
         if (bundle.isPresent()) {
             String name = bundle.get("name").isPresent()
                     ? bundle.get("name").text()
                     : bundle.get("signerName").text();
-            all.add(place(bundle, "ClusterTrustBundle " + Json.quote(name)));
+            all.add(projectedPath(bundle, "ClusterTrustBundle " + Json.quote(name)));
         }
         return all;
     }
 
-    private static List<Place> files(Field source, String called) {
+    private static List<ProjectedPath> files(Field source, String called) {
         return source.get("items").items().stream()
-                .map(item -> place(item, called))
+                .map(item -> projectedPath(item, called))
                 .toList();
     }
 
-    private static Place place(Field item, String source) {
-        return new Place(LAST_SLASHES.matcher(item.get("path").text()).replaceAll(""), source);
+    private static ProjectedPath projectedPath(Field item, String source) {
+        return new ProjectedPath(LAST_SLASHES.matcher(item.get("path").text()).replaceAll(""), source);
     }
 
-    private static void overlaps(List<Place> places, String volume, String called, Consumer<String> warn) {
-        for (int i = 0; i < places.size(); i++) {
-            for (Place before : places.subList(0, i)) {
-                if (places.get(i).overlaps(before)) {
-                    warn.accept("volume " + volume + " (" + called + "): overlapping paths: " + places.get(i) + " with "
+    private static void overlaps(List<ProjectedPath> paths, String volume, String called, Consumer<String> warn) {
+        for (int i = 0; i < paths.size(); i++) {
+            for (ProjectedPath before : paths.subList(0, i)) {
+                if (paths.get(i).overlaps(before)) {
+                    warn.accept("volume " + volume + " (" + called + "): overlapping paths: " + paths.get(i) + " with "
                             + before);
                 }
             }

@@ -25,7 +25,7 @@ final class WindowsRules {
 
     private WindowsRules() {}
 
-    static void options(Field options, FieldValidator fieldValidator) {
+    static void validateOptions(Field options, FieldValidator fieldValidator) {
         Field specName = options.get("gmsaCredentialSpecName");
         if (specName.isPresent()) {
             fieldValidator.text(specName, Names::dns1123Subdomain);
@@ -38,11 +38,11 @@ final class WindowsRules {
         }
         Field user = options.get("runAsUserName");
         if (user.isPresent()) {
-            user(user, fieldValidator);
+            validateUser(user, fieldValidator);
         }
     }
 
-    private static void user(Field name, FieldValidator fieldValidator) {
+    private static void validateUser(Field name, FieldValidator fieldValidator) {
         String text = name.text();
         String[] parts = text.split("\\\\", -1);
         if (text.isEmpty()) {
@@ -53,13 +53,13 @@ final class WindowsRules {
             fieldValidator.invalid(name, "runAsUserName cannot contain more than one backslash");
         } else {
             if (parts.length == 2) {
-                domain(name, parts[0], fieldValidator);
+                validateDomain(name, parts[0], fieldValidator);
             }
-            account(name, parts[parts.length - 1], fieldValidator);
+            validateAccount(name, parts[parts.length - 1], fieldValidator);
         }
     }
 
-    private static void domain(Field name, String domain, FieldValidator fieldValidator) {
+    private static void validateDomain(Field name, String domain, FieldValidator fieldValidator) {
         if (domain.length() >= DOMAIN_MAX) {
             fieldValidator.invalid(name, "runAsUserName's Domain length must be under " + DOMAIN_MAX + " characters");
         }
@@ -72,7 +72,7 @@ final class WindowsRules {
         return domain.length() < DOMAIN_MAX && DNS.matcher(domain).matches();
     }
 
-    private static void account(Field name, String user, FieldValidator fieldValidator) {
+    private static void validateAccount(Field name, String user, FieldValidator fieldValidator) {
         if (user.isEmpty()) {
             fieldValidator.invalid(name, "runAsUserName's User cannot be empty");
         } else if (user.length() > USER_MAX) {
@@ -92,18 +92,20 @@ final class WindowsRules {
      * Validates HostProcess containers: either all containers or none must be one, and they require {@code
      * hostNetwork}.
      */
-    static void hostProcess(Field spec, FieldValidator fieldValidator) {
+    static void validateHostProcess(Field spec, FieldValidator fieldValidator) {
         Field ofPod = spec.get("securityContext").get("windowsOptions").get("hostProcess");
         int containers = 0;
         int hostProcesses = 0;
         for (Field container : Containers.all(spec)) {
             containers++;
-            Field own = container.get("securityContext").get("windowsOptions").get("hostProcess");
-            if (ofPod.isPresent() && own.isPresent() && ofPod.isTrue() != own.isTrue()) {
+            Field containerValue =
+                    container.get("securityContext").get("windowsOptions").get("hostProcess");
+            if (ofPod.isPresent() && containerValue.isPresent() && ofPod.isTrue() != containerValue.isTrue()) {
                 fieldValidator.invalid(
-                        own, "pod hostProcess value must be identical if both are specified, was " + ofPod.isTrue());
+                        containerValue,
+                        "pod hostProcess value must be identical if both are specified, was " + ofPod.isTrue());
             }
-            if (own.isTrue() || own.isAbsent() && ofPod.isTrue()) {
+            if (containerValue.isTrue() || containerValue.isAbsent() && ofPod.isTrue()) {
                 hostProcesses++;
             }
         }
@@ -129,7 +131,7 @@ final class WindowsRules {
         }
     }
 
-    static void operatingSystem(Field spec, FieldValidator fieldValidator) {
+    static void validateOperatingSystem(Field spec, FieldValidator fieldValidator) {
         Field os = spec.get("os");
         if (os.isAbsent()) {
             return;
@@ -137,13 +139,13 @@ final class WindowsRules {
         String name = os.get("name").text();
         switch (name) {
             case "" -> fieldValidator.required(os.get("name"));
-            case "linux" -> linux(spec, fieldValidator);
-            case "windows" -> windows(spec, fieldValidator);
+            case "linux" -> validateLinux(spec, fieldValidator);
+            case "windows" -> validateWindows(spec, fieldValidator);
             default -> fieldValidator.errors().notSupported(os.path(), name, List.of("linux", "windows"));
         }
     }
 
-    private static void linux(Field spec, FieldValidator fieldValidator) {
+    private static void validateLinux(Field spec, FieldValidator fieldValidator) {
         String detail = "windows options cannot be set for a linux pod";
         PodFieldChecks.forbidIfSet(spec.get("securityContext").get("windowsOptions"), detail, fieldValidator);
         for (Field container : Containers.all(spec)) {
@@ -151,7 +153,7 @@ final class WindowsRules {
         }
     }
 
-    private static void windows(Field spec, FieldValidator fieldValidator) {
+    private static void validateWindows(Field spec, FieldValidator fieldValidator) {
         Field context = spec.get("securityContext");
         String detail = "cannot be set for a windows pod";
         PodFieldChecks.forbidIfSet(context.get("appArmorProfile"), detail, fieldValidator);

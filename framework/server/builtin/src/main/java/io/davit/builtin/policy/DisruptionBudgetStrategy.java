@@ -26,15 +26,15 @@ final class DisruptionBudgetStrategy extends KindStrategy {
                     GoStructFormat.of("PodDisruptionBudgetSpec", spec.value()),
                     "minAvailable and maxUnavailable cannot be both set");
         }
-        amount(spec.get("minAvailable"), fieldValidator);
-        amount(spec.get("maxUnavailable"), fieldValidator);
+        validateAmount(spec.get("minAvailable"), fieldValidator);
+        validateAmount(spec.get("maxUnavailable"), fieldValidator);
         fieldValidator.labelSelector(spec.get("selector"));
         if (spec.get("unhealthyPodEvictionPolicy").isPresent()) {
             fieldValidator.oneOf(spec.get("unhealthyPodEvictionPolicy"), "AlwaysAllow", "IfHealthyBudget");
         }
     }
 
-    private static void amount(Field amount, FieldValidator fieldValidator) {
+    private static void validateAmount(Field amount, FieldValidator fieldValidator) {
         if (!amount.value().isString()) {
             fieldValidator.notNegative(amount);
             return;

@@ -10,7 +10,7 @@ final class PolicyColumns {
     private PolicyColumns() {}
 
     static TablePrinter disruptionBudgets() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text(
                         "Min Available",
                         "The minimum number of pods that must be available.",
@@ -28,7 +28,7 @@ final class PolicyColumns {
     }
 
     static TablePrinter priorityClasses() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .integer("Value", "The priority.", p -> Cells.integer(p, "value"))
                 .flag(
                         "Global-Default",

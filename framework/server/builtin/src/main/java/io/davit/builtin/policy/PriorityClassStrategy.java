@@ -14,10 +14,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Validation for PriorityClasses. The value is immutable, and the highest values are reserved for the system. */
 final class PriorityClassStrategy extends KindStrategy {
 
-    private static final long HIGHEST = 1_000_000_000;
+    private static final long MAX_USER_PRIORITY = 1_000_000_000;
     private static final String SYSTEM = "system-";
-    private static final Map<String, Long> SYSTEM_VALUES =
-            Map.of("system-cluster-critical", 2 * HIGHEST, "system-node-critical", 2 * HIGHEST + 1000);
+    private static final Map<String, Long> SYSTEM_VALUES = Map.of(
+            "system-cluster-critical", 2 * MAX_USER_PRIORITY, "system-node-critical", 2 * MAX_USER_PRIORITY + 1000);
 
     PriorityClassStrategy() {
         super(Names::dns1123Subdomain);
@@ -29,7 +29,7 @@ final class PriorityClassStrategy extends KindStrategy {
     }
 
     @Override
-    protected void created(ObjectNode object) {
+    protected void beforeCreate(ObjectNode object) {
         Meta.of(object).generation(1);
     }
 
@@ -39,14 +39,16 @@ final class PriorityClassStrategy extends KindStrategy {
         long value = priority.get("value").number();
         String name = Meta.of(object).name();
         if (name.startsWith(SYSTEM)) {
-            String wrong = ofSystem(name, value, priority.get("globalDefault").isTrue());
-            if (!wrong.isEmpty()) {
+            String problem = ofSystem(name, value, priority.get("globalDefault").isTrue());
+            if (!problem.isEmpty()) {
                 errors.forbidden(
                         FieldPath.of("metadata", "name"),
-                        "priority class names with 'system-' prefix are reserved for system use only. error: " + wrong);
+                        "priority class names with 'system-' prefix are reserved for system use only. error: "
+                                + problem);
             }
-        } else if (value > HIGHEST) {
-            errors.forbidden(FieldPath.of("value"), "maximum allowed value of a user defined priority is " + HIGHEST);
+        } else if (value > MAX_USER_PRIORITY) {
+            errors.forbidden(
+                    FieldPath.of("value"), "maximum allowed value of a user defined priority is " + MAX_USER_PRIORITY);
         }
         Field policy = priority.get("preemptionPolicy");
         if (policy.isPresent() && FieldValidator.into(errors).requireNonEmpty(policy)) {

@@ -14,7 +14,7 @@ final class RoleBindingColumns {
     private RoleBindingColumns() {}
 
     static TablePrinter bindings() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text(
                         "Role",
                         "The role that is granted.",

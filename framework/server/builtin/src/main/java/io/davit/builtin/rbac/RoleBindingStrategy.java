@@ -43,10 +43,10 @@ final class RoleBindingStrategy extends KindStrategy {
             fieldValidator.oneOf(role.get("kind"), "ClusterRole");
         }
         fieldValidator.neededText(role.get("name"), Names::pathSegment);
-        Field.of(object).get("subjects").items().forEach(subject -> subject(subject, fieldValidator));
+        Field.of(object).get("subjects").items().forEach(subject -> validateSubject(subject, fieldValidator));
     }
 
-    private void subject(Field subject, FieldValidator fieldValidator) {
+    private void validateSubject(Field subject, FieldValidator fieldValidator) {
         Field name = subject.get("name");
         fieldValidator.requireNonEmpty(name);
         switch (subject.get("kind").text()) {
@@ -70,7 +70,7 @@ final class RoleBindingStrategy extends KindStrategy {
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);
         Field role = Field.of(object).get("roleRef");
-        if (!role.same(Field.of(old).get("roleRef"))) {
+        if (!role.semanticallyEquals(Field.of(old).get("roleRef"))) {
             errors.invalid(role.path(), GoStructFormat.of("RoleRef", role.value()), "cannot change roleRef");
         }
     }

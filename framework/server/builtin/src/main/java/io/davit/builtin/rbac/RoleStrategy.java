@@ -22,7 +22,7 @@ final class RoleStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        Field.of(object).get("rules").items().forEach(rule -> rule(rule, fieldValidator));
+        Field.of(object).get("rules").items().forEach(rule -> validateRule(rule, fieldValidator));
         Field aggregation = Field.of(object).get("aggregationRule");
         if (!namespaced && aggregation.isPresent()) {
             Field selectors = aggregation.get("clusterRoleSelectors");
@@ -30,11 +30,11 @@ final class RoleStrategy extends KindStrategy {
                 fieldValidator.required(
                         selectors, "at least one clusterRoleSelector required if aggregationRule is non-nil");
             }
-            selectors.items().forEach(selector -> selector(selector, fieldValidator));
+            selectors.items().forEach(selector -> validateSelector(selector, fieldValidator));
         }
     }
 
-    private static void selector(Field selector, FieldValidator fieldValidator) {
+    private static void validateSelector(Field selector, FieldValidator fieldValidator) {
         fieldValidator.labelSelector(selector);
         try {
             LabelSelector.of(selector.value());
@@ -43,7 +43,7 @@ final class RoleStrategy extends KindStrategy {
         }
     }
 
-    private void rule(Field rule, FieldValidator fieldValidator) {
+    private void validateRule(Field rule, FieldValidator fieldValidator) {
         Field groups = rule.get("apiGroups");
         Field resources = rule.get("resources");
         Field paths = rule.get("nonResourceURLs");

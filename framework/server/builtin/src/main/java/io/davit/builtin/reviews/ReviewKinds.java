@@ -12,22 +12,22 @@ public final class ReviewKinds {
         return List.of(
                 BuiltInKind.of("authentication.k8s.io/v1", "SelfSubjectReview", "selfsubjectreviews")
                         .verbs("create")
-                        .plain(),
+                        .withGenericStrategy(),
                 BuiltInKind.of("authentication.k8s.io/v1", "TokenReview", "tokenreviews")
                         .verbs("create")
-                        .plain(),
+                        .withGenericStrategy(),
                 BuiltInKind.of("authorization.k8s.io/v1", "LocalSubjectAccessReview", "localsubjectaccessreviews")
                         .namespaced()
                         .verbs("create")
-                        .plain(),
+                        .withGenericStrategy(),
                 BuiltInKind.of("authorization.k8s.io/v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews")
                         .verbs("create")
-                        .plain(),
+                        .withGenericStrategy(),
                 BuiltInKind.of("authorization.k8s.io/v1", "SelfSubjectRulesReview", "selfsubjectrulesreviews")
                         .verbs("create")
-                        .plain(),
+                        .withGenericStrategy(),
                 BuiltInKind.of("authorization.k8s.io/v1", "SubjectAccessReview", "subjectaccessreviews")
                         .verbs("create")
-                        .plain());
+                        .withGenericStrategy());
     }
 }

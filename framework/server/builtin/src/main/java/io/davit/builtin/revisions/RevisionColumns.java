@@ -15,7 +15,7 @@ final class RevisionColumns {
     private RevisionColumns() {}
 
     static TablePrinter controllerRevisions() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Controller", "The controller that owns the revision.", RevisionColumns::controller)
                 .number("Revision", "The revision number.", r -> Cells.integer(r, "revision"))
                 .age()

@@ -60,13 +60,13 @@ public final class Defaulting {
         if (at.get(field) instanceof ObjectNode object) {
             return object;
         }
-        ObjectNode made = Json.object();
-        at.set(field, made);
-        return made;
+        ObjectNode created = Json.object();
+        at.set(field, created);
+        return created;
     }
 
     /** Returns the object in a field, or null if there is none. */
-    public static @Nullable ObjectNode existing(@Nullable ObjectNode at, String field) {
+    public static @Nullable ObjectNode objectOrNull(@Nullable ObjectNode at, String field) {
         return at != null && at.get(field) instanceof ObjectNode object ? object : null;
     }
 
@@ -84,12 +84,12 @@ public final class Defaulting {
     }
 
     /** Copies a field from another object, or removes it if that object does not have it. */
-    public static void keep(String field, ObjectNode object, @Nullable ObjectNode from) {
-        JsonNode kept = from == null ? null : from.get(field);
-        if (kept == null) {
+    public static void copyField(String field, ObjectNode object, @Nullable ObjectNode from) {
+        JsonNode retained = from == null ? null : from.get(field);
+        if (retained == null) {
             object.remove(field);
         } else {
-            object.set(field, kept);
+            object.set(field, retained);
         }
     }
 

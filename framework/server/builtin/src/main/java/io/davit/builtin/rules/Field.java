@@ -55,7 +55,7 @@ public final class Field {
     }
 
     /** Returns the same value with another path. */
-    public Field as(FieldPath other) {
+    public Field withPath(FieldPath other) {
         return new Field(value, other);
     }
 
@@ -142,8 +142,8 @@ public final class Field {
      * Returns whether both values are semantically equal: numbers are compared by value, and an empty list equals an
      * absent one.
      */
-    public boolean same(Field other) {
-        return SemanticEquality.same(value, other.value);
+    public boolean semanticallyEquals(Field other) {
+        return SemanticEquality.equal(value, other.value);
     }
 
     /** Returns the value as an object, or null if it is not one. */
@@ -154,7 +154,7 @@ public final class Field {
     /**
      * Returns the value for error messages, or null if it is absent. Empty lists and maps inside an object are omitted.
      */
-    public @Nullable Object shown() {
+    public @Nullable Object errorValue() {
         if (isAbsent()) {
             return null;
         }

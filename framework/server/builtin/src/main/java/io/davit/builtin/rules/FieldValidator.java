@@ -40,7 +40,7 @@ public final class FieldValidator {
     }
 
     public void invalid(Field field, String detail) {
-        errors.invalid(field.path(), field.shown(), detail);
+        errors.invalid(field.path(), field.errorValue(), detail);
     }
 
     /** Like {@link #invalid}, but shows an absent value as an empty string. */
@@ -59,9 +59,9 @@ public final class FieldValidator {
 
     /** Reports each error that {@code rule} finds in the string, and returns whether it is valid. */
     public boolean text(Field field, Function<String, List<String>> rule) {
-        List<String> wrong = rule.apply(field.text());
-        wrong.forEach(each -> invalidText(field, each));
-        return wrong.isEmpty();
+        List<String> problems = rule.apply(field.text());
+        problems.forEach(each -> invalidText(field, each));
+        return problems.isEmpty();
     }
 
     /** Requires the string to be set and to satisfy {@code rule}. */
@@ -71,11 +71,11 @@ public final class FieldValidator {
 
     /** Requires one of the supported values, which the error lists in the given order. */
     public boolean oneOf(Field field, String... supported) {
-        boolean known = List.of(supported).contains(field.text());
-        if (!known) {
+        boolean isSupported = List.of(supported).contains(field.text());
+        if (!isSupported) {
             errors.notSupported(field.path(), field.text(), List.of(supported));
         }
-        return known;
+        return isSupported;
     }
 
     public void notNegative(Field number) {
@@ -103,7 +103,7 @@ public final class FieldValidator {
 
     /** Validates a port number. */
     public void port(Field field) {
-        Names.portNumber(field.number()).forEach(wrong -> errors.invalid(field.path(), field.number(), wrong));
+        Names.portNumber(field.number()).forEach(problem -> errors.invalid(field.path(), field.number(), problem));
     }
 
     /** Validates a port number or name. */
@@ -116,9 +116,9 @@ public final class FieldValidator {
     }
 
     public boolean immutable(Field now, Field before) {
-        boolean same = now.same(before);
+        boolean same = now.semanticallyEquals(before);
         if (!same) {
-            errors.invalid(now.path(), now.shown(), "field is immutable");
+            errors.invalid(now.path(), now.errorValue(), "field is immutable");
         }
         return same;
     }
@@ -135,9 +135,9 @@ public final class FieldValidator {
     /** Validates the keys and values of a label map. All errors are reported at the map's path. */
     public void labels(Field labels) {
         for (Field.Entry label : labels.entries()) {
-            Labels.key(label.key()).forEach(wrong -> errors.invalid(labels.path(), label.key(), wrong));
+            Labels.key(label.key()).forEach(problem -> errors.invalid(labels.path(), label.key(), problem));
             String value = label.value().text();
-            Labels.value(value).forEach(wrong -> errors.invalid(labels.path(), value, wrong));
+            Labels.value(value).forEach(problem -> errors.invalid(labels.path(), value, problem));
         }
     }
 

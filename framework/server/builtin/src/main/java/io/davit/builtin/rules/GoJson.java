@@ -49,12 +49,12 @@ public final class GoJson {
         }
 
         String problem() {
-            String wrong = value(0);
-            if (wrong.isEmpty()) {
+            String problem = value(0);
+            if (problem.isEmpty()) {
                 blanks();
-                wrong = at < text.length() ? bad("after top-level value") : "";
+                problem = at < text.length() ? bad("after top-level value") : "";
             }
-            return wrong;
+            return problem;
         }
 
         private String value(int depth) {
@@ -80,7 +80,7 @@ public final class GoJson {
         private String object(int depth) {
             at++;
             blanks();
-            if (take('}')) {
+            if (consume('}')) {
                 return "";
             }
             while (true) {
@@ -91,23 +91,23 @@ public final class GoJson {
                 if (text.charAt(at) != '"') {
                     return bad("looking for beginning of object key string");
                 }
-                String wrong = string();
-                if (!wrong.isEmpty()) {
-                    return wrong;
+                String problem = string();
+                if (!problem.isEmpty()) {
+                    return problem;
                 }
                 blanks();
-                if (!take(':')) {
+                if (!consume(':')) {
                     return endOr("after object key");
                 }
-                wrong = value(depth + 1);
-                if (!wrong.isEmpty()) {
-                    return wrong;
+                problem = value(depth + 1);
+                if (!problem.isEmpty()) {
+                    return problem;
                 }
                 blanks();
-                if (take('}')) {
+                if (consume('}')) {
                     return "";
                 }
-                if (!take(',')) {
+                if (!consume(',')) {
                     return endOr("after object key:value pair");
                 }
             }
@@ -116,19 +116,19 @@ public final class GoJson {
         private String array(int depth) {
             at++;
             blanks();
-            if (take(']')) {
+            if (consume(']')) {
                 return "";
             }
             while (true) {
-                String wrong = value(depth + 1);
-                if (!wrong.isEmpty()) {
-                    return wrong;
+                String problem = value(depth + 1);
+                if (!problem.isEmpty()) {
+                    return problem;
                 }
                 blanks();
-                if (take(']')) {
+                if (consume(']')) {
                     return "";
                 }
-                if (!take(',')) {
+                if (!consume(',')) {
                     return endOr("after array element");
                 }
             }
@@ -169,17 +169,17 @@ public final class GoJson {
         }
 
         private String number() {
-            take('-');
+            consume('-');
             if (at >= text.length()) {
                 return END;
             }
             if (!Character.isDigit(text.charAt(at))) {
                 return bad("in numeric literal");
             }
-            if (!take('0')) {
+            if (!consume('0')) {
                 digits();
             }
-            if (take('.')) {
+            if (consume('.')) {
                 if (at >= text.length()) {
                     return END;
                 }
@@ -188,9 +188,9 @@ public final class GoJson {
                 }
                 digits();
             }
-            if (take('e') || take('E')) {
-                if (!take('+')) {
-                    take('-');
+            if (consume('e') || consume('E')) {
+                if (!consume('+')) {
+                    consume('-');
                 }
                 if (at >= text.length()) {
                     return END;
@@ -215,23 +215,23 @@ public final class GoJson {
             }
         }
 
-        private boolean take(char c) {
-            boolean there = at < text.length() && text.charAt(at) == c;
-            if (there) {
+        private boolean consume(char c) {
+            boolean exists = at < text.length() && text.charAt(at) == c;
+            if (exists) {
                 at++;
             }
-            return there;
+            return exists;
         }
 
-        private String endOr(String where) {
-            return at >= text.length() ? END : bad(where);
+        private String endOr(String location) {
+            return at >= text.length() ? END : bad(location);
         }
 
-        private String bad(String where) {
+        private String bad(String location) {
             char c = text.charAt(at);
-            String shown =
+            String quoted =
                     c == '\'' ? "'\\''" : c == '"' ? "'\"'" : c < ' ' ? "'\\x%02x'".formatted((int) c) : "'" + c + "'";
-            return "invalid character " + shown + " " + where;
+            return "invalid character " + quoted + " " + location;
         }
     }
 }

@@ -45,19 +45,19 @@ record GoStructField(String name, String json, Kind kind, String type, boolean o
         String name = equals < 0 ? parts[0] : parts[0].substring(0, equals);
         String json = equals < 0 ? lowerFirst(name) : parts[0].substring(equals + 1);
         boolean optional = kind.endsWith("?");
-        String bare = optional ? kind.substring(0, kind.length() - 1) : kind;
-        Kind plain = PLAIN.get(bare);
+        String stripped = optional ? kind.substring(0, kind.length() - 1) : kind;
+        Kind plain = PLAIN.get(stripped);
         if (plain != null) {
             return new GoStructField(name, json, plain, "", optional || plain == Kind.MAP);
         }
-        if (bare.startsWith("[]")) {
-            return new GoStructField(name, json, Kind.LIST, bare.substring(2), true);
+        if (stripped.startsWith("[]")) {
+            return new GoStructField(name, json, Kind.LIST, stripped.substring(2), true);
         }
-        return new GoStructField(name, json, optional ? Kind.POINTER : Kind.STRUCT, bare, optional);
+        return new GoStructField(name, json, optional ? Kind.POINTER : Kind.STRUCT, stripped, optional);
     }
 
     /** Returns whether this is an embedded struct whose fields are printed inline. */
-    boolean flattened() {
+    boolean isInlined() {
         return name.equals("*");
     }
 

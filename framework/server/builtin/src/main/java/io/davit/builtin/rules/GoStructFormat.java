@@ -54,8 +54,8 @@ public final class GoStructFormat {
         return was.equals(is) ? "" : LineDiff.unified(lines(was), lines(is));
     }
 
-    private static List<String> lines(JsonNode shown) {
-        String text = Json.mapper().writer().with(printer()).writeValueAsString(shown);
+    private static List<String> lines(JsonNode formatted) {
+        String text = Json.mapper().writer().with(printer()).writeValueAsString(formatted);
         return List.of(text.split("\n", -1));
     }
 
@@ -71,15 +71,15 @@ public final class GoStructFormat {
     }
 
     private static ObjectNode struct(String type, JsonNode value) {
-        ObjectNode shown = Json.object();
+        ObjectNode formatted = Json.object();
         for (GoStructField field : fields(type)) {
-            show(field, value, shown);
+            show(field, value, formatted);
         }
-        return shown;
+        return formatted;
     }
 
     private static void show(GoStructField field, JsonNode owner, ObjectNode into) {
-        if (field.flattened()) {
+        if (field.isInlined()) {
             JsonNode value = owner.path(field.json());
             value.properties().forEach(entry -> into.set(entry.getKey(), entry.getValue()));
             return;
@@ -103,20 +103,20 @@ public final class GoStructFormat {
         if (!(value instanceof ObjectNode object) || !SELECTOR_FIELDS.containsAll(object.propertyNames())) {
             return value;
         }
-        ObjectNode shown = Json.object();
+        ObjectNode formatted = Json.object();
         object.properties().stream()
                 .filter(part -> !part.getValue().isEmpty())
-                .forEach(part -> shown.set(part.getKey(), part.getValue()));
-        return shown;
+                .forEach(part -> formatted.set(part.getKey(), part.getValue()));
+        return formatted;
     }
 
     private static JsonNode list(String type, @Nullable JsonNode values) {
         if (values == null || !values.isArray()) {
             return NullNode.instance;
         }
-        ArrayNode shown = Json.array();
-        values.forEach(each -> shown.add(struct(type, each)));
-        return shown;
+        ArrayNode formatted = Json.array();
+        values.forEach(each -> formatted.add(struct(type, each)));
+        return formatted;
     }
 
     /** Sorts a map by key. */
@@ -126,9 +126,9 @@ public final class GoStructFormat {
         }
         Map<String, JsonNode> entries = new TreeMap<>();
         value.properties().forEach(entry -> entries.put(entry.getKey(), entry.getValue()));
-        ObjectNode shown = Json.object();
-        entries.forEach(shown::set);
-        return shown;
+        ObjectNode formatted = Json.object();
+        entries.forEach(formatted::set);
+        return formatted;
     }
 
     private static List<GoStructField> fields(String type) {

@@ -50,16 +50,16 @@ public final class IpValidation {
         if (block == null) {
             return List.of(Cidr.INVALID);
         }
-        List<String> wrong = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         if (isMapped(text, block.address())) {
-            wrong.add("must not have an IPv4-mapped IPv6 address");
+            problems.add("must not have an IPv4-mapped IPv6 address");
         } else if (Cidr.strict(text) == null) {
-            wrong.add("must not have leading 0s in IP or prefix length");
+            problems.add("must not have leading 0s in IP or prefix length");
         }
         if (!block.isNetwork()) {
-            wrong.add("must not have bits set beyond the prefix length");
+            problems.add("must not have bits set beyond the prefix length");
         }
-        return wrong;
+        return problems;
     }
 
     /** Validates the address of a network interface with its prefix length, such as {@code 192.0.2.5/24}. */
@@ -74,12 +74,12 @@ public final class IpValidation {
 
     /** Like {@link #block}, and requires the canonical form. */
     public static List<String> canonicalBlock(String text) {
-        List<String> wrong = new ArrayList<>(block(text));
+        List<String> problems = new ArrayList<>(block(text));
         Cidr block = Cidr.lenient(text);
-        if (wrong.isEmpty() && block != null && !block.toString().equals(text)) {
-            wrong.add("must be in canonical form (\"" + block + "\")");
+        if (problems.isEmpty() && block != null && !block.toString().equals(text)) {
+            problems.add("must be in canonical form (\"" + block + "\")");
         }
-        return wrong;
+        return problems;
     }
 
     /** Rejects the addresses that endpoints must not have: unspecified, loopback and link-local. */
@@ -88,24 +88,24 @@ public final class IpValidation {
         if (address == null) {
             return List.of("must be a valid IP address");
         }
-        List<String> wrong = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         if (address.isUnspecified()) {
-            wrong.add("may not be unspecified (" + text + ")");
+            problems.add("may not be unspecified (" + text + ")");
         }
         if (address.isLoopback()) {
-            wrong.add("may not be in the loopback range (127.0.0.0/8, ::1/128)");
+            problems.add("may not be in the loopback range (127.0.0.0/8, ::1/128)");
         }
         if (address.isLinkLocalUnicast()) {
-            wrong.add("may not be in the link-local range (169.254.0.0/16, fe80::/10)");
+            problems.add("may not be in the link-local range (169.254.0.0/16, fe80::/10)");
         }
         if (address.isLinkLocalMulticast()) {
-            wrong.add("may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)");
+            problems.add("may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)");
         }
-        return wrong;
+        return problems;
     }
 
     /** Returns whether the addresses or CIDRs include both IP families. */
-    public static boolean bothFamilies(Collection<String> texts) {
+    public static boolean isDualStack(Collection<String> texts) {
         Set<Boolean> six = new HashSet<>();
         for (String text : texts) {
             Ip address = Ip.lenient(text.split("/", 2)[0]);

@@ -15,9 +15,9 @@ final class LineDiff {
      * right. Lines that are more than 1 % of a long text are too common to start a run. The grouping into hunks is the usual one.
      */
 
-    private static final int CONTEXT = 3;
-    private static final int LONG = 200;
-    private static final int DEEPEST = 500;
+    private static final int CONTEXT_LINES = 3;
+    private static final int AUTOJUNK_THRESHOLD = 200;
+    private static final int MAX_DEPTH = 500;
 
     /** The remaining budget of line comparisons. Once it is used up, the rest counts as changed. */
     private long effort = 3_000_000;
@@ -33,23 +33,23 @@ final class LineDiff {
 
     private final List<String> a;
     private final List<String> b;
-    private final Map<String, List<Integer>> placesInB = new HashMap<>();
+    private final Map<String, List<Integer>> indexesInB = new HashMap<>();
 
     private LineDiff(List<String> a, List<String> b) {
         this.a = a;
         this.b = b;
         for (int i = 0; i < b.size(); i++) {
-            placesInB.computeIfAbsent(b.get(i), line -> new ArrayList<>()).add(i);
+            indexesInB.computeIfAbsent(b.get(i), line -> new ArrayList<>()).add(i);
         }
-        if (b.size() >= LONG) {
-            int most = b.size() / 100 + 1;
+        if (b.size() >= AUTOJUNK_THRESHOLD) {
+            int max = b.size() / 100 + 1;
             Set<String> popular = new HashSet<>();
-            placesInB.forEach((line, places) -> {
-                if (places.size() > most) {
+            indexesInB.forEach((line, indexes) -> {
+                if (indexes.size() > max) {
                     popular.add(line);
                 }
             });
-            placesInB.keySet().removeAll(popular);
+            indexesInB.keySet().removeAll(popular);
         }
     }
 
@@ -110,11 +110,11 @@ final class LineDiff {
 
     /** Returns the merged runs of equal lines in order, followed by an empty sentinel. */
     private List<Block> blocks() {
-        List<Block> found = new ArrayList<>();
-        match(0, a.size(), 0, b.size(), 0, found);
-        found.add(new Block(a.size(), b.size(), 0));
+        List<Block> blocks = new ArrayList<>();
+        match(0, a.size(), 0, b.size(), 0, blocks);
+        blocks.add(new Block(a.size(), b.size(), 0));
         List<Block> joined = new ArrayList<>();
-        for (Block block : found) {
+        for (Block block : blocks) {
             Block before = joined.isEmpty() ? null : joined.get(joined.size() - 1);
             if (before != null
                     && before.a() + before.size() == block.a()
@@ -131,26 +131,26 @@ final class LineDiff {
     private void match(int fromA, int toA, int fromB, int toB, int depth, List<Block> into) {
         int restA = fromA;
         int restB = fromB;
-        Block longest = longest(restA, toA, restB, toB);
-        while (longest.size() > 0 && depth < DEEPEST) {
+        Block longest = longestMatch(restA, toA, restB, toB);
+        while (longest.size() > 0 && depth < MAX_DEPTH) {
             match(restA, longest.a(), restB, longest.b(), depth + 1, into);
             into.add(longest);
             restA = longest.a() + longest.size();
             restB = longest.b() + longest.size();
-            longest = longest(restA, toA, restB, toB);
+            longest = longestMatch(restA, toA, restB, toB);
         }
     }
 
-    private Block longest(int fromA, int toA, int fromB, int toB) {
+    private Block longestMatch(int fromA, int toA, int fromB, int toB) {
         int bestA = fromA;
         int bestB = fromB;
         int size = 0;
         Map<Integer, Integer> runs = new HashMap<>();
         for (int i = fromA; i < toA && effort > 0; i++) {
             Map<Integer, Integer> next = new HashMap<>();
-            List<Integer> places = placesInB.getOrDefault(a.get(i), List.of());
-            effort -= places.size() + 1;
-            for (int j : places) {
+            List<Integer> indexes = indexesInB.getOrDefault(a.get(i), List.of());
+            effort -= indexes.size() + 1;
+            for (int j : indexes) {
                 if (j < fromB) {
                     continue;
                 }
@@ -190,7 +190,7 @@ final class LineDiff {
             boolean first = i == 0;
             boolean last = i == steps.size() - 1;
             int length = step.toA() - step.fromA();
-            if (first || !last && length > 2 * CONTEXT) {
+            if (first || !last && length > 2 * CONTEXT_LINES) {
                 if (!first) {
                     hunk.add(head(step));
                     hunks.add(hunk);
@@ -208,12 +208,12 @@ final class LineDiff {
     }
 
     private static Step head(Step step) {
-        int keep = Math.min(CONTEXT, step.toA() - step.fromA());
+        int keep = Math.min(CONTEXT_LINES, step.toA() - step.fromA());
         return new Step(Tag.EQUAL, step.fromA(), step.fromA() + keep, step.fromB(), step.fromB() + keep);
     }
 
     private static Step tail(Step step) {
-        int keep = Math.min(CONTEXT, step.toA() - step.fromA());
+        int keep = Math.min(CONTEXT_LINES, step.toA() - step.fromA());
         return new Step(Tag.EQUAL, step.toA() - keep, step.toA(), step.toB() - keep, step.toB());
     }
 }

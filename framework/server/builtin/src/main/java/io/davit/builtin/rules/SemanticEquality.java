@@ -70,9 +70,9 @@ public final class SemanticEquality {
         }
     }
 
-    public static boolean same(@Nullable JsonNode a, @Nullable JsonNode b) {
-        if (a == null || b == null || nothing(a) || nothing(b)) {
-            return nothing(a) && nothing(b);
+    public static boolean equal(@Nullable JsonNode a, @Nullable JsonNode b) {
+        if (a == null || b == null || isEmpty(a) || isEmpty(b)) {
+            return isEmpty(a) && isEmpty(b);
         }
         if (a.isNumber() && b.isNumber()) {
             return a.decimalValue().compareTo(b.decimalValue()) == 0;
@@ -90,13 +90,13 @@ public final class SemanticEquality {
         Set<String> names = new TreeSet<>(a.propertyNames());
         names.addAll(b.propertyNames());
         return names.stream()
-                .allMatch(name -> same(a.get(name), b.get(name))
+                .allMatch(name -> equal(a.get(name), b.get(name))
                         || (noEntries(a, name) && noEntries(b, name) && MapNames.isMap(name, names)));
     }
 
     private static boolean noEntries(JsonNode object, String name) {
         JsonNode map = object.get(name);
-        return nothing(map) || (map != null && map.isObject() && map.isEmpty());
+        return isEmpty(map) || (map != null && map.isObject() && map.isEmpty());
     }
 
     private static boolean sameItems(JsonNode a, JsonNode b) {
@@ -104,14 +104,14 @@ public final class SemanticEquality {
             return false;
         }
         for (int i = 0; i < a.size(); i++) {
-            if (!same(a.get(i), b.get(i))) {
+            if (!equal(a.get(i), b.get(i))) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean nothing(@Nullable JsonNode node) {
+    private static boolean isEmpty(@Nullable JsonNode node) {
         return node == null || node.isNull() || node.isMissingNode() || (node.isArray() && node.isEmpty());
     }
 }

@@ -35,10 +35,10 @@ public record AllocatedValues(Set<String> addresses, Set<Integer> ports) {
      * other}.
      */
     public AllocatedValues without(AllocatedValues other) {
-        Set<String> goneAddresses = new LinkedHashSet<>(addresses);
-        goneAddresses.removeAll(other.addresses);
-        Set<Integer> gonePorts = new LinkedHashSet<>(ports);
-        gonePorts.removeAll(other.ports);
-        return new AllocatedValues(goneAddresses, gonePorts);
+        Set<String> releasedAddresses = new LinkedHashSet<>(addresses);
+        releasedAddresses.removeAll(other.addresses);
+        Set<Integer> releasedPorts = new LinkedHashSet<>(ports);
+        releasedPorts.removeAll(other.ports);
+        return new AllocatedValues(releasedAddresses, releasedPorts);
     }
 }

@@ -21,7 +21,7 @@ final class ClusterIpRules {
         }
         Field spec = ServiceFields.spec(service);
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        inStep(spec, fieldValidator);
+        validateConsistency(spec, fieldValidator);
         Set<String> seen = new HashSet<>();
         for (Field family : spec.get("ipFamilies").items()) {
             fieldValidator.oneOf(family, "IPv4", "IPv6");
@@ -32,10 +32,10 @@ final class ClusterIpRules {
         if (spec.get("ipFamilyPolicy").isPresent()) {
             fieldValidator.oneOf(spec.get("ipFamilyPolicy"), "PreferDualStack", "RequireDualStack", "SingleStack");
         }
-        addresses(service, spec, fieldValidator);
+        validateAddresses(service, spec, fieldValidator);
     }
 
-    private static void inStep(Field spec, FieldValidator fieldValidator) {
+    private static void validateConsistency(Field spec, FieldValidator fieldValidator) {
         Field one = spec.get("clusterIP");
         Field all = spec.get("clusterIPs");
         if (one.isZero()) {
@@ -49,7 +49,7 @@ final class ClusterIpRules {
         }
     }
 
-    private static void addresses(ObjectNode service, Field spec, FieldValidator fieldValidator) {
+    private static void validateAddresses(ObjectNode service, Field spec, FieldValidator fieldValidator) {
         Field all = spec.get("clusterIPs");
         boolean valid = true;
         List<Field> items = all.items();
@@ -69,20 +69,20 @@ final class ClusterIpRules {
         if (!valid) {
             return;
         }
-        if (items.size() > 1 && !IpValidation.bothFamilies(all.texts())) {
+        if (items.size() > 1 && !IpValidation.isDualStack(all.texts())) {
             fieldValidator.invalid(all, "may specify no more than one IP for each IP family");
         }
         if (!ServiceFields.isHeadless(service)) {
-            families(items, spec.get("ipFamilies").texts(), fieldValidator);
+            validateFamilies(items, spec.get("ipFamilies").texts(), fieldValidator);
         }
     }
 
-    private static void families(List<Field> addresses, List<String> families, FieldValidator fieldValidator) {
+    private static void validateFamilies(List<Field> addresses, List<String> families, FieldValidator fieldValidator) {
         for (int i = 0; i < Math.min(addresses.size(), families.size()); i++) {
             Ip address = Ip.lenient(addresses.get(i).text());
             String family = families.get(i);
-            boolean known = family.equals("IPv4") || family.equals("IPv6");
-            if (address != null && known && !IpValidation.family(address).equals(family)) {
+            boolean supported = family.equals("IPv4") || family.equals("IPv6");
+            if (address != null && supported && !IpValidation.family(address).equals(family)) {
                 fieldValidator.invalid(
                         addresses.get(i), "expected an " + family + " value as indicated by `ipFamilies[" + i + "]`");
             }
@@ -113,20 +113,20 @@ final class ClusterIpRules {
                 values.size() == before.size() ? values.size() : Math.min(1, Math.min(values.size(), before.size()));
         for (int i = 0; i < compared; i++) {
             if (!values.get(i).equals(before.get(i))) {
-                errors.invalid(now.path().index(i), now.shown(), "may not change once set");
+                errors.invalid(now.path().index(i), now.errorValue(), "may not change once set");
             }
         }
         if (values.size() >= before.size()) {
             return;
         }
         if (values.isEmpty()) {
-            errors.invalid(now.path().index(0), now.shown(), "primary " + singular + " can not be unset");
+            errors.invalid(now.path().index(0), now.errorValue(), "primary " + singular + " can not be unset");
         }
         Field policy = ServiceFields.spec(service).get("ipFamilyPolicy");
         if (values.size() == 1 && !policy.is("SingleStack")) {
             errors.invalid(
                     policy.path(),
-                    policy.shown(),
+                    policy.errorValue(),
                     "must be set to 'SingleStack' when releasing the secondary " + singular);
         }
     }

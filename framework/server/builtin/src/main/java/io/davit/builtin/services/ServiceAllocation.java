@@ -54,16 +54,16 @@ public final class ServiceAllocation {
 
     private void run() {
         if (ServiceFields.needsClusterIp(service)) {
-            families();
-            addresses();
+            assignFamilies();
+            allocateAddresses();
         }
         if (ServiceFields.needsNodePorts(service)) {
             nodePorts();
         } else {
-            nodePortsAsked();
+            allocateRequestedNodePorts();
         }
         if (ServiceFields.needsHealthCheckPort(service)) {
-            healthCheckPort();
+            allocateHealthCheckPort();
         }
     }
 
@@ -76,22 +76,22 @@ public final class ServiceAllocation {
     }
 
     /** Infers {@code ipFamilies} and {@code ipFamilyPolicy} from each other and from the cluster IPs. */
-    private void families() {
+    private void assignFamilies() {
         FieldErrors errors = new FieldErrors();
         ClusterIpRules.check(service, errors);
-        refuse(errors);
+        reject(errors);
         if (old != null && ServiceFields.needsClusterIp(old)) {
             keepFamilies(old);
         }
         policyFits(errors);
-        List<String> families = inferred(errors);
-        refuse(errors);
+        List<String> families = inferFamilies(errors);
+        reject(errors);
         boolean headless = ServiceFields.isHeadless(service);
         if (headless && spec().get("selector").size() == 0) {
             families = headlessFamilies(families);
         } else {
-            configured(families, errors);
-            refuse(errors);
+            validateConfiguredFamilies(families, errors);
+            reject(errors);
             families = completed(families);
         }
         ArrayNode list = Json.array();
@@ -104,14 +104,14 @@ public final class ServiceAllocation {
         boolean single = spec().get("ipFamilyPolicy").is("SingleStack")
                 && !was.get("ipFamilyPolicy").is("SingleStack");
         if (spec().get("ipFamilyPolicy").isAbsent()) {
-            Defaulting.keep("ipFamilyPolicy", specNode(), Defaulting.object(before, "spec"));
+            Defaulting.copyField("ipFamilyPolicy", specNode(), Defaulting.object(before, "spec"));
         }
         if (spec().get("ipFamilies").size() == 0) {
-            Defaulting.keep("ipFamilies", specNode(), Defaulting.object(before, "spec"));
+            Defaulting.copyField("ipFamilies", specNode(), Defaulting.object(before, "spec"));
         }
         if (single) {
             for (String field : List.of("clusterIPs", "ipFamilies")) {
-                if (spec().get(field).size() == 2 && ServiceFields.same(field, service, before)) {
+                if (spec().get(field).size() == 2 && ServiceFields.isUnchanged(field, service, before)) {
                     String first = spec().get(field).texts().getFirst();
                     specNode().set(field, Json.array().add(first));
                 }
@@ -122,17 +122,17 @@ public final class ServiceAllocation {
     private void policyFits(FieldErrors errors) {
         Field policy = spec().get("ipFamilyPolicy");
         if (policy.is("SingleStack")) {
-            String why = "must be 'RequireDualStack' or 'PreferDualStack' when multiple ";
+            String reason = "must be 'RequireDualStack' or 'PreferDualStack' when multiple ";
             if (spec().get("clusterIPs").size() == 2) {
-                errors.invalid(policy.path(), policy.text(), why + "cluster IPs are specified");
+                errors.invalid(policy.path(), policy.text(), reason + "cluster IPs are specified");
             }
             if (spec().get("ipFamilies").size() == 2) {
-                errors.invalid(policy.path(), policy.text(), why + "IP families are specified");
+                errors.invalid(policy.path(), policy.text(), reason + "IP families are specified");
             }
         }
     }
 
-    private List<String> inferred(FieldErrors errors) {
+    private List<String> inferFamilies(FieldErrors errors) {
         List<String> families = new ArrayList<>(spec().get("ipFamilies").texts());
         Field addresses = spec().get("clusterIPs");
         List<Field> items = addresses.items();
@@ -142,15 +142,17 @@ public final class ServiceAllocation {
                 families.add(family);
             } else {
                 errors.invalid(
-                        addresses.path().index(i), addresses.shown(), family + " is not configured on this cluster");
+                        addresses.path().index(i),
+                        addresses.errorValue(),
+                        family + " is not configured on this cluster");
             }
         }
         return families;
     }
 
     /** A headless Service without a selector has externally managed endpoints, so any IP family is allowed. */
-    private List<String> headlessFamilies(List<String> asked) {
-        List<String> families = new ArrayList<>(asked);
+    private List<String> headlessFamilies(List<String> requested) {
+        List<String> families = new ArrayList<>(requested);
         if (families.isEmpty()) {
             families.add(ranges.families().getFirst());
         }
@@ -161,7 +163,7 @@ public final class ServiceAllocation {
         return families;
     }
 
-    private void configured(List<String> families, FieldErrors errors) {
+    private void validateConfiguredFamilies(List<String> families, FieldErrors errors) {
         Field policy = spec().get("ipFamilyPolicy");
         if (policy.is("RequireDualStack") && ranges.families().size() < 2) {
             errors.invalid(policy.path(), policy.text(), "this cluster is not configured for dual-stack services");
@@ -174,8 +176,8 @@ public final class ServiceAllocation {
         }
     }
 
-    private List<String> completed(List<String> asked) {
-        List<String> families = new ArrayList<>(asked);
+    private List<String> completed(List<String> requested) {
+        List<String> families = new ArrayList<>(requested);
         if (families.isEmpty()) {
             families.add(ranges.families().getFirst());
         }
@@ -193,39 +195,39 @@ public final class ServiceAllocation {
         return family.equals("IPv4") ? "IPv6" : "IPv4";
     }
 
-    private void addresses() {
+    private void allocateAddresses() {
         if (ServiceFields.isHeadless(service)) {
             return;
         }
         List<String> held = old == null || !ServiceFields.needsClusterIp(old)
                 ? List.of()
                 : ServiceFields.spec(old).get("clusterIPs").texts();
-        Field asked = spec().get("clusterIPs");
+        Field requested = spec().get("clusterIPs");
         List<String> families = spec().get("ipFamilies").texts();
-        ArrayNode given = Json.array();
+        ArrayNode assigned = Json.array();
         for (int i = 0; i < families.size(); i++) {
-            String wanted = i < asked.size() ? asked.texts().get(i) : "";
+            String desired = i < requested.size() ? requested.texts().get(i) : "";
             // Cluster IPs are immutable once set. Validation reports the change, so no new IP is allocated here.
-            boolean change = i < held.size() && !wanted.isEmpty();
-            given.add(change ? wanted : address(wanted, families.get(i), asked));
+            boolean change = i < held.size() && !desired.isEmpty();
+            assigned.add(change ? desired : address(desired, families.get(i), requested));
         }
-        if (!given.isEmpty()) {
-            specNode().set("clusterIPs", given);
-            specNode().put("clusterIP", given.get(0).asString(""));
+        if (!assigned.isEmpty()) {
+            specNode().set("clusterIPs", assigned);
+            specNode().put("clusterIP", assigned.get(0).asString(""));
         }
     }
 
-    private String address(String wanted, String family, Field asked) {
-        if (wanted.isEmpty()) {
-            return ranges.takeAddress(family);
+    private String address(String requested, String family, Field field) {
+        if (requested.isEmpty()) {
+            return ranges.allocateNextAddress(family);
         }
-        String why = ranges.takeAddressNamed(wanted);
-        if (!why.isEmpty()) {
+        String reason = ranges.allocateAddress(requested);
+        if (!reason.isEmpty()) {
             FieldErrors errors = new FieldErrors();
-            errors.invalid(asked.path(), asked.shown(), "failed to allocate IP " + wanted + ": " + why);
-            refuse(errors);
+            errors.invalid(field.path(), field.errorValue(), "failed to allocate IP " + requested + ": " + reason);
+            reject(errors);
         }
-        return wanted;
+        return requested;
     }
 
     private void nodePorts() {
@@ -235,82 +237,83 @@ public final class ServiceAllocation {
         for (int i = 0; i < ports.size(); i++) {
             ObjectNode port = ports.get(i);
             int number = port.path("port").asInt(0);
-            int wanted = port.path("nodePort").asInt(0);
+            int requested = port.path("nodePort").asInt(0);
             Integer shared = byPort.get(number);
             // The same port with two protocols shares a node port, even one that a later entry requests.
-            if (wanted == 0 && shared == null && old == null) {
-                wanted = askedFor(number, ports);
+            if (requested == 0 && shared == null && old == null) {
+                requested = requestedNodePort(number, ports);
             }
-            if (wanted == 0) {
+            if (requested == 0) {
                 // In an update, every port gets its own node port.
-                wanted = shared != null && old == null ? shared : ranges.takePort();
-            } else if (!byPort.containsValue(wanted)
-                    && (held == null || !held.ports().contains(wanted))) {
-                takePort(wanted, i);
+                requested = shared != null && old == null ? shared : ranges.allocateNextPort();
+            } else if (!byPort.containsValue(requested)
+                    && (held == null || !held.ports().contains(requested))) {
+                allocatePort(requested, i);
             }
-            port.put("nodePort", wanted);
-            byPort.putIfAbsent(number, wanted);
+            port.put("nodePort", requested);
+            byPort.putIfAbsent(number, requested);
         }
     }
 
     /** Allocates the explicitly requested node ports of a LoadBalancer that disables automatic allocation. */
-    private void nodePortsAsked() {
+    private void allocateRequestedNodePorts() {
         if (!ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)) {
             return;
         }
         AllocatedValues held = old == null ? null : AllocatedValues.of(old);
         List<ObjectNode> ports = Defaulting.objects(specNode(), "ports");
-        List<Integer> taken = new ArrayList<>();
+        List<Integer> allocated = new ArrayList<>();
         for (int i = 0; i < ports.size(); i++) {
-            int wanted = ports.get(i).path("nodePort").asInt(0);
-            if (wanted != 0
-                    && !taken.contains(wanted)
-                    && (held == null || !held.ports().contains(wanted))) {
-                takePort(wanted, i);
-                taken.add(wanted);
+            int requested = ports.get(i).path("nodePort").asInt(0);
+            if (requested != 0
+                    && !allocated.contains(requested)
+                    && (held == null || !held.ports().contains(requested))) {
+                allocatePort(requested, i);
+                allocated.add(requested);
             }
         }
     }
 
-    private static int askedFor(int number, List<ObjectNode> ports) {
+    private static int requestedNodePort(int number, List<ObjectNode> ports) {
         return ports.stream()
                 .filter(port -> port.path("port").asInt(0) == number)
                 .mapToInt(port -> port.path("nodePort").asInt(0))
-                .filter(asked -> asked != 0)
+                .filter(requested -> requested != 0)
                 .findFirst()
                 .orElse(0);
     }
 
-    private void takePort(int wanted, int index) {
-        String why = ranges.takePortNamed(wanted);
-        if (!why.isEmpty()) {
+    private void allocatePort(int requested, int index) {
+        String reason = ranges.allocatePort(requested);
+        if (!reason.isEmpty()) {
             FieldErrors errors = new FieldErrors();
-            errors.invalid(spec().get("ports").path().index(index).child("nodePort"), wanted, why);
-            refuse(errors);
+            errors.invalid(spec().get("ports").path().index(index).child("nodePort"), requested, reason);
+            reject(errors);
         }
     }
 
-    private void healthCheckPort() {
-        int wanted = (int) spec().get("healthCheckNodePort").number();
-        if (wanted < 0 || wanted > 65535) {
+    private void allocateHealthCheckPort() {
+        int requested = (int) spec().get("healthCheckNodePort").number();
+        if (requested < 0 || requested > 65535) {
             // Validation reports the invalid port.
             return;
         }
         // Validation rejects a change of the port, so there is nothing to allocate for one.
-        boolean kept = old != null
+        boolean retained = old != null
                 && (ServiceFields.needsHealthCheckPort(old)
-                        || AllocatedValues.of(old).ports().contains(wanted));
-        if (wanted == 0) {
-            specNode().put("healthCheckNodePort", ranges.takePort());
-        } else if (!kept) {
-            String why = ranges.takePortNamed(wanted);
-            if (!why.isEmpty()) {
-                throw ApiException.internal("failed to allocate requested HealthCheck NodePort " + wanted + ": " + why);
+                        || AllocatedValues.of(old).ports().contains(requested));
+        if (requested == 0) {
+            specNode().put("healthCheckNodePort", ranges.allocateNextPort());
+        } else if (!retained) {
+            String reason = ranges.allocatePort(requested);
+            if (!reason.isEmpty()) {
+                throw ApiException.internal(
+                        "failed to allocate requested HealthCheck NodePort " + requested + ": " + reason);
             }
         }
     }
 
-    private void refuse(FieldErrors errors) {
+    private void reject(FieldErrors errors) {
         if (!errors.isEmpty()) {
             throw ApiException.invalid("", "Service", Meta.of(service).name(), errors.causes());
         }

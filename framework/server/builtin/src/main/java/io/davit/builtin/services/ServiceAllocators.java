@@ -12,14 +12,14 @@ public interface ServiceAllocators {
     List<String> families();
 
     /** Allocates any free address of the family. */
-    String takeAddress(String family);
+    String allocateNextAddress(String family);
 
     /** Allocates this address. Returns the error message, or an empty string on success. */
-    String takeAddressNamed(String address);
+    String allocateAddress(String address);
 
     /** Allocates any free port. */
-    int takePort();
+    int allocateNextPort();
 
     /** Allocates this port. Returns the error message, or an empty string on success. */
-    String takePortNamed(int port);
+    String allocatePort(int port);
 }

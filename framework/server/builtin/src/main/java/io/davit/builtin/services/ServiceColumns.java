@@ -16,7 +16,7 @@ public final class ServiceColumns {
     private ServiceColumns() {}
 
     static TablePrinter services() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Type", "The type of the service.", s -> Cells.text(s, "spec", "type"))
                 .text("Cluster-IP", "The cluster IP address.", ServiceColumns::clusterAddress)
                 .text("External-IP", "The external addresses.", ServiceColumns::externalAddress)
@@ -36,16 +36,16 @@ public final class ServiceColumns {
     }
 
     private static String externalAddress(ObjectNode service) {
-        String fixed = Cells.joined(Cells.at(service, "spec", "externalIPs"));
+        String fixed = Cells.join(Cells.at(service, "spec", "externalIPs"));
         return switch (Cells.text(service, "spec", "type")) {
             case "ClusterIP", "NodePort" -> fixed.isEmpty() ? Cells.NONE : fixed;
-            case "LoadBalancer" -> balanced(loadBalancer(service), fixed);
+            case "LoadBalancer" -> loadBalancerAddresses(loadBalancer(service), fixed);
             case "ExternalName" -> Cells.text(service, "spec", "externalName");
             default -> Ages.UNKNOWN;
         };
     }
 
-    private static String balanced(String balancer, String fixed) {
+    private static String loadBalancerAddresses(String balancer, String fixed) {
         if (balancer.isEmpty()) {
             return fixed.isEmpty() ? "<pending>" : fixed;
         }

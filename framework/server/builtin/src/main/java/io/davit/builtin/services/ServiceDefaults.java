@@ -14,9 +14,9 @@ final class ServiceDefaults {
     static void apply(ObjectNode service) {
         ObjectNode spec = Defaulting.object(service, "spec");
         Defaulting.text(spec, "sessionAffinity", ServiceFields.NONE);
-        affinity(spec);
+        defaultAffinity(spec);
         Defaulting.text(spec, "type", ServiceFields.CLUSTER_IP);
-        Defaulting.objects(spec, "ports").forEach(ServiceDefaults::port);
+        Defaulting.objects(spec, "ports").forEach(ServiceDefaults::defaultPort);
         if (ServiceFields.isExternallyAccessible(service)) {
             Defaulting.text(spec, "externalTrafficPolicy", "Cluster");
         }
@@ -26,7 +26,7 @@ final class ServiceDefaults {
         if (ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)) {
             Defaulting.flag(spec, "allocateLoadBalancerNodePorts", true);
         }
-        ObjectNode balancer = Defaulting.existing(Defaulting.existing(service, "status"), "loadBalancer");
+        ObjectNode balancer = Defaulting.objectOrNull(Defaulting.objectOrNull(service, "status"), "loadBalancer");
         for (ObjectNode ingress : Defaulting.objects(balancer, "ingress")) {
             if (ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)
                     && !Field.of(ingress).get("ip").isZero()) {
@@ -35,7 +35,7 @@ final class ServiceDefaults {
         }
     }
 
-    private static void affinity(ObjectNode spec) {
+    private static void defaultAffinity(ObjectNode spec) {
         Field affinity = Field.of(spec).get("sessionAffinity");
         if (affinity.is(ServiceFields.NONE)) {
             spec.remove("sessionAffinityConfig");
@@ -49,7 +49,7 @@ final class ServiceDefaults {
         }
     }
 
-    private static void port(ObjectNode port) {
+    private static void defaultPort(ObjectNode port) {
         Defaulting.text(port, "protocol", "TCP");
         if (Field.of(port).get("targetPort").isZero()) {
             port.put("targetPort", Field.of(port).get("port").value().asInt(0));

@@ -59,8 +59,8 @@ final class ServiceFields {
         return addresses.size() == 1 && addresses.getFirst().equals(NONE);
     }
 
-    static boolean same(String field, ObjectNode service, ObjectNode old) {
-        return SemanticEquality.same(
+    static boolean isUnchanged(String field, ObjectNode service, ObjectNode old) {
+        return SemanticEquality.equal(
                 spec(service).get(field).value(), spec(old).get(field).value());
     }
 }

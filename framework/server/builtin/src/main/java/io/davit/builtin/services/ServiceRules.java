@@ -23,8 +23,8 @@ final class ServiceRules {
     private static final String MODE = "service.kubernetes.io/topology-mode";
     private static final String SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges";
     private static final String ONLY_BALANCED = "may only be used when `type` is 'LoadBalancer'";
-    private static final int KUBELET = 10250;
-    private static final int LONGEST_AFFINITY = 86400;
+    private static final int KUBELET_PORT = 10250;
+    private static final int MAX_AFFINITY_SECONDS = 86400;
 
     private final ObjectNode service;
     private final Field spec;
@@ -39,19 +39,19 @@ final class ServiceRules {
     }
 
     void check() {
-        topology();
+        validateTopology();
         byType();
-        ports();
+        validatePorts();
         fieldValidator.labels(spec.get("selector"));
-        affinity();
+        validateAffinity();
         ClusterIpRules.check(service, fieldValidator.errors());
-        externalIps();
+        validateExternalIps();
         if (fieldValidator.requireNonEmpty(spec.get("type"))) {
             fieldValidator.oneOf(spec.get("type"), "ClusterIP", "ExternalName", "LoadBalancer", "NodePort");
         }
-        nodePorts();
-        samePorts();
-        sourceRanges();
+        validateNodePorts();
+        validateSamePorts();
+        validateSourceRanges();
         Field allocate = spec.get("allocateLoadBalancerNodePorts");
         if (allocate.isPresent() && !isBalanced()) {
             fieldValidator.forbidden(allocate, ONLY_BALANCED);
@@ -59,15 +59,15 @@ final class ServiceRules {
         if (allocate.isAbsent() && isBalanced()) {
             fieldValidator.required(allocate);
         }
-        balancerClass();
-        trafficPolicies();
+        validateBalancerClass();
+        validateTrafficPolicies();
     }
 
     private boolean isBalanced() {
         return type.equals(ServiceFields.LOAD_BALANCER);
     }
 
-    private void topology() {
+    private void validateTopology() {
         Field annotations = Field.of(service).get("metadata", "annotations");
         Field mode = annotations.key(MODE);
         Field hints = annotations.key(HINTS);
@@ -85,24 +85,25 @@ final class ServiceRules {
         switch (type) {
             case ServiceFields.LOAD_BALANCER -> {
                 for (Field port : ports.items()) {
-                    if (port.get("port").number() == KUBELET) {
+                    if (port.get("port").number() == KUBELET_PORT) {
                         fieldValidator
                                 .errors()
                                 .invalid(
                                         port.path(),
-                                        KUBELET,
-                                        "may not expose port " + KUBELET + " externally since it is used by kubelet");
+                                        KUBELET_PORT,
+                                        "may not expose port " + KUBELET_PORT
+                                                + " externally since it is used by kubelet");
                     }
                 }
-                notHeadless(headless);
+                validateNotHeadless(headless);
             }
-            case ServiceFields.NODE_PORT -> notHeadless(headless);
-            case ServiceFields.EXTERNAL_NAME -> external();
+            case ServiceFields.NODE_PORT -> validateNotHeadless(headless);
+            case ServiceFields.EXTERNAL_NAME -> validateExternal();
             default -> {}
         }
     }
 
-    private void notHeadless(boolean headless) {
+    private void validateNotHeadless(boolean headless) {
         if (headless) {
             fieldValidator
                     .errors()
@@ -113,7 +114,7 @@ final class ServiceRules {
         }
     }
 
-    private void external() {
+    private void validateExternal() {
         for (String field : List.of("clusterIPs", "ipFamilies", "ipFamilyPolicy")) {
             if (spec.get(field).size() > 0 || spec.get(field).value().isString()) {
                 fieldValidator.forbidden(spec.get(field), "may not be set for ExternalName services");
@@ -126,11 +127,11 @@ final class ServiceRules {
             fieldValidator.required(name);
         } else {
             Names.dns1123Subdomain(text)
-                    .forEach(wrong -> fieldValidator.errors().invalid(name.path(), text, wrong));
+                    .forEach(problem -> fieldValidator.errors().invalid(name.path(), text, problem));
         }
     }
 
-    private void ports() {
+    private void validatePorts() {
         Field ports = spec.get("ports");
         Set<String> names = new HashSet<>();
         for (Field port : ports.items()) {
@@ -156,7 +157,7 @@ final class ServiceRules {
         }
     }
 
-    private void affinity() {
+    private void validateAffinity() {
         Field affinity = spec.get("sessionAffinity");
         if (fieldValidator.requireNonEmpty(affinity)) {
             fieldValidator.oneOf(affinity, "ClientIP", "None");
@@ -166,26 +167,26 @@ final class ServiceRules {
             fieldValidator.forbidden(config, "must not be set when session affinity is None");
         }
         if (affinity.is("ClientIP")) {
-            affinityConfig(config);
+            validateAffinityConfig(config);
         }
     }
 
-    private void affinityConfig(Field config) {
-        String when = "when session affinity type is ClientIP";
+    private void validateAffinityConfig(Field config) {
+        String qualifier = "when session affinity type is ClientIP";
         Field client = config.get("clientIP");
         Field seconds = client.get("timeoutSeconds");
-        for (Field needed : List.of(config, client, seconds)) {
-            if (needed.isAbsent()) {
-                fieldValidator.required(needed, when);
+        for (Field required : List.of(config, client, seconds)) {
+            if (required.isAbsent()) {
+                fieldValidator.required(required, qualifier);
                 return;
             }
         }
-        if (seconds.number() <= 0 || seconds.number() > LONGEST_AFFINITY) {
-            fieldValidator.invalid(seconds, "must be greater than 0 and less than " + LONGEST_AFFINITY);
+        if (seconds.number() <= 0 || seconds.number() > MAX_AFFINITY_SECONDS) {
+            fieldValidator.invalid(seconds, "must be greater than 0 and less than " + MAX_AFFINITY_SECONDS);
         }
     }
 
-    private void externalIps() {
+    private void validateExternalIps() {
         for (Field address : spec.get("externalIPs").items()) {
             if (fieldValidator.text(address, IpValidation::address)) {
                 fieldValidator.text(address, IpValidation::special);
@@ -193,7 +194,7 @@ final class ServiceRules {
         }
     }
 
-    private void nodePorts() {
+    private void validateNodePorts() {
         Set<String> seen = new HashSet<>();
         if (type.equals(ServiceFields.CLUSTER_IP)) {
             for (Field port : spec.get("ports").items()) {
@@ -210,7 +211,7 @@ final class ServiceRules {
         }
     }
 
-    private void samePorts() {
+    private void validateSamePorts() {
         Set<String> seen = new HashSet<>();
         for (Field port : spec.get("ports").items()) {
             String protocol = port.get("protocol").text();
@@ -223,33 +224,33 @@ final class ServiceRules {
         }
     }
 
-    private void sourceRanges() {
+    private void validateSourceRanges() {
         Field annotation = Field.of(service).get("metadata", "annotations").key(SOURCE_RANGES);
         // Kubernetes capitalizes this field name in error paths.
-        Field ranges = spec.get("loadBalancerSourceRanges").as(FieldPath.of("spec", "LoadBalancerSourceRanges"));
+        Field ranges = spec.get("loadBalancerSourceRanges").withPath(FieldPath.of("spec", "LoadBalancerSourceRanges"));
         if (ranges.size() > 0) {
             if (!isBalanced()) {
                 fieldValidator.forbidden(ranges, ONLY_BALANCED);
             }
-            ranges.items().forEach(range -> block(range.path(), range.text()));
+            ranges.items().forEach(range -> validateBlock(range.path(), range.text()));
         } else if (annotation.isPresent()) {
             if (!isBalanced()) {
                 fieldValidator.forbidden(annotation, ONLY_BALANCED);
             }
             if (!annotation.text().isBlank()) {
                 for (String range : annotation.text().strip().split(",", -1)) {
-                    block(annotation.path(), range);
+                    validateBlock(annotation.path(), range);
                 }
             }
         }
     }
 
-    private void block(FieldPath path, String text) {
+    private void validateBlock(FieldPath path, String text) {
         IpValidation.block(text.strip())
-                .forEach(wrong -> fieldValidator.errors().invalid(path, text.strip(), wrong));
+                .forEach(problem -> fieldValidator.errors().invalid(path, text.strip(), problem));
     }
 
-    void balancerClass() {
+    void validateBalancerClass() {
         Field loadBalancerClass = spec.get("loadBalancerClass");
         if (loadBalancerClass.isAbsent()) {
             return;
@@ -261,7 +262,7 @@ final class ServiceRules {
         }
     }
 
-    private void trafficPolicies() {
+    private void validateTrafficPolicies() {
         Field external = spec.get("externalTrafficPolicy");
         if (!ServiceFields.isExternallyAccessible(service)) {
             if (!external.isZero()) {

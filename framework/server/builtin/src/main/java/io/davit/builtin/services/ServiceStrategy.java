@@ -37,8 +37,8 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
-        ServiceUpdates.dropUnfit(object, old);
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
+        ServiceUpdates.dropTypeDependentFields(object, old);
     }
 
     /**
@@ -47,7 +47,7 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
      */
     @Override
     public boolean hide(ObjectNode object) {
-        ObjectNode spec = Defaulting.existing(object, "spec");
+        ObjectNode spec = Defaulting.objectOrNull(object, "spec");
         return spec != null && !ServiceFields.needsClusterIp(object) && spec.remove("internalTrafficPolicy") != null;
     }
 
@@ -62,13 +62,13 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
         Field now = ServiceFields.spec(object).get("loadBalancerClass");
         boolean balanced = ServiceFields.type(object).equals(ServiceFields.LOAD_BALANCER)
                 && ServiceFields.type(old).equals(ServiceFields.LOAD_BALANCER);
-        if (balanced && !now.same(ServiceFields.spec(old).get("loadBalancerClass"))) {
-            errors.invalid(now.path(), now.shown(), "may not change once set");
+        if (balanced && !now.semanticallyEquals(ServiceFields.spec(old).get("loadBalancerClass"))) {
+            errors.invalid(now.path(), now.errorValue(), "may not change once set");
         }
-        new ServiceRules(object, errors).balancerClass();
+        new ServiceRules(object, errors).validateBalancerClass();
         if (ServiceFields.needsHealthCheckPort(old)
                 && ServiceFields.needsHealthCheckPort(object)
-                && !ServiceFields.same("healthCheckNodePort", object, old)) {
+                && !ServiceFields.isUnchanged("healthCheckNodePort", object, old)) {
             errors.forbidden(
                     ServiceFields.spec(object).get("healthCheckNodePort").path(), "field is immutable");
         }

@@ -24,11 +24,11 @@ final class ServiceUpdates {
         ObjectNode before = Defaulting.object(old, "spec");
         if (ServiceFields.needsClusterIp(old) && ServiceFields.needsClusterIp(service)) {
             if (ServiceFields.spec(service).get("clusterIP").isZero()) {
-                Defaulting.keep("clusterIP", spec, before);
+                Defaulting.copyField("clusterIP", spec, before);
             }
             if (ServiceFields.spec(service).get("clusterIPs").isZero()
-                    && ServiceFields.same("clusterIP", service, old)) {
-                Defaulting.keep("clusterIPs", spec, before);
+                    && ServiceFields.isUnchanged("clusterIP", service, old)) {
+                Defaulting.copyField("clusterIPs", spec, before);
             }
         }
         if (ServiceFields.needsNodePorts(old) && ServiceFields.needsNodePorts(service)) {
@@ -37,7 +37,7 @@ final class ServiceUpdates {
         if (ServiceFields.needsHealthCheckPort(old)
                 && ServiceFields.needsHealthCheckPort(service)
                 && ServiceFields.spec(service).get("healthCheckNodePort").isZero()) {
-            Defaulting.keep("healthCheckNodePort", spec, before);
+            Defaulting.copyField("healthCheckNodePort", spec, before);
         }
     }
 
@@ -50,11 +50,11 @@ final class ServiceUpdates {
             if (!now.get("nodePort").isZero()) {
                 continue;
             }
-            for (ObjectNode earlier : Defaulting.objects(before, "ports")) {
-                Field was = Field.of(earlier);
+            for (ObjectNode previous : Defaulting.objects(before, "ports")) {
+                Field was = Field.of(previous);
                 boolean match = was.get("name").text().equals(now.get("name").text());
                 if (match && !used.contains(was.get("nodePort").number())) {
-                    Defaulting.keep("nodePort", port, earlier);
+                    Defaulting.copyField("nodePort", port, previous);
                 }
             }
         }
@@ -80,12 +80,12 @@ final class ServiceUpdates {
 
     static void syncClusterIps(ObjectNode service, ObjectNode old) {
         Field spec = ServiceFields.spec(service);
-        if (!ServiceFields.same("clusterIP", service, old)) {
-            if (ServiceFields.same("clusterIPs", service, old)
+        if (!ServiceFields.isUnchanged("clusterIP", service, old)) {
+            if (ServiceFields.isUnchanged("clusterIPs", service, old)
                     || spec.get("clusterIPs").size() == 0) {
                 setAddresses(service);
             }
-        } else if (!ServiceFields.same("clusterIPs", service, old)
+        } else if (!ServiceFields.isUnchanged("clusterIPs", service, old)
                 && spec.get("clusterIPs").size() == 0) {
             Defaulting.object(service, "spec").remove("clusterIP");
         }
@@ -103,10 +103,11 @@ final class ServiceUpdates {
     }
 
     /** Drops the fields that the new Service type does not use, if the client left them unchanged. */
-    static void dropUnfit(ObjectNode service, ObjectNode old) {
+    static void dropTypeDependentFields(ObjectNode service, ObjectNode old) {
         ObjectNode spec = Defaulting.object(service, "spec");
         if (ServiceFields.needsClusterIp(old) && !ServiceFields.needsClusterIp(service)) {
-            if (ServiceFields.same("clusterIP", service, old) && ServiceFields.same("clusterIPs", service, old)) {
+            if (ServiceFields.isUnchanged("clusterIP", service, old)
+                    && ServiceFields.isUnchanged("clusterIPs", service, old)) {
                 spec.remove("clusterIP");
                 spec.remove("clusterIPs");
             }
@@ -118,8 +119,8 @@ final class ServiceUpdates {
             // Earlier releases stored an empty policy here.
             dropIfSame("ipFamilyPolicy", service, old);
         }
-        boolean portsGone = ServiceFields.allowsNodePorts(old) && !ServiceFields.allowsNodePorts(service);
-        if (portsGone && nodePorts(Defaulting.object(old, "spec")).containsAll(nodePorts(spec))) {
+        boolean dropsNodePorts = ServiceFields.allowsNodePorts(old) && !ServiceFields.allowsNodePorts(service);
+        if (dropsNodePorts && nodePorts(Defaulting.object(old, "spec")).containsAll(nodePorts(spec))) {
             Defaulting.objects(spec, "ports").forEach(port -> port.remove("nodePort"));
         }
         if (ServiceFields.needsHealthCheckPort(old) && !ServiceFields.needsHealthCheckPort(service)) {
@@ -139,7 +140,7 @@ final class ServiceUpdates {
     }
 
     private static void dropIfSame(String field, ObjectNode service, ObjectNode old) {
-        if (ServiceFields.same(field, service, old)) {
+        if (ServiceFields.isUnchanged(field, service, old)) {
             Defaulting.object(service, "spec").remove(field);
         }
     }

@@ -27,9 +27,9 @@ final class CsiDriverStrategy extends KindStrategy {
             "fsGroupPolicy",
             "nodeAllocatableUpdatePeriodSeconds",
             "serviceAccountTokenInSecrets");
-    private static final long SHORTEST_TOKEN = 10L * 60;
-    private static final long LONGEST_TOKEN = 1L << 32;
-    private static final int SHORTEST_PERIOD = 10;
+    private static final long MIN_TOKEN_SECONDS = 10L * 60;
+    private static final long MAX_TOKEN_LENGTH = 1L << 32;
+    private static final int MIN_PERIOD_SECONDS = 10;
 
     CsiDriverStrategy() {
         super(Names::dns1123Subdomain);
@@ -48,10 +48,10 @@ final class CsiDriverStrategy extends KindStrategy {
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         Field now = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
-        if (COUNTED.stream().anyMatch(field -> !now.get(field).same(before.get(field)))) {
+        if (COUNTED.stream().anyMatch(field -> !now.get(field).semanticallyEquals(before.get(field)))) {
             Meta.of(object).generation(Meta.of(old).generation() + 1);
         }
     }
@@ -60,10 +60,10 @@ final class CsiDriverStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        settings(spec, fieldValidator);
+        validateSettings(spec, fieldValidator);
     }
 
-    private static void modes(Field modes, FieldValidator fieldValidator) {
+    private static void validateModes(Field modes, FieldValidator fieldValidator) {
         for (Field mode : modes.items()) {
             if (!mode.is("Persistent") && !mode.is("Ephemeral")) {
                 fieldValidator.errors().notSupported(modes.path(), mode.text(), List.of("Persistent", "Ephemeral"));
@@ -71,13 +71,13 @@ final class CsiDriverStrategy extends KindStrategy {
         }
     }
 
-    private static void settings(Field spec, FieldValidator fieldValidator) {
+    private static void validateSettings(Field spec, FieldValidator fieldValidator) {
         fieldValidator.oneOf(spec.get("fsGroupPolicy"), "File", "None", "ReadWriteOnceWithFSType");
-        tokens(spec.get("tokenRequests"), fieldValidator);
-        modes(spec.get("volumeLifecycleModes"), fieldValidator);
+        validateTokens(spec.get("tokenRequests"), fieldValidator);
+        validateModes(spec.get("volumeLifecycleModes"), fieldValidator);
         Field period = spec.get("nodeAllocatableUpdatePeriodSeconds");
-        if (period.isPresent() && period.number() < SHORTEST_PERIOD) {
-            fieldValidator.invalid(period, "must be greater than or equal to " + SHORTEST_PERIOD + " seconds");
+        if (period.isPresent() && period.number() < MIN_PERIOD_SECONDS) {
+            fieldValidator.invalid(period, "must be greater than or equal to " + MIN_PERIOD_SECONDS + " seconds");
         }
         Field inSecrets = spec.get("serviceAccountTokenInSecrets");
         if (inSecrets.isPresent() && spec.get("tokenRequests").size() == 0) {
@@ -85,16 +85,16 @@ final class CsiDriverStrategy extends KindStrategy {
         }
     }
 
-    private static void tokens(Field requests, FieldValidator fieldValidator) {
+    private static void validateTokens(Field requests, FieldValidator fieldValidator) {
         Set<String> audiences = new HashSet<>();
         for (Field request : requests.items()) {
             Field audience = request.get("audience");
             Field seconds = request.get("expirationSeconds");
             if (!audiences.add(audience.text())) {
                 fieldValidator.errors().duplicate(audience.path(), audience.text());
-            } else if (seconds.isPresent() && seconds.number() < SHORTEST_TOKEN) {
+            } else if (seconds.isPresent() && seconds.number() < MIN_TOKEN_SECONDS) {
                 fieldValidator.invalid(seconds, "may not specify a duration less than 10 minutes");
-            } else if (seconds.number() > LONGEST_TOKEN) {
+            } else if (seconds.number() > MAX_TOKEN_LENGTH) {
                 fieldValidator.invalid(seconds, "may not specify a duration larger than 2^32 seconds");
             }
         }
@@ -117,9 +117,10 @@ final class CsiDriverStrategy extends KindStrategy {
         Field before = Field.of(old).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
         // The error paths match Kubernetes' spelling.
-        settings(now, fieldValidator);
+        validateSettings(now, fieldValidator);
         fieldValidator.immutable(
-                now.get("attachRequired").as(FieldPath.of("spec", "attachedRequired")), before.get("attachRequired"));
+                now.get("attachRequired").withPath(FieldPath.of("spec", "attachedRequired")),
+                before.get("attachRequired"));
         fieldValidator.immutable(now.get("volumeLifecycleModes"), before.get("volumeLifecycleModes"));
     }
 }

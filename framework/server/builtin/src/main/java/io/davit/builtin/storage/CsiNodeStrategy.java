@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class CsiNodeStrategy extends KindStrategy {
 
-    private static final int LONGEST_NODE_ID = 192;
+    private static final int MAX_NODE_ID_LENGTH = 192;
 
     CsiNodeStrategy() {
         super(Names::dns1123Subdomain);
@@ -29,20 +29,20 @@ final class CsiNodeStrategy extends KindStrategy {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Set<String> names = new HashSet<>();
         for (Field driver : Field.of(object).get("spec", "drivers").items()) {
-            StorageRules.driverName(driver.get("name"), fieldValidator);
+            StorageRules.validateDriverName(driver.get("name"), fieldValidator);
             Field nodeId = driver.get("nodeID");
-            if (fieldValidator.requireNonEmpty(nodeId) && nodeId.text().length() > LONGEST_NODE_ID) {
-                fieldValidator.invalid(nodeId, "must be " + LONGEST_NODE_ID + " characters or less");
+            if (fieldValidator.requireNonEmpty(nodeId) && nodeId.text().length() > MAX_NODE_ID_LENGTH) {
+                fieldValidator.invalid(nodeId, "must be " + MAX_NODE_ID_LENGTH + " characters or less");
             }
             fieldValidator.notNegative(driver.get("allocatable", "count"));
             if (!names.add(driver.get("name").text())) {
                 errors.duplicate(driver.get("name").path(), driver.get("name").text());
             }
-            topologyKeys(driver, fieldValidator);
+            validateTopologyKeys(driver, fieldValidator);
         }
     }
 
-    private static void topologyKeys(Field driver, FieldValidator fieldValidator) {
+    private static void validateTopologyKeys(Field driver, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (String key : driver.get("topologyKeys").texts()) {
             if (key.isEmpty()) {
@@ -51,7 +51,7 @@ final class CsiNodeStrategy extends KindStrategy {
             if (!seen.add(key)) {
                 fieldValidator.errors().duplicate(driver.path(), key);
             }
-            Labels.key(key).forEach(wrong -> fieldValidator.errors().invalid(driver.path(), key, wrong));
+            Labels.key(key).forEach(problem -> fieldValidator.errors().invalid(driver.path(), key, problem));
         }
     }
 
@@ -62,9 +62,9 @@ final class CsiNodeStrategy extends KindStrategy {
         for (Field before : Field.of(old).get("spec", "drivers").items()) {
             for (Field now : drivers.items()) {
                 boolean same = now.get("name").text().equals(before.get("name").text());
-                boolean kept = List.of("nodeID", "topologyKeys").stream()
-                        .allMatch(field -> now.get(field).same(before.get(field)));
-                if (same && !kept) {
+                boolean retained = List.of("nodeID", "topologyKeys").stream()
+                        .allMatch(field -> now.get(field).semanticallyEquals(before.get(field)));
+                if (same && !retained) {
                     errors.invalid(
                             drivers.path(), GoStructFormat.of("CSINodeDriver", now.value()), "field is immutable");
                 }

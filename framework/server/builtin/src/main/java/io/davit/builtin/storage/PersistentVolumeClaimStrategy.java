@@ -54,13 +54,13 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
     }
 
     @Override
-    protected void created(ObjectNode object) {
+    protected void beforeCreate(ObjectNode object) {
         PvcDataSources.normalize(Defaulting.object(object, "spec"), null);
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
-        PvcDataSources.normalize(Defaulting.object(object, "spec"), Defaulting.existing(old, "spec"));
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
+        PvcDataSources.normalize(Defaulting.object(object, "spec"), Defaulting.objectOrNull(old, "spec"));
     }
 
     @Override
@@ -75,18 +75,18 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
             fieldValidator.required(modes, "at least 1 access mode is required");
         }
         fieldValidator.labelSelector(spec.get("selector"));
-        StorageRules.accessModes(modes, fieldValidator);
+        StorageRules.validateAccessModes(modes, fieldValidator);
         Field size = spec.get("resources", "requests", "storage");
         FieldPath path = spec.get("resources").path().key("storage");
         if (size.isAbsent()) {
             fieldValidator.errors().required(path, "");
         } else {
-            fieldValidator.positiveQuantity(size.as(path));
+            fieldValidator.positiveQuantity(size.withPath(path));
         }
-        StorageRules.className(spec.get("storageClassName"), fieldValidator);
-        StorageRules.volumeMode(spec.get("volumeMode"), fieldValidator);
+        StorageRules.validateClassName(spec.get("storageClassName"), fieldValidator);
+        StorageRules.validateVolumeMode(spec.get("volumeMode"), fieldValidator);
         PvcDataSources.check(spec, fieldValidator);
-        StorageRules.className(spec.get("volumeAttributesClassName"), fieldValidator);
+        StorageRules.validateClassName(spec.get("volumeAttributesClassName"), fieldValidator);
     }
 
     @Override
@@ -96,33 +96,35 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
         Field before = Field.of(old).get("spec");
         classAnnotation(object, old, errors);
         ObjectNode spec = Defaulting.object(object.deepCopy(), "spec");
-        ObjectNode earlier = Defaulting.object(old.deepCopy(), "spec");
+        ObjectNode previous = Defaulting.object(old.deepCopy(), "spec");
         if (before.get("volumeName").isZero()) {
-            Defaulting.keep("volumeName", earlier, spec);
+            Defaulting.copyField("volumeName", previous, spec);
         }
         if (before.get("storageClassName").isAbsent()
                 && Field.of(old)
                         .get("metadata", "annotations", VolumeClasses.CLASS_ANNOTATION)
                         .isAbsent()) {
             // A PVC without a storage class may be assigned one.
-            Defaulting.keep("storageClassName", earlier, spec);
+            Defaulting.copyField("storageClassName", previous, spec);
         }
-        ObjectNode requests = Defaulting.existing(Defaulting.existing(spec, "resources"), "requests");
+        ObjectNode requests = Defaulting.objectOrNull(Defaulting.objectOrNull(spec, "resources"), "requests");
         boolean bound = Field.of(object).get("status", "phase").is("Bound");
         if (bound && requests != null) {
-            Defaulting.keep(
-                    "storage", requests, Defaulting.existing(Defaulting.existing(earlier, "resources"), "requests"));
+            Defaulting.copyField(
+                    "storage",
+                    requests,
+                    Defaulting.objectOrNull(Defaulting.objectOrNull(previous, "resources"), "requests"));
         }
         if (bound) {
-            Defaulting.keep("volumeAttributesClassName", spec, earlier);
+            Defaulting.copyField("volumeAttributesClassName", spec, previous);
         }
-        if (!Field.of(spec).same(Field.of(earlier))) {
-            String difference = GoStructFormat.difference("PersistentVolumeClaimSpec", earlier, spec);
+        if (!Field.of(spec).semanticallyEquals(Field.of(previous))) {
+            String difference = GoStructFormat.difference("PersistentVolumeClaimSpec", previous, spec);
             errors.forbidden(FieldPath.of("spec"), IMMUTABLE + difference);
         }
         size(object, old, errors);
         FieldValidator.into(errors)
-                .immutable(now.get("volumeMode").as(FieldPath.of("volumeMode")), before.get("volumeMode"));
+                .immutable(now.get("volumeMode").withPath(FieldPath.of("volumeMode")), before.get("volumeMode"));
         VolumeClasses.checkClaimChange(now, Field.of(old), errors);
     }
 
@@ -136,12 +138,12 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
     }
 
     private static void size(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Field asked = Field.of(object).get("spec", "resources", "requests", "storage");
+        Field field = Field.of(object).get("spec", "resources", "requests", "storage");
         Quantity before =
                 Field.of(old).get("spec", "resources", "requests", "storage").quantity();
         Quantity held = Field.of(old).get("status", "capacity", "storage").quantity();
-        if (asked.quantity().compareTo(before) < 0 && asked.quantity().compareTo(held) <= 0) {
-            errors.forbidden(asked.path(), "field can not be less than status.capacity");
+        if (field.quantity().compareTo(before) < 0 && field.quantity().compareTo(held) <= 0) {
+            errors.forbidden(field.path(), "field can not be less than status.capacity");
         }
     }
 
@@ -149,7 +151,9 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field status = Field.of(object).get("status");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        status.get("capacity").entries().forEach(entry -> StorageRules.basicResource(entry.value(), fieldValidator));
+        status.get("capacity")
+                .entries()
+                .forEach(entry -> StorageRules.validateBasicResource(entry.value(), fieldValidator));
         Field statuses = status.get("allocatedResourceStatuses");
         for (Field.Entry entry : statuses.entries()) {
             resourceName(statuses, entry.key(), fieldValidator);
@@ -160,7 +164,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
         Field amounts = status.get("allocatedResources");
         for (Field.Entry entry : amounts.entries()) {
             if (resourceName(amounts, entry.key(), fieldValidator)) {
-                StorageRules.basicResource(entry.value(), fieldValidator);
+                StorageRules.validateBasicResource(entry.value(), fieldValidator);
             }
         }
     }
@@ -170,9 +174,9 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
             fieldValidator.errors().notSupported(map.path(), name, List.of("storage"));
             return false;
         }
-        List<String> wrong = Labels.key(name);
-        wrong.forEach(each -> fieldValidator.errors().invalid(map.path(), name, each));
-        return wrong.isEmpty();
+        List<String> problems = Labels.key(name);
+        problems.forEach(each -> fieldValidator.errors().invalid(map.path(), name, each));
+        return problems.isEmpty();
     }
 
     @Override

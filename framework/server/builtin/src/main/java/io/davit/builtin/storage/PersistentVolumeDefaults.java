@@ -18,22 +18,22 @@ final class PersistentVolumeDefaults {
 
     /** Sets the defaults of the volume source. A VolumeAttachment's inline spec gets these, but no reclaim policy. */
     static void source(ObjectNode spec) {
-        with(Defaulting.existing(spec, "hostPath"), path -> {
+        with(Defaulting.objectOrNull(spec, "hostPath"), path -> {
             if (!path.hasNonNull("type")) {
                 path.put("type", "");
             }
         });
-        with(Defaulting.existing(spec, "iscsi"), iscsi -> Defaulting.text(iscsi, "iscsiInterface", "default"));
-        with(Defaulting.existing(spec, "rbd"), rbd -> {
+        with(Defaulting.objectOrNull(spec, "iscsi"), iscsi -> Defaulting.text(iscsi, "iscsiInterface", "default"));
+        with(Defaulting.objectOrNull(spec, "rbd"), rbd -> {
             Defaulting.text(rbd, "pool", "rbd");
             Defaulting.text(rbd, "user", "admin");
             Defaulting.text(rbd, "keyring", "/etc/ceph/keyring");
         });
-        with(Defaulting.existing(spec, "scaleIO"), scaleIo -> {
+        with(Defaulting.objectOrNull(spec, "scaleIO"), scaleIo -> {
             Defaulting.text(scaleIo, "storageMode", "ThinProvisioned");
             Defaulting.text(scaleIo, "fsType", "xfs");
         });
-        with(Defaulting.existing(spec, "azureDisk"), disk -> {
+        with(Defaulting.objectOrNull(spec, "azureDisk"), disk -> {
             Defaulting.pointer(disk, "cachingMode", "ReadWrite");
             Defaulting.pointer(disk, "fsType", "ext4");
             Defaulting.flag(disk, "readOnly", false);

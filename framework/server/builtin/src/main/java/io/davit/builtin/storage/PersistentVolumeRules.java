@@ -23,8 +23,8 @@ final class PersistentVolumeRules {
 
     void check() {
         if (inline) {
-            notInline("claimRef");
-            notInline("capacity");
+            validateNotInline("claimRef");
+            validateNotInline("capacity");
             if (spec.get("csi").isAbsent()) {
                 fieldValidator.required(spec.get("csi"), "has to be specified in the context of inline volumes");
             }
@@ -32,43 +32,43 @@ final class PersistentVolumeRules {
         if (spec.get("accessModes").size() == 0) {
             fieldValidator.required(spec.get("accessModes"));
         }
-        StorageRules.accessModes(spec.get("accessModes"), fieldValidator);
+        StorageRules.validateAccessModes(spec.get("accessModes"), fieldValidator);
         if (!inline) {
-            capacity();
+            validateCapacity();
         }
-        reclaimPolicy();
-        nodeAffinity();
+        validateReclaimPolicy();
+        validateNodeAffinity();
         PersistentVolumeSources.check(spec, fieldValidator);
-        boolean everything = spec.get("hostPath", "path").text().matches("(/\\.?)+")
+        boolean isRootPath = spec.get("hostPath", "path").text().matches("(/\\.?)+")
                 && spec.get("hostPath").isPresent();
-        if (everything && spec.get("persistentVolumeReclaimPolicy").is("Recycle")) {
+        if (isRootPath && spec.get("persistentVolumeReclaimPolicy").is("Recycle")) {
             fieldValidator.forbidden(
                     spec.get("persistentVolumeReclaimPolicy"), "may not be 'recycle' for a hostPath mount of '/'");
         }
-        classAndMode();
+        validateClassAndMode();
     }
 
-    private void notInline(String field) {
+    private void validateNotInline(String field) {
         if (!spec.get(field).isZero()) {
             fieldValidator.forbidden(spec.get(field), INLINE);
         }
     }
 
-    private void capacity() {
+    private void validateCapacity() {
         Field capacity = spec.get("capacity");
         if (capacity.size() == 0) {
             fieldValidator.required(capacity);
         }
         if (capacity.get("storage").isAbsent() || capacity.size() > 1) {
-            fieldValidator.errors().notSupported(capacity.path(), capacity.shown(), List.of("storage"));
+            fieldValidator.errors().notSupported(capacity.path(), capacity.errorValue(), List.of("storage"));
         }
         for (Field.Entry entry : capacity.entries()) {
-            StorageRules.basicResource(entry.value(), fieldValidator);
+            StorageRules.validateBasicResource(entry.value(), fieldValidator);
             fieldValidator.positiveQuantity(entry.value());
         }
     }
 
-    private void reclaimPolicy() {
+    private void validateReclaimPolicy() {
         Field policy = spec.get("persistentVolumeReclaimPolicy");
         if (policy.isZero()) {
             return;
@@ -80,7 +80,7 @@ final class PersistentVolumeRules {
         }
     }
 
-    private void nodeAffinity() {
+    private void validateNodeAffinity() {
         Field affinity = spec.get("nodeAffinity");
         if (affinity.isAbsent()) {
             return;
@@ -88,22 +88,22 @@ final class PersistentVolumeRules {
         if (inline) {
             fieldValidator.forbidden(affinity, INLINE);
         } else if (affinity.get("required").isPresent()) {
-            SchedulingRules.nodeSelector(affinity.get("required"), fieldValidator);
+            SchedulingRules.validateNodeSelector(affinity.get("required"), fieldValidator);
         } else {
             fieldValidator.required(affinity.get("required"), "must specify required node constraints");
         }
     }
 
-    private void classAndMode() {
+    private void validateClassAndMode() {
         Field storageClass = spec.get("storageClassName");
         if (inline) {
-            notInline("storageClassName");
+            validateNotInline("storageClassName");
         } else {
-            StorageRules.className(storageClass, fieldValidator);
+            StorageRules.validateClassName(storageClass, fieldValidator);
         }
         Field mode = spec.get("volumeMode");
         if (!inline) {
-            StorageRules.volumeMode(mode, fieldValidator);
+            StorageRules.validateVolumeMode(mode, fieldValidator);
         } else if (!mode.isZero() && !mode.is("Filesystem")) {
             fieldValidator.forbidden(
                     mode, "may not specify volumeMode other than Filesystem in the context of inline volumes");

@@ -37,8 +37,8 @@ final class PersistentVolumeSources {
     private PersistentVolumeSources() {}
 
     /** Whether two specs have the same volume source. An empty map or list equals none. */
-    static boolean same(Field spec, Field other) {
-        return TYPES.stream().allMatch(type -> spec.get(type).same(other.get(type)));
+    static boolean haveSameSource(Field spec, Field other) {
+        return TYPES.stream().allMatch(type -> spec.get(type).semanticallyEquals(other.get(type)));
     }
 
     static void check(Field spec, FieldValidator fieldValidator) {
@@ -54,8 +54,8 @@ final class PersistentVolumeSources {
             }
             found = true;
             switch (type) {
-                case "local" -> local(source, spec.get("nodeAffinity"), fieldValidator);
-                case "csi" -> csi(source, fieldValidator);
+                case "local" -> validateLocal(source, spec.get("nodeAffinity"), fieldValidator);
+                case "csi" -> validateCsi(source, fieldValidator);
                 default -> VolumeSourceRules.ofPersistentVolume(fieldValidator).check(type, source);
             }
         }
@@ -64,17 +64,17 @@ final class PersistentVolumeSources {
         }
     }
 
-    private static void local(Field source, Field nodeAffinity, FieldValidator fieldValidator) {
+    private static void validateLocal(Field source, Field nodeAffinity, FieldValidator fieldValidator) {
         if (fieldValidator.requireNonEmpty(source.get("path"))) {
-            StorageRules.noBacksteps(source.get("path"), fieldValidator);
+            StorageRules.validateNoBacksteps(source.get("path"), fieldValidator);
         }
         if (nodeAffinity.isAbsent()) {
             fieldValidator.required(nodeAffinity, "Local volume requires node affinity");
         }
     }
 
-    private static void csi(Field source, FieldValidator fieldValidator) {
-        StorageRules.driverName(source.get("driver"), fieldValidator);
+    private static void validateCsi(Field source, FieldValidator fieldValidator) {
+        StorageRules.validateDriverName(source.get("driver"), fieldValidator);
         fieldValidator.requireNonEmpty(source.get("volumeHandle"));
         for (String secret : List.of(
                 "controllerPublishSecretRef",

@@ -63,8 +63,8 @@ final class PersistentVolumeStrategy extends KindStrategy {
         Field now = Field.of(object).get("status");
         Field before = Field.of(old).get("status");
         Field time = now.get("lastPhaseTransitionTime");
-        boolean silent = time.isAbsent() || time.same(before.get("lastPhaseTransitionTime"));
-        if (silent && !now.get("phase").same(before.get("phase"))) {
+        boolean timeUnchanged = time.isAbsent() || time.semanticallyEquals(before.get("lastPhaseTransitionTime"));
+        if (timeUnchanged && !now.get("phase").semanticallyEquals(before.get("phase"))) {
             Defaulting.object(object, "status").put("lastPhaseTransitionTime", now());
         }
     }
@@ -92,18 +92,18 @@ final class PersistentVolumeStrategy extends KindStrategy {
         // kube-apiserver validates the spec twice, and reports each error twice.
         for (int i = 0; i < 2; i++) {
             new PersistentVolumeRules(now, false, FieldValidator.into(errors)).check();
-            if (!now.get("volumeAttributesClassName").same(before.get("volumeAttributesClassName"))) {
+            if (!now.get("volumeAttributesClassName").semanticallyEquals(before.get("volumeAttributesClassName"))) {
                 requireCsiForAttributesClass(now, errors);
             }
         }
         source(now, before, errors);
         FieldValidator.into(errors)
-                .immutable(now.get("volumeMode").as(FieldPath.of("volumeMode")), before.get("volumeMode"));
+                .immutable(now.get("volumeMode").withPath(FieldPath.of("volumeMode")), before.get("volumeMode"));
         Field affinity = now.get("nodeAffinity");
-        boolean kept = before.get("nodeAffinity").isAbsent()
-                || affinity.same(before.get("nodeAffinity"))
-                || affinity.same(Field.of(renamed(before.get("nodeAffinity"))));
-        if (!kept) {
+        boolean retained = before.get("nodeAffinity").isAbsent()
+                || affinity.semanticallyEquals(before.get("nodeAffinity"))
+                || affinity.semanticallyEquals(Field.of(withStableLabels(before.get("nodeAffinity"))));
+        if (!retained) {
             errors.invalid(
                     FieldPath.of("nodeAffinity"),
                     affinity.isAbsent() ? null : GoStructFormat.of("VolumeNodeAffinity", affinity.value()),
@@ -115,12 +115,12 @@ final class PersistentVolumeStrategy extends KindStrategy {
     private static void source(Field now, Field before, FieldErrors errors) {
         JsonNode spec = now.value().deepCopy();
         // The Secret for volume expansion may be added later.
-        if (spec.path("csi") instanceof ObjectNode kept
+        if (spec.path("csi") instanceof ObjectNode retained
                 && before.get("csi", GROWING).isAbsent()
                 && before.get("csi").isPresent()) {
-            kept.remove(GROWING);
+            retained.remove(GROWING);
         }
-        if (!PersistentVolumeSources.same(Field.of(spec), before)) {
+        if (!PersistentVolumeSources.haveSameSource(Field.of(spec), before)) {
             String difference = GoStructFormat.difference("PersistentVolumeSource", before.value(), spec);
             errors.forbidden(
                     FieldPath.of("spec", "persistentvolumesource"),
@@ -128,7 +128,7 @@ final class PersistentVolumeStrategy extends KindStrategy {
         }
     }
 
-    private static ObjectNode renamed(Field affinity) {
+    private static ObjectNode withStableLabels(Field affinity) {
         String text = Json.text(affinity.value());
         for (Map.Entry<String, String> label : FORMER_LABELS.entrySet()) {
             text = text.replace("\"" + label.getKey() + "\"", "\"" + label.getValue() + "\"");

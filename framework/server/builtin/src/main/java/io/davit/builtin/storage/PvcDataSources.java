@@ -45,7 +45,7 @@ final class PvcDataSources {
             if (each.isPresent()) {
                 fieldValidator.requireNonEmpty(each.get("name"));
                 fieldValidator.requireNonEmpty(each.get("kind"));
-                group(each, fieldValidator);
+                validateGroup(each, fieldValidator);
             }
         }
         boolean same = List.of("apiGroup", "kind", "name").stream()
@@ -56,7 +56,7 @@ final class PvcDataSources {
         }
     }
 
-    private static void group(Field source, FieldValidator fieldValidator) {
+    private static void validateGroup(Field source, FieldValidator fieldValidator) {
         Field group = source.get("apiGroup");
         if (!group.isZero()) {
             fieldValidator.text(group, Names::dns1123Subdomain);

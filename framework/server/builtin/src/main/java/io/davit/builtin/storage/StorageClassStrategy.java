@@ -37,22 +37,22 @@ final class StorageClassStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field storageClass = Field.of(object);
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        StorageRules.provisioner(storageClass.get("provisioner"), fieldValidator);
-        StorageRules.parameters(storageClass.get("parameters"), fieldValidator);
+        StorageRules.validateProvisioner(storageClass.get("provisioner"), fieldValidator);
+        StorageRules.validateParameters(storageClass.get("parameters"), fieldValidator);
         if (!storageClass.get("reclaimPolicy").isZero()) {
             fieldValidator.oneOf(storageClass.get("reclaimPolicy"), "Delete", "Retain");
         }
         fieldValidator.oneOf(storageClass.get("volumeBindingMode"), "Immediate", "WaitForFirstConsumer");
-        topologies(storageClass.get("allowedTopologies"), fieldValidator);
+        validateTopologies(storageClass.get("allowedTopologies"), fieldValidator);
     }
 
-    private static void topologies(Field topologies, FieldValidator fieldValidator) {
+    private static void validateTopologies(Field topologies, FieldValidator fieldValidator) {
         // Kubernetes starts this list with one empty entry per term, so a term without expressions counts as a
         // duplicate.
         List<Map<String, Set<String>>> seen = new ArrayList<>(Collections.nCopies(topologies.size(), Map.of()));
         for (Field term : topologies.items()) {
             Field expressions = term.get("matchLabelExpressions");
-            Map<String, Set<String>> meaning = new TreeMap<>();
+            Map<String, Set<String>> normalized = new TreeMap<>();
             for (Field expression : expressions.items()) {
                 Field key = expression.get("key");
                 Field values = expression.get("values");
@@ -61,14 +61,14 @@ final class StorageClassStrategy extends KindStrategy {
                 }
                 fieldValidator.noDuplicates(values.items());
                 fieldValidator.text(key, Labels::key);
-                if (meaning.put(key.text(), new TreeSet<>(new HashSet<>(values.texts()))) != null) {
+                if (normalized.put(key.text(), new TreeSet<>(new HashSet<>(values.texts()))) != null) {
                     fieldValidator.errors().duplicate(key.path(), key.text());
                 }
             }
             seen.stream()
-                    .filter(meaning::equals)
+                    .filter(normalized::equals)
                     .forEach(unused -> fieldValidator.errors().duplicate(expressions.path(), ""));
-            seen.add(meaning);
+            seen.add(normalized);
         }
     }
 

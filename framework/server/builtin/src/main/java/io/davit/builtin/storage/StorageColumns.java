@@ -17,7 +17,7 @@ final class StorageColumns {
     private StorageColumns() {}
 
     static TablePrinter volumes() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text(
                         "Capacity",
                         "The capacity of the volume.",
@@ -48,7 +48,7 @@ final class StorageColumns {
     }
 
     static TablePrinter claims() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .text("Status", "The phase of the claim.", StorageColumns::phase)
                 .text("Volume", "The volume to which the claim is bound.", c -> Cells.text(c, "spec", "volumeName"))
                 .text(
@@ -78,7 +78,7 @@ final class StorageColumns {
     }
 
     private static String phase(ObjectNode object) {
-        return Cells.terminating(object) ? "Terminating" : Cells.text(object, "status", "phase");
+        return Cells.isTerminating(object) ? "Terminating" : Cells.text(object, "status", "phase");
     }
 
     private static String claim(ObjectNode volume) {
@@ -95,20 +95,20 @@ final class StorageColumns {
     }
 
     private static String accessModes(JsonNode modes) {
-        List<String> given = Cells.texts(modes);
-        List<String> shown = new ArrayList<>();
+        List<String> names = Cells.texts(modes);
+        List<String> abbreviations = new ArrayList<>();
         Map<String, String> words = Map.of(
                 "ReadWriteOnce", "RWO", "ReadOnlyMany", "ROX", "ReadWriteMany", "RWX", "ReadWriteOncePod", "RWOP");
         for (String mode : List.of("ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany", "ReadWriteOncePod")) {
-            if (given.contains(mode)) {
-                shown.add(words.getOrDefault(mode, mode));
+            if (names.contains(mode)) {
+                abbreviations.add(words.getOrDefault(mode, mode));
             }
         }
-        return String.join(",", shown);
+        return String.join(",", abbreviations);
     }
 
     static TablePrinter storageClasses() {
-        return TablePrinterBuilder.named(c -> marked(
+        return TablePrinterBuilder.withNameColumn(c -> nameWithDefaultMarker(
                         c,
                         "storageclass.kubernetes.io/is-default-class",
                         "storageclass.beta.kubernetes.io/is-default-class"))
@@ -132,14 +132,15 @@ final class StorageColumns {
     }
 
     static TablePrinter attributesClasses() {
-        return TablePrinterBuilder.named(c -> marked(c, "volumeattributesclass.alpha.kubernetes.io/is-default-class"))
+        return TablePrinterBuilder.withNameColumn(
+                        c -> nameWithDefaultMarker(c, "volumeattributesclass.alpha.kubernetes.io/is-default-class"))
                 .text("DriverName", "The name of the CSI driver.", c -> Cells.text(c, "driverName"))
                 .age()
                 .build();
     }
 
     /** Returns the name, with a marker if the class is the default. */
-    private static String marked(ObjectNode object, String... annotations) {
+    private static String nameWithDefaultMarker(ObjectNode object, String... annotations) {
         boolean isDefault = false;
         for (String each : annotations) {
             isDefault = isDefault
@@ -149,7 +150,7 @@ final class StorageColumns {
     }
 
     static TablePrinter attachments() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .column(
                         "Attacher",
                         "string",
@@ -167,7 +168,7 @@ final class StorageColumns {
     }
 
     static TablePrinter drivers() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .flag(
                         "AttachRequired",
                         "Whether volumes have to be attached.",
@@ -195,16 +196,16 @@ final class StorageColumns {
 
     private static String audiences(ObjectNode driver) {
         JsonNode requests = Cells.at(driver, "spec", "tokenRequests");
-        return requests.isArray() ? Cells.joined(requests, "audience") : Cells.UNSET;
+        return requests.isArray() ? Cells.join(requests, "audience") : Cells.UNSET;
     }
 
     private static String modes(ObjectNode driver) {
-        String modes = Cells.joined(Cells.at(driver, "spec", "volumeLifecycleModes"));
+        String modes = Cells.join(Cells.at(driver, "spec", "volumeLifecycleModes"));
         return modes.isEmpty() ? Cells.NONE : modes;
     }
 
     static TablePrinter driverNodes() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .integer(
                         "Drivers",
                         "The number of CSI drivers on the node.",

@@ -12,15 +12,15 @@ import java.util.Set;
 /** Validation shared by the storage kinds. */
 final class StorageRules {
 
-    static final int MOST_PARAMETERS = 512;
-    static final int MOST_PARAMETER_BYTES = 256 * 1024;
+    static final int MAX_PARAMETERS = 512;
+    static final int MAX_PARAMETER_BYTES = 256 * 1024;
 
     private static final Set<String> MODES =
             Set.of("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod");
 
     private StorageRules() {}
 
-    static void accessModes(Field modes, FieldValidator fieldValidator) {
+    static void validateAccessModes(Field modes, FieldValidator fieldValidator) {
         boolean once = false;
         boolean other = false;
         for (String mode : modes.texts()) {
@@ -40,45 +40,45 @@ final class StorageRules {
         }
     }
 
-    static void volumeMode(Field mode, FieldValidator fieldValidator) {
+    static void validateVolumeMode(Field mode, FieldValidator fieldValidator) {
         if (mode.isPresent()) {
             fieldValidator.oneOf(mode, "Block", "Filesystem");
         }
     }
 
-    static void className(Field name, FieldValidator fieldValidator) {
+    static void validateClassName(Field name, FieldValidator fieldValidator) {
         if (!name.isZero()) {
             fieldValidator.text(name, Names::dns1123Subdomain);
         }
     }
 
     /** Validates a CSI driver name: a case-insensitive DNS subdomain of at most 63 characters. */
-    static void driverName(Field name, FieldValidator fieldValidator) {
+    static void validateDriverName(Field name, FieldValidator fieldValidator) {
         if (!fieldValidator.requireNonEmpty(name)) {
             return;
         }
         fieldValidator.tooLong(name, Names.LABEL_MAX);
         Names.dns1123Subdomain(name.text().toLowerCase(Locale.ROOT))
-                .forEach(wrong -> fieldValidator.invalid(name, wrong));
+                .forEach(problem -> fieldValidator.invalid(name, problem));
     }
 
-    static void provisioner(Field name, FieldValidator fieldValidator) {
+    static void validateProvisioner(Field name, FieldValidator fieldValidator) {
         if (!fieldValidator.requireNonEmpty(name)) {
             return;
         }
         String lower = name.text().toLowerCase(Locale.ROOT);
-        Labels.key(lower).forEach(wrong -> fieldValidator.errors().invalid(name.path(), lower, wrong));
+        Labels.key(lower).forEach(problem -> fieldValidator.errors().invalid(name.path(), lower, problem));
     }
 
-    static void parameters(Field parameters, FieldValidator fieldValidator) {
-        if (parameters.size() > MOST_PARAMETERS) {
-            fieldValidator.errors().tooLong(parameters.path(), MOST_PARAMETERS);
+    static void validateParameters(Field parameters, FieldValidator fieldValidator) {
+        if (parameters.size() > MAX_PARAMETERS) {
+            fieldValidator.errors().tooLong(parameters.path(), MAX_PARAMETERS);
             return;
         }
-        sizedMap(parameters, fieldValidator);
+        validateSizedMap(parameters, fieldValidator);
     }
 
-    static void sizedMap(Field map, FieldValidator fieldValidator) {
+    static void validateSizedMap(Field map, FieldValidator fieldValidator) {
         long bytes = 0;
         for (Field.Entry entry : map.entries()) {
             if (entry.key().isEmpty()) {
@@ -86,19 +86,19 @@ final class StorageRules {
             }
             bytes += bytes(entry.key()) + bytes(entry.value().text());
         }
-        if (bytes > MOST_PARAMETER_BYTES) {
-            fieldValidator.errors().tooLong(map.path(), MOST_PARAMETER_BYTES);
+        if (bytes > MAX_PARAMETER_BYTES) {
+            fieldValidator.errors().tooLong(map.path(), MAX_PARAMETER_BYTES);
         }
     }
 
-    static void noBacksteps(Field path, FieldValidator fieldValidator) {
+    static void validateNoBacksteps(Field path, FieldValidator fieldValidator) {
         if (List.of(path.text().split("/", -1)).contains("..")) {
             fieldValidator.invalid(path, "must not contain '..'");
         }
     }
 
     /** Rejects a negative quantity. */
-    static void basicResource(Field quantity, FieldValidator fieldValidator) {
+    static void validateBasicResource(Field quantity, FieldValidator fieldValidator) {
         long value = quantity.quantity().value();
         if (value < 0) {
             fieldValidator.errors().invalid(quantity.path(), value, "must be a valid resource quantity");

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class VolumeAttachmentStrategy extends KindStrategy {
 
     private static final String ONE = "must specify exactly one of inlineVolumeSpec and persistentVolumeName";
-    private static final int LONGEST_MESSAGE = 1024;
+    private static final int MAX_MESSAGE_LENGTH = 1024;
 
     VolumeAttachmentStrategy() {
         super(Names::dns1123Subdomain, Trait.STATUS_ONLY);
@@ -29,8 +29,8 @@ final class VolumeAttachmentStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        StorageRules.driverName(spec.get("attacher"), fieldValidator);
-        source(spec.get("source"), fieldValidator);
+        StorageRules.validateDriverName(spec.get("attacher"), fieldValidator);
+        validateSource(spec.get("source"), fieldValidator);
         fieldValidator.text(spec.get("nodeName"), Names::dns1123Subdomain);
         status(Field.of(object).get("status"), fieldValidator);
         Field volume = spec.get("source", "persistentVolumeName");
@@ -39,7 +39,7 @@ final class VolumeAttachmentStrategy extends KindStrategy {
         }
     }
 
-    private static void source(Field source, FieldValidator fieldValidator) {
+    private static void validateSource(Field source, FieldValidator fieldValidator) {
         Field name = source.get("persistentVolumeName");
         Field inline = source.get("inlineVolumeSpec");
         if (name.isPresent() && inline.isPresent()) {
@@ -56,9 +56,9 @@ final class VolumeAttachmentStrategy extends KindStrategy {
     }
 
     private static void status(Field status, FieldValidator fieldValidator) {
-        StorageRules.sizedMap(status.get("attachmentMetadata"), fieldValidator);
+        StorageRules.validateSizedMap(status.get("attachmentMetadata"), fieldValidator);
         for (String error : List.of("attachError", "detachError")) {
-            fieldValidator.tooLong(status.get(error, "message"), LONGEST_MESSAGE);
+            fieldValidator.tooLong(status.get(error, "message"), MAX_MESSAGE_LENGTH);
         }
     }
 
@@ -67,9 +67,9 @@ final class VolumeAttachmentStrategy extends KindStrategy {
         Field now = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
         fieldValidator.requireNonEmpty(now.get("attacher"));
-        source(now.get("source"), fieldValidator);
+        validateSource(now.get("source"), fieldValidator);
         fieldValidator.text(now.get("nodeName"), Names::dns1123Subdomain);
-        if (!now.same(Field.of(old).get("spec"))) {
+        if (!now.semanticallyEquals(Field.of(old).get("spec"))) {
             errors.invalid(now.path(), GoStructFormat.of("VolumeAttachmentSpec", now.value()), "field is immutable");
         }
     }
@@ -81,7 +81,7 @@ final class VolumeAttachmentStrategy extends KindStrategy {
         status(status, fieldValidator);
         for (String error : List.of("attachError", "detachError")) {
             Field code = status.get(error, "errorCode");
-            if (code.number() < 0 && !code.same(Field.of(old).get("status", error, "errorCode"))) {
+            if (code.number() < 0 && !code.semanticallyEquals(Field.of(old).get("status", error, "errorCode"))) {
                 fieldValidator.invalid(code, "must be between 0 and " + Integer.MAX_VALUE + ", inclusive");
             }
         }

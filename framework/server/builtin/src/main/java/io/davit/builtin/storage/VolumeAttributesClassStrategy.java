@@ -19,11 +19,11 @@ final class VolumeAttributesClassStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field parameters = Field.of(object).get("parameters");
-        StorageRules.provisioner(Field.of(object).get("driverName"), fieldValidator);
+        StorageRules.validateProvisioner(Field.of(object).get("driverName"), fieldValidator);
         if (parameters.size() == 0) {
             fieldValidator.required(parameters, "must contain at least one key/value pair");
         }
-        StorageRules.parameters(parameters, fieldValidator);
+        StorageRules.validateParameters(parameters, fieldValidator);
     }
 
     @Override
@@ -31,7 +31,7 @@ final class VolumeAttributesClassStrategy extends KindStrategy {
         validate(object, errors);
         for (String field : List.of("driverName", "parameters")) {
             Field now = Field.of(object).get(field);
-            if (!now.same(Field.of(old).get(field))) {
+            if (!now.semanticallyEquals(Field.of(old).get(field))) {
                 errors.forbidden(now.path(), "updates to " + field + " are forbidden.");
             }
         }

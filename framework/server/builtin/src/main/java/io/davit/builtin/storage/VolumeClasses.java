@@ -26,7 +26,7 @@ final class VolumeClasses {
         Field name = spec.get("volumeAttributesClassName");
         boolean applied =
                 oldClaim.get("status", "currentVolumeAttributesClassName").isPresent();
-        if (applied && name.isZero() && !name.same(oldClaim.get("spec", "volumeAttributesClassName"))) {
+        if (applied && name.isZero() && !name.semanticallyEquals(oldClaim.get("spec", "volumeAttributesClassName"))) {
             errors.forbidden(
                     name.path(),
                     "update to %s is forbidden when status.currentVolumeAttributesClassName is not nil"

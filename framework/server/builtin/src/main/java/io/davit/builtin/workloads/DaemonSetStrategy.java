@@ -45,8 +45,9 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
         ObjectNode strategy = Defaulting.object(spec, "updateStrategy");
         Defaulting.text(strategy, "type", "RollingUpdate");
         boolean rolls = strategy.path("type").asString("").equals("RollingUpdate");
-        ObjectNode rolling =
-                rolls ? Defaulting.object(strategy, "rollingUpdate") : Defaulting.existing(strategy, "rollingUpdate");
+        ObjectNode rolling = rolls
+                ? Defaulting.object(strategy, "rollingUpdate")
+                : Defaulting.objectOrNull(strategy, "rollingUpdate");
         if (rolling != null) {
             fill(rolling, "maxUnavailable", rolls ? 1 : 0);
             fill(rolling, "maxSurge", 0);
@@ -72,17 +73,17 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
     }
 
     @Override
-    protected void created(ObjectNode object) {
-        super.created(object);
-        long given = templateGeneration(object);
-        Meta.of(object).annotation(TEMPLATE_GENERATION, Long.toString(Math.max(1, given)));
+    protected void beforeCreate(ObjectNode object) {
+        super.beforeCreate(object);
+        long requested = templateGeneration(object);
+        Meta.of(object).annotation(TEMPLATE_GENERATION, Long.toString(Math.max(1, requested)));
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
-        super.updated(object, old);
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
+        super.beforeUpdate(object, old);
         long before = templateGeneration(old);
-        boolean changed = !SemanticEquality.same(
+        boolean changed = !SemanticEquality.equal(
                 object.path("spec").get("template"), old.path("spec").get("template"));
         Meta.of(object).annotation(TEMPLATE_GENERATION, Long.toString(changed ? before + 1 : before));
     }
@@ -109,27 +110,27 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
         Field template = spec.get("template");
         Field selectorField = spec.get("selector");
         fieldValidator.labelSelector(selectorField);
-        LabelSelector selector = WorkloadRules.parsed(selectorField);
+        LabelSelector selector = WorkloadRules.parse(selectorField);
         if (selector != null) {
-            WorkloadRules.matches(selector, template, fieldValidator);
+            WorkloadRules.validateMatches(selector, template, fieldValidator);
         }
         if (selectorField.isPresent()) {
-            WorkloadRules.notEmpty(selectorField, "daemonset", fieldValidator);
+            WorkloadRules.validateNotEmpty(selectorField, "daemonset", fieldValidator);
         }
         PodTemplateRules.check(template, errors);
-        PodTemplateRules.restartsAlways(template, "DaemonSet", fieldValidator);
+        PodTemplateRules.validateRestartsAlways(template, "DaemonSet", fieldValidator);
         fieldValidator.notNegative(spec.get("minReadySeconds"));
         fieldValidator.notNegative(FieldPath.of("spec", "templateGeneration"), templateGeneration(object));
-        strategy(spec.get("updateStrategy"), fieldValidator);
+        validateStrategy(spec.get("updateStrategy"), fieldValidator);
         fieldValidator.notNegative(spec.get("revisionHistoryLimit"));
     }
 
-    private static void strategy(Field strategy, FieldValidator fieldValidator) {
+    private static void validateStrategy(Field strategy, FieldValidator fieldValidator) {
         switch (strategy.get("type").text()) {
             case "OnDelete" -> {
                 // The rolling update parameters are ignored.
             }
-            case "RollingUpdate" -> rolling(strategy.get("rollingUpdate"), fieldValidator);
+            case "RollingUpdate" -> validateRollingUpdate(strategy.get("rollingUpdate"), fieldValidator);
             default ->
                 fieldValidator
                         .errors()
@@ -140,33 +141,33 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
         }
     }
 
-    private static void rolling(Field rolling, FieldValidator fieldValidator) {
+    private static void validateRollingUpdate(Field rolling, FieldValidator fieldValidator) {
         Field unavailable = rolling.get("maxUnavailable");
         Field surge = rolling.get("maxSurge");
-        WorkloadRules.amount(unavailable, fieldValidator);
-        WorkloadRules.amount(surge, fieldValidator);
-        boolean some = WorkloadRules.amountOf(unavailable) != 0;
+        WorkloadRules.validateAmount(unavailable, fieldValidator);
+        WorkloadRules.validateAmount(surge, fieldValidator);
+        boolean hasUnavailable = WorkloadRules.amountOf(unavailable) != 0;
         boolean more = WorkloadRules.amountOf(surge) != 0;
-        if (some && more) {
+        if (hasUnavailable && more) {
             fieldValidator.invalid(surge, "may not be set when maxUnavailable is non-zero");
-        } else if (!some && !more) {
+        } else if (!hasUnavailable && !more) {
             fieldValidator.required(unavailable, "cannot be 0 when maxSurge is 0");
         }
-        WorkloadRules.atMostAll(unavailable, fieldValidator);
-        WorkloadRules.atMostAll(surge, fieldValidator);
+        WorkloadRules.validateAtMost100Percent(unavailable, fieldValidator);
+        WorkloadRules.validateAtMost100Percent(surge, fieldValidator);
     }
 
     /** Unlike for other workloads, errors for immutable fields are reported first. */
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field before = Field.of(old).get("spec");
-        WorkloadRules.immutable("selector", Field.of(object).get("spec"), before, FieldValidator.into(errors));
+        WorkloadRules.validateImmutable("selector", Field.of(object).get("spec"), before, FieldValidator.into(errors));
         validate(object, errors);
     }
 
     @Override
     void validateCounts(Field status, Field old, FieldValidator fieldValidator) {
-        ReplicaCounts.collisions(status, old, fieldValidator);
+        ReplicaCounts.validateCollisions(status, old, fieldValidator);
     }
 
     @Override

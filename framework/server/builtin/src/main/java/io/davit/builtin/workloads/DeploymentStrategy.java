@@ -71,14 +71,14 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
     @Override
     protected boolean contentChanged(ObjectNode object, ObjectNode old) {
         return super.contentChanged(object, old)
-                || !SemanticEquality.same(
+                || !SemanticEquality.equal(
                         object.path("metadata").get("annotations"),
                         old.path("metadata").get("annotations"));
     }
 
     @Override
     protected void statusUpdated(ObjectNode object, ObjectNode old) {
-        Defaulting.keep("labels", Meta.of(object).node(), Meta.of(old).node());
+        Defaulting.copyField("labels", Meta.of(object).node(), Meta.of(old).node());
     }
 
     @Override
@@ -87,8 +87,8 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
         Field spec = Field.of(object).get("spec");
         fieldValidator.notNegative(spec.get("replicas"));
         WorkloadRules.neededSelector(spec.get("selector"), "deployment", fieldValidator);
-        WorkloadRules.template(spec, "ReplicaSet", fieldValidator);
-        strategy(spec.get("strategy"), fieldValidator);
+        WorkloadRules.validateTemplate(spec, "ReplicaSet", fieldValidator);
+        validateStrategy(spec.get("strategy"), fieldValidator);
         fieldValidator.notNegative(spec.get("minReadySeconds"));
         fieldValidator.notNegative(spec.get("revisionHistoryLimit"));
         Field deadline = spec.get("progressDeadlineSeconds");
@@ -100,7 +100,7 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
         }
     }
 
-    private static void strategy(Field strategy, FieldValidator fieldValidator) {
+    private static void validateStrategy(Field strategy, FieldValidator fieldValidator) {
         Field rolling = strategy.get("rollingUpdate");
         switch (strategy.get("type").text()) {
             case "Recreate" -> {
@@ -108,7 +108,7 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
                     fieldValidator.forbidden(rolling, "may not be specified when strategy `type` is 'Recreate'");
                 }
             }
-            case "RollingUpdate" -> rolling(rolling, fieldValidator);
+            case "RollingUpdate" -> validateRollingUpdate(rolling, fieldValidator);
             default ->
                 fieldValidator
                         .errors()
@@ -119,22 +119,22 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
         }
     }
 
-    private static void rolling(Field rolling, FieldValidator fieldValidator) {
+    private static void validateRollingUpdate(Field rolling, FieldValidator fieldValidator) {
         Field unavailable = rolling.get("maxUnavailable");
         Field surge = rolling.get("maxSurge");
-        WorkloadRules.amount(unavailable, fieldValidator);
-        WorkloadRules.amount(surge, fieldValidator);
+        WorkloadRules.validateAmount(unavailable, fieldValidator);
+        WorkloadRules.validateAmount(surge, fieldValidator);
         if (WorkloadRules.amountOf(unavailable) == 0 && WorkloadRules.amountOf(surge) == 0) {
             fieldValidator.invalid(unavailable, "may not be 0 when `maxSurge` is 0");
         }
-        WorkloadRules.atMostAll(unavailable, fieldValidator);
+        WorkloadRules.validateAtMost100Percent(unavailable, fieldValidator);
     }
 
     @Override
     void validateCounts(Field status, Field old, FieldValidator fieldValidator) {
-        ReplicaCounts.atMostAll(
+        ReplicaCounts.validateAtMostReplicas(
                 status, List.of("updatedReplicas", "readyReplicas", "availableReplicas"), fieldValidator);
-        ReplicaCounts.availableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
-        ReplicaCounts.collisions(status, old, fieldValidator);
+        ReplicaCounts.validateAvailableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
+        ReplicaCounts.validateCollisions(status, old, fieldValidator);
     }
 }

@@ -7,25 +7,25 @@ import java.util.List;
 /** Validates the replica counts in a status: none may be negative or exceed the total. */
 final class ReplicaCounts {
 
-    private static final String MORE_THAN_ALL = "cannot be greater than status.replicas";
+    private static final String EXCEEDS_REPLICAS = "cannot be greater than status.replicas";
 
     private ReplicaCounts() {}
 
-    static void notNegative(Field status, List<String> fields, FieldValidator fieldValidator) {
+    static void validateNotNegative(Field status, List<String> fields, FieldValidator fieldValidator) {
         fields.forEach(field -> fieldValidator.notNegative(status.get(field)));
     }
 
-    static void atMostAll(Field status, List<String> fields, FieldValidator fieldValidator) {
+    static void validateAtMostReplicas(Field status, List<String> fields, FieldValidator fieldValidator) {
         for (String field : fields) {
             if (status.get(field).number() > status.get("replicas").number()) {
                 fieldValidator
                         .errors()
-                        .invalid(status.get(field).path(), status.get(field).number(), MORE_THAN_ALL);
+                        .invalid(status.get(field).path(), status.get(field).number(), EXCEEDS_REPLICAS);
             }
         }
     }
 
-    static void availableAtMost(Field status, String more, String called, FieldValidator fieldValidator) {
+    static void validateAvailableAtMost(Field status, String more, String called, FieldValidator fieldValidator) {
         Field available = status.get("availableReplicas");
         if (available.number() > status.get(more).number()) {
             fieldValidator.errors().invalid(available.path(), available.number(), "cannot be greater than " + called);
@@ -33,7 +33,7 @@ final class ReplicaCounts {
     }
 
     /** Rejects a decrease of {@code collisionCount}. */
-    static void collisions(Field status, Field old, FieldValidator fieldValidator) {
+    static void validateCollisions(Field status, Field old, FieldValidator fieldValidator) {
         Field count = status.get("collisionCount");
         Field before = old.get("collisionCount");
         boolean less = before.isPresent() && (count.isAbsent() || count.number() < before.number());

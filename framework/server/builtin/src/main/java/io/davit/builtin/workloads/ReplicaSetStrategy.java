@@ -44,13 +44,13 @@ final class ReplicaSetStrategy extends WorkloadStrategy {
         fieldValidator.notNegative(spec.get("minReadySeconds"));
         // The message says "deployment", as in Kubernetes.
         WorkloadRules.neededSelector(spec.get("selector"), "deployment", fieldValidator);
-        WorkloadRules.template(spec, "ReplicaSet", fieldValidator);
+        WorkloadRules.validateTemplate(spec, "ReplicaSet", fieldValidator);
     }
 
     @Override
     void validateCounts(Field status, Field old, FieldValidator fieldValidator) {
-        ReplicaCounts.atMostAll(
+        ReplicaCounts.validateAtMostReplicas(
                 status, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), fieldValidator);
-        ReplicaCounts.availableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
+        ReplicaCounts.validateAvailableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
     }
 }

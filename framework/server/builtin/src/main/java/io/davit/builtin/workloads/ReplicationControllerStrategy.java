@@ -30,7 +30,7 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
     @Override
     public void defaults(ObjectNode object) {
         ObjectNode spec = Defaulting.object(object, "spec");
-        ObjectNode template = Defaulting.existing(spec, "template");
+        ObjectNode template = Defaulting.objectOrNull(spec, "template");
         if (template != null) {
             JsonNode labels = template.path("metadata").path("labels");
             if (labels.isObject() && !labels.isEmpty()) {
@@ -72,10 +72,10 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
         }
         LabelSelector selector = LabelSelector.ofLabels(WorkloadRules.texts(spec.get("selector")));
         if (!selector.isEverything()) {
-            WorkloadRules.matches(selector, template, fieldValidator);
+            WorkloadRules.validateMatches(selector, template, fieldValidator);
         }
         PodTemplateRules.check(template, errors);
-        PodTemplateRules.restartsAlways(template, "ReplicationController", fieldValidator);
+        PodTemplateRules.validateRestartsAlways(template, "ReplicationController", fieldValidator);
     }
 
     /** Unlike for other workloads, the selector is mutable. */
@@ -86,9 +86,9 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
 
     @Override
     void validateCounts(Field status, Field old, FieldValidator fieldValidator) {
-        ReplicaCounts.atMostAll(
+        ReplicaCounts.validateAtMostReplicas(
                 status, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), fieldValidator);
-        ReplicaCounts.availableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
+        ReplicaCounts.validateAvailableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
     }
 
     @Override

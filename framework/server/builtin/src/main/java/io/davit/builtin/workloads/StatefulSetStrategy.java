@@ -76,7 +76,7 @@ final class StatefulSetStrategy extends KindStrategy {
             strategy.put("type", "RollingUpdate");
             Defaulting.object(strategy, "rollingUpdate");
         }
-        ObjectNode rolling = Defaulting.existing(strategy, "rollingUpdate");
+        ObjectNode rolling = Defaulting.objectOrNull(strategy, "rollingUpdate");
         if (rolling != null && strategy.path("type").asString("").equals("RollingUpdate")) {
             Defaulting.number(rolling, "partition", 0);
         }
@@ -88,13 +88,13 @@ final class StatefulSetStrategy extends KindStrategy {
     }
 
     @Override
-    protected void created(ObjectNode object) {
+    protected void beforeCreate(ObjectNode object) {
         dropUnavailable(object);
         AlphaFields.dropFromTemplate(object, null);
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         AlphaFields.dropFromTemplate(object, old);
         keepClaimTypes(object, old);
         boolean used = WorkloadRules.isSet(
@@ -109,15 +109,15 @@ final class StatefulSetStrategy extends KindStrategy {
         List<ObjectNode> claims = Defaulting.objects(object.get("spec"), "volumeClaimTemplates");
         List<ObjectNode> stored = Defaulting.objects(old.get("spec"), "volumeClaimTemplates");
         for (int i = 0; i < Math.min(claims.size(), stored.size()); i++) {
-            Defaulting.keep("apiVersion", claims.get(i), stored.get(i));
-            Defaulting.keep("kind", claims.get(i), stored.get(i));
+            Defaulting.copyField("apiVersion", claims.get(i), stored.get(i));
+            Defaulting.copyField("kind", claims.get(i), stored.get(i));
         }
     }
 
     /** Drops {@code maxUnavailable}, whose feature gate is disabled. */
     private static void dropUnavailable(ObjectNode object) {
-        ObjectNode strategy = Defaulting.existing(Defaulting.existing(object, "spec"), "updateStrategy");
-        ObjectNode rolling = Defaulting.existing(strategy, "rollingUpdate");
+        ObjectNode strategy = Defaulting.objectOrNull(Defaulting.objectOrNull(object, "spec"), "updateStrategy");
+        ObjectNode rolling = Defaulting.objectOrNull(strategy, "rollingUpdate");
         if (rolling != null) {
             rolling.remove("maxUnavailable");
         }
@@ -134,11 +134,11 @@ final class StatefulSetStrategy extends KindStrategy {
      */
     private static void check(ObjectNode object, boolean whole, boolean pods, FieldValidator fieldValidator) {
         Field spec = Field.of(object).get("spec");
-        management(spec, fieldValidator);
-        retention(spec.get("persistentVolumeClaimRetentionPolicy"), fieldValidator);
+        validateManagement(spec, fieldValidator);
+        validateRetention(spec.get("persistentVolumeClaimRetentionPolicy"), fieldValidator);
         if (whole) {
             for (Field claim : spec.get("volumeClaimTemplates").items()) {
-                VolumeClaimTemplateRules.spec(claim.get("spec"), fieldValidator);
+                VolumeClaimTemplateRules.validateSpec(claim.get("spec"), fieldValidator);
             }
         }
         fieldValidator.notNegative(spec.get("replicas"));
@@ -149,16 +149,16 @@ final class StatefulSetStrategy extends KindStrategy {
             fieldValidator.text(service, Names::dns1123Label);
         }
         WorkloadRules.neededSelector(spec.get("selector"), "statefulset", fieldValidator);
-        LabelSelector selector = WorkloadRules.parsed(spec.get("selector"));
+        LabelSelector selector = WorkloadRules.parse(spec.get("selector"));
         if (selector == null) {
             fieldValidator.invalid(spec.get("selector"), "");
         } else {
-            template(spec, selector, pods, fieldValidator);
+            validateTemplate(spec, selector, pods, fieldValidator);
         }
-        PodTemplateRules.restartsAlways(spec.get("template"), "StatefulSet", fieldValidator);
+        PodTemplateRules.validateRestartsAlways(spec.get("template"), "StatefulSet", fieldValidator);
     }
 
-    private static void management(Field spec, FieldValidator fieldValidator) {
+    private static void validateManagement(Field spec, FieldValidator fieldValidator) {
         Field policy = spec.get("podManagementPolicy");
         if (fieldValidator.requireNonEmpty(policy) && !policy.is("OrderedReady") && !policy.is("Parallel")) {
             fieldValidator.invalid(policy, "must be 'OrderedReady' or 'Parallel'");
@@ -188,19 +188,20 @@ final class StatefulSetStrategy extends KindStrategy {
         }
     }
 
-    private static void retention(Field policy, FieldValidator fieldValidator) {
-        for (String when : List.of("whenDeleted", "whenScaled")) {
-            fieldValidator.oneOf(policy.get(when), "Retain", "Delete");
+    private static void validateRetention(Field policy, FieldValidator fieldValidator) {
+        for (String policyField : List.of("whenDeleted", "whenScaled")) {
+            fieldValidator.oneOf(policy.get(policyField), "Retain", "Delete");
         }
     }
 
     /** Validates the pod template with a volume added for each PVC template, ahead of the template's own volumes. */
-    private static void template(Field spec, LabelSelector selector, boolean pods, FieldValidator fieldValidator) {
+    private static void validateTemplate(
+            Field spec, LabelSelector selector, boolean pods, FieldValidator fieldValidator) {
         Field template = spec.get("template");
         if (!selector.isEverything()) {
-            WorkloadRules.matches(selector, template, fieldValidator);
+            WorkloadRules.validateMatches(selector, template, fieldValidator);
         }
-        ObjectNode whole = template.object() instanceof ObjectNode given ? given.deepCopy() : Json.object();
+        ObjectNode fullTemplate = template.object() instanceof ObjectNode given ? given.deepCopy() : Json.object();
         ArrayNode volumes = Json.array();
         Set<String> names = new HashSet<>();
         for (Field claim : spec.get("volumeClaimTemplates").items()) {
@@ -213,7 +214,7 @@ final class StatefulSetStrategy extends KindStrategy {
                     .set("persistentVolumeClaim", Json.object().put("claimName", name)));
         }
         // The controller replaces a volume that has the same name as a PVC template.
-        for (JsonNode volume : whole.path("spec").path("volumes")) {
+        for (JsonNode volume : fullTemplate.path("spec").path("volumes")) {
             boolean replaced =
                     volumes.valueStream().anyMatch(claim -> claim.path("name").equals(volume.path("name")));
             if (!replaced) {
@@ -221,17 +222,17 @@ final class StatefulSetStrategy extends KindStrategy {
             }
         }
         if (!volumes.isEmpty()) {
-            Defaulting.object(whole, "spec").set("volumes", volumes);
+            Defaulting.object(fullTemplate, "spec").set("volumes", volumes);
         }
-        if (whole.get("spec") instanceof ObjectNode podSpec) {
+        if (fullTemplate.get("spec") instanceof ObjectNode podSpec) {
             // The controller sets these for each pod.
             podSpec.remove(List.of("hostname", "subdomain"));
         }
-        Field checked = Field.of(whole, template.path());
+        Field checked = Field.of(fullTemplate, template.path());
         if (pods) {
             PodTemplateRules.check(checked, fieldValidator.errors());
         }
-        PodTemplateRules.metadata(checked, fieldValidator);
+        PodTemplateRules.validateMetadata(checked, fieldValidator);
     }
 
     @Override
@@ -242,9 +243,9 @@ final class StatefulSetStrategy extends KindStrategy {
         Field spec = Field.of(object).get("spec");
         ObjectNode now = Defaulting.object(object, "spec").deepCopy();
         for (String field : CHANGEABLE) {
-            Defaulting.keep(field, now, Defaulting.existing(old, "spec"));
+            Defaulting.copyField(field, now, Defaulting.objectOrNull(old, "spec"));
         }
-        if (!SemanticEquality.same(now, old.get("spec"))) {
+        if (!SemanticEquality.equal(now, old.get("spec"))) {
             FieldValidator.into(errors)
                     .forbidden(
                             spec,
@@ -258,13 +259,13 @@ final class StatefulSetStrategy extends KindStrategy {
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field status = Field.of(object).get("status");
-        ReplicaCounts.notNegative(status, COUNTS, fieldValidator);
-        ReplicaCounts.atMostAll(
+        ReplicaCounts.validateNotNegative(status, COUNTS, fieldValidator);
+        ReplicaCounts.validateAtMostReplicas(
                 status,
                 List.of("readyReplicas", "currentReplicas", "updatedReplicas", "availableReplicas"),
                 fieldValidator);
-        ReplicaCounts.availableAtMost(status, "readyReplicas", "status.readyReplicas", fieldValidator);
-        ReplicaCounts.collisions(status, Field.of(old).get("status"), fieldValidator);
+        ReplicaCounts.validateAvailableAtMost(status, "readyReplicas", "status.readyReplicas", fieldValidator);
+        ReplicaCounts.validateCollisions(status, Field.of(old).get("status"), fieldValidator);
     }
 
     @Override
@@ -273,7 +274,7 @@ final class StatefulSetStrategy extends KindStrategy {
             return;
         }
         Field spec = Field.of(object).get("spec");
-        PodWarnings.template(spec.get("template"), warn);
+        PodWarnings.checkTemplate(spec.get("template"), warn);
         if (spec.get("revisionHistoryLimit").number() < 0) {
             warn.accept("spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is"
                     + " recommended");

@@ -11,7 +11,7 @@ final class WorkloadColumns {
     private WorkloadColumns() {}
 
     static TablePrinter deployments() {
-        return containers(TablePrinterBuilder.named()
+        return containers(TablePrinterBuilder.withNameColumn()
                         .text(
                                 "Ready",
                                 "The number of ready and of desired replicas.",
@@ -53,7 +53,7 @@ final class WorkloadColumns {
     }
 
     private static TablePrinterBuilder replicas() {
-        return TablePrinterBuilder.named()
+        return TablePrinterBuilder.withNameColumn()
                 .integer("Desired", "The desired number of replicas.", r -> Cells.integer(r, "spec", "replicas"))
                 .integer("Current", "The current number of replicas.", r -> Cells.integer(r, "status", "replicas"))
                 .integer("Ready", "The number of ready replicas.", r -> Cells.integer(r, "status", "readyReplicas"))
@@ -61,7 +61,7 @@ final class WorkloadColumns {
     }
 
     static TablePrinter statefulSets() {
-        return containers(TablePrinterBuilder.named()
+        return containers(TablePrinterBuilder.withNameColumn()
                         .text(
                                 "Ready",
                                 "The number of ready and of desired replicas.",
@@ -73,7 +73,7 @@ final class WorkloadColumns {
     }
 
     static TablePrinter daemonSets() {
-        return containers(TablePrinterBuilder.named()
+        return containers(TablePrinterBuilder.withNameColumn()
                         .integer(
                                 "Desired",
                                 "The number of nodes that should run the pod.",
@@ -111,10 +111,10 @@ final class WorkloadColumns {
                 .text(
                         "Containers",
                         "The names of the containers in the template.",
-                        o -> Cells.joined(Cells.at(o, "spec", "template", "spec", "containers"), "name"))
+                        o -> Cells.join(Cells.at(o, "spec", "template", "spec", "containers"), "name"))
                 .text(
                         "Images",
                         "The images of the containers in the template.",
-                        o -> Cells.joined(Cells.at(o, "spec", "template", "spec", "containers"), "image"));
+                        o -> Cells.join(Cells.at(o, "spec", "template", "spec", "containers"), "image"));
     }
 }

@@ -27,10 +27,10 @@ final class WorkloadRules {
             return;
         }
         fieldValidator.labelSelector(selector);
-        notEmpty(selector, kind, fieldValidator);
+        validateNotEmpty(selector, kind, fieldValidator);
     }
 
-    static void notEmpty(Field selector, String kind, FieldValidator fieldValidator) {
+    static void validateNotEmpty(Field selector, String kind, FieldValidator fieldValidator) {
         if (selector.get("matchLabels").size()
                         + selector.get("matchExpressions").size()
                 == 0) {
@@ -39,7 +39,7 @@ final class WorkloadRules {
     }
 
     /** Parses the selector; returns null if it is invalid. */
-    static @Nullable LabelSelector parsed(Field selector) {
+    static @Nullable LabelSelector parse(Field selector) {
         try {
             return LabelSelector.of(selector.value());
         } catch (ApiException notValid) {
@@ -48,21 +48,21 @@ final class WorkloadRules {
     }
 
     /** Validates the pod template of a long-running workload. */
-    static void template(Field spec, String kind, FieldValidator fieldValidator) {
+    static void validateTemplate(Field spec, String kind, FieldValidator fieldValidator) {
         Field template = spec.get("template");
-        LabelSelector selector = parsed(spec.get("selector"));
+        LabelSelector selector = parse(spec.get("selector"));
         if (selector == null) {
             fieldValidator.invalid(spec.get("selector"), "invalid label selector");
             return;
         }
         if (!selector.isEverything()) {
-            matches(selector, template, fieldValidator);
+            validateMatches(selector, template, fieldValidator);
         }
         PodTemplateRules.check(template, fieldValidator.errors());
-        PodTemplateRules.restartsAlways(template, kind, fieldValidator);
+        PodTemplateRules.validateRestartsAlways(template, kind, fieldValidator);
     }
 
-    static void matches(LabelSelector selector, Field template, FieldValidator fieldValidator) {
+    static void validateMatches(LabelSelector selector, Field template, FieldValidator fieldValidator) {
         Field labels = template.get("metadata").get("labels");
         if (!selector.matches(texts(labels))) {
             fieldValidator.invalid(labels, "`selector` does not match template `labels`");
@@ -76,7 +76,7 @@ final class WorkloadRules {
     }
 
     /** Validates a non-negative integer or percentage. */
-    static void amount(Field amount, FieldValidator fieldValidator) {
+    static void validateAmount(Field amount, FieldValidator fieldValidator) {
         if (amount.value().isString()) {
             fieldValidator.text(amount, Names::percent);
         } else {
@@ -84,7 +84,7 @@ final class WorkloadRules {
         }
     }
 
-    static void atMostAll(Field amount, FieldValidator fieldValidator) {
+    static void validateAtMost100Percent(Field amount, FieldValidator fieldValidator) {
         if (amount.value().isString() && isPercent(amount) && percent(amount) > 100) {
             fieldValidator.invalid(amount, "must not be greater than 100%");
         }
@@ -110,17 +110,17 @@ final class WorkloadRules {
         return digits.length() > 9 ? Long.MAX_VALUE : Long.parseLong(digits);
     }
 
-    static void immutable(String field, Field spec, Field old, FieldValidator fieldValidator) {
+    static void validateImmutable(String field, Field spec, Field old, FieldValidator fieldValidator) {
         fieldValidator.immutable(spec.get(field), old.get(field));
     }
 
     /** Warns if the workload's name is unsuitable as the prefix of its pods' names. */
     static void warnOfName(ObjectNode object, Consumer<String> warn) {
-        List<String> wrong = Names.dns1123Label(Meta.of(object).name());
-        if (!wrong.isEmpty()) {
+        List<String> problems = Names.dns1123Label(Meta.of(object).name());
+        if (!problems.isEmpty()) {
             warn.accept(
                     "metadata.name: this is used in Pod names and hostnames, which can result in surprising behavior; a DNS"
-                            + " label is recommended: [" + String.join(" ", wrong) + "]");
+                            + " label is recommended: [" + String.join(" ", problems) + "]");
         }
     }
 

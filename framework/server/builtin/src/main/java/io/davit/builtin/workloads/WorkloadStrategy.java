@@ -29,12 +29,12 @@ abstract class WorkloadStrategy extends KindStrategy {
     }
 
     @Override
-    protected void created(ObjectNode object) {
+    protected void beforeCreate(ObjectNode object) {
         AlphaFields.dropFromTemplate(object, null);
     }
 
     @Override
-    protected void updated(ObjectNode object, ObjectNode old) {
+    protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         AlphaFields.dropFromTemplate(object, old);
     }
 
@@ -42,14 +42,14 @@ abstract class WorkloadStrategy extends KindStrategy {
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);
         Field before = Field.of(old).get("spec");
-        WorkloadRules.immutable("selector", Field.of(object).get("spec"), before, FieldValidator.into(errors));
+        WorkloadRules.validateImmutable("selector", Field.of(object).get("spec"), before, FieldValidator.into(errors));
     }
 
     @Override
     protected final void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field status = Field.of(object).get("status");
-        ReplicaCounts.notNegative(status, counts, fieldValidator);
+        ReplicaCounts.validateNotNegative(status, counts, fieldValidator);
         validateCounts(status, Field.of(old).get("status"), fieldValidator);
     }
 
@@ -67,7 +67,7 @@ abstract class WorkloadStrategy extends KindStrategy {
             WorkloadRules.warnOfName(object, warn);
         }
         if (WorkloadRules.generationChanged(object, old)) {
-            PodWarnings.template(Field.of(object).get("spec").get("template"), warn);
+            PodWarnings.checkTemplate(Field.of(object).get("spec").get("template"), warn);
         }
     }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class IndexRangesTest {
 
     @Test
-    void countsWhatIntervalsHold() {
+    void countsIndexesInIntervals() {
         IndexRanges indexes = IndexRanges.parse("1,3-5,7", 10);
         assertThat(indexes.problem()).isEmpty();
         assertThat(indexes.total()).isEqualTo(5);
@@ -15,7 +15,7 @@ class IndexRangesTest {
     }
 
     @Test
-    void findsTheFirstIndexOfBoth() {
+    void findsTheFirstCommonIndex() {
         assertThat(IndexRanges.parse("1,3-5", 10).overlap(IndexRanges.parse("4-6", 10)))
                 .isEqualTo(4);
         assertThat(IndexRanges.parse("1,3-5", 10).overlap(IndexRanges.parse("2,6", 10)))
@@ -23,7 +23,7 @@ class IndexRangesTest {
     }
 
     @Test
-    void saysWhatIsWrong() {
+    void reportsMalformedRanges() {
         assertThat(problem("x")).isEqualTo("cannot convert string to integer for index: \"x\"");
         assertThat(problem("10")).isEqualTo("too large index: \"10\"");
         assertThat(problem("5,3")).isEqualTo("non-increasing order, previous: 5, current: 3");

@@ -13,7 +13,7 @@ class JobStrategyTest {
     private final JobStrategy strategy = new JobStrategy();
 
     @Test
-    void knowsItsPodsByItsUid() {
+    void selectsPodsByJobUid() {
         ObjectNode job = job("'restartPolicy': 'Never'");
         assertThat(job.at("/spec/selector"))
                 .isEqualTo(tree("{'matchLabels': {'batch.kubernetes.io/controller-uid': 'u'}}"));
@@ -25,14 +25,14 @@ class JobStrategyTest {
     }
 
     @Test
-    void itsPodsEnd() {
+    void requiresATerminatingRestartPolicy() {
         assertThat(problems(job("'terminationGracePeriodSeconds': 5")))
                 .containsExactly(
                         "spec.template.spec.restartPolicy: Required value: valid values: \"OnFailure\", \"Never\"");
     }
 
     @Test
-    void itsTemplateStays() {
+    void theTemplateIsImmutable() {
         ObjectNode old = job("'restartPolicy': 'Never'");
         ObjectNode job = old.deepCopy();
         ((ObjectNode) job.at("/spec/template/spec")).put("hostname", "h");

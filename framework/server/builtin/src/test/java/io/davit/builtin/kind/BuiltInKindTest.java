@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 class BuiltInKindTest {
 
     @Test
-    void isLikeMostKindsUnlessItSaysOtherwise() {
+    void usesCommonDefaults() {
         BuiltInKind kind =
-                BuiltInKind.of("coordination.k8s.io/v1", "Lease", "barrels").plain();
+                BuiltInKind.of("coordination.k8s.io/v1", "Lease", "barrels").withGenericStrategy();
         ResourceDefinition barrels = kind.definition();
         assertThat(barrels.namespaced()).isFalse();
         assertThat(barrels.verbs()).hasSize(8);
-        assertThat(barrels.metadataChecks()).isEqualTo(MetadataChecks.USUAL);
+        assertThat(barrels.metadataChecks()).isEqualTo(MetadataChecks.DEFAULT);
         assertThat(barrels.schema().properties()).containsKey("spec");
         assertThat(barrels.table().columns()).extracting("name").containsExactly("Name", "Created At");
         assertThat(kind.strategy().checkName("a/b", false)).isNotEmpty();
@@ -33,7 +33,7 @@ class BuiltInKindTest {
     }
 
     @Test
-    void saysInOnePlaceWhatIsSpecial() {
+    void appliesDeclaredOverrides() {
         BuiltInKind kind = BuiltInKind.of("coordination.k8s.io/v1", "Lease", "barrels")
                 .namespaced()
                 .part("status")
@@ -41,7 +41,7 @@ class BuiltInKindTest {
                 .selectable("spec.hoop:spec.holderIdentity=oak")
                 .needsVersion()
                 .storedAs("v1", Converter.IDENTITY)
-                .plain();
+                .withGenericStrategy();
         ResourceDefinition barrels = kind.definition();
         assertThat(barrels.needsVersion()).isTrue();
         assertThat(Objects.requireNonNull(barrels.subresource("status")).kind()).isEqualTo(barrels.kind());
@@ -61,7 +61,7 @@ class BuiltInKindTest {
                 .field("spec.size", "int32")
                 .field("spec.labels", "map[string]string")
                 .field("status.ready", "bool")
-                .plain();
+                .withGenericStrategy();
 
         KindCodec codec =
                 Objects.requireNonNull(KindCodec.of(widget.definition().kind()));

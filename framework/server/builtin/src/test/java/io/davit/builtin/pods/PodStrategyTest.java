@@ -18,7 +18,7 @@ class PodStrategyTest {
     private final PodStrategy strategy = new PodStrategy(Clock.systemUTC());
 
     @Test
-    void aSecondTimeDefaultsChangeNothing() {
+    void defaultingIsIdempotent() {
         ObjectNode pod = pod("{'containers': [{'name': 'c', 'image': 'i', 'livenessProbe': {'httpGet': {'port': 80}},"
                 + " 'resources': {'limits': {'cpu': '1'}}}], 'volumes': [{'name': 'v', 'secret': {}}]}");
         ObjectNode again = pod.deepCopy();
@@ -47,7 +47,7 @@ class PodStrategyTest {
     }
 
     @Test
-    void initContainersThatTakeAPortTwiceAreAllTakenForTheFirst() {
+    void reportsDuplicateInitContainerPortsAtTheFirstIndex() {
         String twice = "'ports':[{'containerPort':80,'hostPort':90,'protocol':'TCP'},"
                 + "{'containerPort':81,'hostPort':90,'protocol':'TCP'}]";
         FieldErrors errors = new FieldErrors();
@@ -58,14 +58,14 @@ class PodStrategyTest {
     }
 
     @Test
-    void limitsServeAsRequests() {
+    void requestsDefaultToLimits() {
         ObjectNode pod = pod("{'containers': [{'name': 'c', 'image': 'i', 'resources': {'limits': {'cpu': '1'}}}]}");
         assertThat(pod.at("/spec/containers/0/resources/requests/cpu").stringValue())
                 .isEqualTo("1");
     }
 
     @Test
-    void onlyTheLatestImageIsPulledAlways() {
+    void onlyTheLatestTagDefaultsToPullAlways() {
         assertThat(PullPolicyDefault.pullPolicy("busybox")).isEqualTo("Always");
         assertThat(PullPolicyDefault.pullPolicy("localhost:5000/busybox")).isEqualTo("Always");
         assertThat(PullPolicyDefault.pullPolicy("busybox:latest")).isEqualTo("Always");
@@ -76,7 +76,7 @@ class PodStrategyTest {
     }
 
     @Test
-    void whatIsAskedForDecidesHowWellItIsServed() {
+    void derivesTheQosClassFromResources() {
         assertThat(qosOf("{}")).isEqualTo("BestEffort");
         assertThat(qosOf("{'requests': {'cpu': '1'}}")).isEqualTo("Burstable");
     }
@@ -90,7 +90,7 @@ class PodStrategyTest {
     }
 
     @Test
-    void aNewPodIsPendingWhateverItSays() {
+    void resetsTheStatusOfANewPodToPending() {
         ObjectNode pod = pod("{'containers': [" + CONTAINER + "]}");
         pod.putObject("status").put("phase", "Running");
         strategy.prepareForCreate(pod);
@@ -98,7 +98,7 @@ class PodStrategyTest {
     }
 
     @Test
-    void requestsStayWithinLimits() {
+    void requestsMustNotExceedLimits() {
         ObjectNode pod = pod("{'containers': [{'name': 'c', 'image': 'i',"
                 + " 'resources': {'limits': {'cpu': '1'}, 'requests': {'cpu': '1500m'}}}]}");
         assertThat(problems(pod))
@@ -107,7 +107,7 @@ class PodStrategyTest {
     }
 
     @Test
-    void everythingThatIsWrongIsToldAtOnce() {
+    void reportsAllErrorsAtOnce() {
         ObjectNode pod = pod("{'containers': [{'name': 'C'}, {'name': 'c', 'image': 'i',"
                 + " 'volumeMounts': [{'name': 'v', 'mountPath': '/v'}]}]}");
         assertThat(problems(pod))
@@ -120,7 +120,7 @@ class PodStrategyTest {
     }
 
     @Test
-    void aChangeThatMayNotBeShowsItsLines() {
+    void aForbiddenUpdateShowsADiff() {
         ObjectNode old = pod("{'containers': [" + CONTAINER + "]}");
         ObjectNode pod = pod("{'containers': [{'name': 'c', 'image': 'j'}], 'hostname': 'h'}");
         FieldErrors errors = new FieldErrors();
@@ -152,7 +152,7 @@ class PodStrategyTest {
     }
 
     @Test
-    void warnsOfNamesThatHideEachOther() {
+    void warnsOfShadowedNames() {
         ObjectNode pod = pod("{'containers': [{'name': 'c', 'image': 'i', 'env':"
                 + " [{'name': 'A', 'value': '1'}, {'name': 'A', 'value': '2'}]}]}");
         List<String> warnings = new ArrayList<>();

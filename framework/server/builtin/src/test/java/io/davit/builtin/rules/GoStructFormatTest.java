@@ -24,7 +24,7 @@ class GoStructFormatTest {
     }
 
     @Test
-    void saysWhatDiffersWithContext() {
+    void printsADiffWithContext() {
         JsonNode before = Json.parse("{\"name\": \"e\", \"image\": \"busybox\"}");
         JsonNode after = Json.parse("{\"name\": \"e\", \"image\": \"busybox:2\"}");
         assertThat(GoStructFormat.difference("EphemeralContainer", before, after))

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 class LineDiffTest {
 
     @Test
-    void aLongObjectIsComparedInTime() {
+    void diffsALargeObjectQuickly() {
         String difference = Assertions.assertTimeoutPreemptively(
                 Duration.ofMinutes(1), () -> GoStructFormat.difference("Container", container(0), container(1)));
         assertThat(difference).startsWith("@@ ");

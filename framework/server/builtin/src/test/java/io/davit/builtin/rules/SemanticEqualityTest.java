@@ -25,7 +25,7 @@ class SemanticEqualityTest {
                 "{\"clusterIP\":\"a\",\"selector\":{}} | {\"clusterIP\":\"a\"} | true",
                 "{\"replicas\":1} | {\"replicas\":1.0} | true",
             })
-    void tellsEmptyMapsFromEmptyStructs(String one, String other, boolean same) {
-        assertThat(SemanticEquality.same(Json.parse(one), Json.parse(other))).isEqualTo(same);
+    void distinguishesEmptyMapsFromEmptyStructs(String one, String other, boolean same) {
+        assertThat(SemanticEquality.equal(Json.parse(one), Json.parse(other))).isEqualTo(same);
     }
 }

@@ -15,7 +15,7 @@ class WorkloadStrategiesTest {
     private static final String POD = "{'containers': [{'name': 'c', 'image': 'i'}]}";
 
     @Test
-    void aTemplateCarriesTheLabelsThatAreSelected() {
+    void templateLabelsMustMatchTheSelector() {
         KindStrategy strategy = new DeploymentStrategy();
         ObjectNode deployment = created(strategy, "{'matchLabels': {'a': 'c'}}", "");
         assertThat(problems(strategy, deployment, null))
@@ -25,7 +25,7 @@ class WorkloadStrategiesTest {
     }
 
     @Test
-    void theSelectorOfADeploymentStays() {
+    void aDeploymentSelectorIsImmutable() {
         KindStrategy strategy = new DeploymentStrategy();
         ObjectNode old = created(strategy, "{'matchLabels': {'a': 'b'}}", "");
         ObjectNode deployment = old.deepCopy();
@@ -37,7 +37,7 @@ class WorkloadStrategiesTest {
     }
 
     @Test
-    void generationFollowsTheSpecAlone() {
+    void onlySpecChangesIncrementTheGeneration() {
         KindStrategy strategy = new DeploymentStrategy();
         ObjectNode old = created(strategy, "{'matchLabels': {'a': 'b'}}", "");
         ObjectNode labelled = old.deepCopy();
@@ -51,7 +51,7 @@ class WorkloadStrategiesTest {
     }
 
     @Test
-    void littleOfAStatefulSetChanges() {
+    void mostStatefulSetFieldsAreImmutable() {
         KindStrategy strategy = new StatefulSetStrategy();
         ObjectNode old = created(strategy, "{'matchLabels': {'a': 'b'}}", ", 'serviceName': 's'");
         ObjectNode set = old.deepCopy();
@@ -65,7 +65,7 @@ class WorkloadStrategiesTest {
     }
 
     @Test
-    void aReplicationControllerLearnsFromItsTemplate() {
+    void aReplicationControllerDefaultsFromItsTemplate() {
         KindStrategy strategy = new ReplicationControllerStrategy();
         ObjectNode controller = tree("{'metadata': {'name': 'x', 'namespace': 'n'}, 'spec': {'template': {'metadata':"
                 + " {'labels': {'a': 'b'}}, 'spec': " + POD + "}}}");

@@ -32,8 +32,8 @@ final class ClientModels {
     static List<String> names(String definition) {
         String[] parts = definition.split("\\.");
         String name = parts[parts.length - 1];
-        String version = capitalized(parts[parts.length - 2]);
-        String group = capitalized(parts[parts.length - 3]);
+        String version = capitalize(parts[parts.length - 2]);
+        String group = capitalize(parts[parts.length - 3]);
         return List.of(group + version + name, version + name, version.equals("Version") ? "VersionInfo" : name);
     }
 
@@ -51,14 +51,14 @@ final class ClientModels {
         for (Method method : type.getDeclaredMethods()) {
             ApiModelProperty property = method.getAnnotation(ApiModelProperty.class);
             if (property != null) {
-                properties.put(jsonName(type, method), new Property(plain(property.value()), property.required()));
+                properties.put(jsonName(type, method), new Property(unescape(property.value()), property.required()));
             }
         }
-        return new Model(model == null ? "" : plain(model.description()), properties);
+        return new Model(model == null ? "" : unescape(model.description()), properties);
     }
 
     /** Removes the escaping that keeps a description from ending a Java comment. */
-    private static String plain(String text) {
+    private static String unescape(String text) {
         return text.replace("/_*", "/*").replace("*_/", "*/");
     }
 
@@ -77,7 +77,7 @@ final class ClientModels {
         return Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
 
-    private static String capitalized(String word) {
+    private static String capitalize(String word) {
         return Character.toUpperCase(word.charAt(0)) + word.substring(1);
     }
 }

@@ -39,10 +39,10 @@ final class DescriptionOverrides {
     /**
      * @param name a definition name, optionally followed by a dot and a field name
      */
-    String corrected(String name, String text) {
-        String whole = texts.get(name);
-        Map<Integer, String> known = gaps.get(name);
-        String corrected = whole != null ? whole : known != null ? spaced(text, known) : text;
+    String applyTo(String name, String text) {
+        String replacement = texts.get(name);
+        Map<Integer, String> wordGaps = gaps.get(name);
+        String corrected = replacement != null ? replacement : wordGaps != null ? withGaps(text, wordGaps) : text;
         if (!corrected.equals(text)) {
             unused.remove(name);
         }
@@ -58,7 +58,7 @@ final class DescriptionOverrides {
      * @param gaps the whitespace to put before each zero-based word index; the index after the last word sets trailing
      *     whitespace
      */
-    private static String spaced(String text, Map<Integer, String> gaps) {
+    private static String withGaps(String text, Map<Integer, String> gaps) {
         String[] words = text.split("\\s+");
         String[] between = text.split("\\S+");
         StringBuilder spaced = new StringBuilder(words[0]);

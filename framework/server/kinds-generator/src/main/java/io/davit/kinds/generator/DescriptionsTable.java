@@ -15,14 +15,17 @@ import java.util.TreeMap;
  */
 final class DescriptionsTable {
 
-    private final SchemaAttributes facts;
+    private final SchemaAttributes attributes;
     private final ProtoComments comments;
     private final EnumDescriptions enums;
     private final DescriptionOverrides overrides;
 
     DescriptionsTable(
-            SchemaAttributes facts, ProtoComments comments, EnumDescriptions enums, DescriptionOverrides overrides) {
-        this.facts = facts;
+            SchemaAttributes attributes,
+            ProtoComments comments,
+            EnumDescriptions enums,
+            DescriptionOverrides overrides) {
+        this.attributes = attributes;
         this.comments = comments;
         this.enums = enums;
         this.overrides = overrides;
@@ -37,8 +40,8 @@ final class DescriptionsTable {
         Map<String, String> forms = forms(types);
         for (GoTypes.Type type : types.values()) {
             Optional<ClientModels.Model> model = ClientModels.of(type.name());
-            String told = model.map(ClientModels.Model::description).orElse(forms.getOrDefault(type.name(), ""));
-            String text = overrides.corrected(type.name(), both(told, comments.message(type.name())));
+            String documented = model.map(ClientModels.Model::description).orElse(forms.getOrDefault(type.name(), ""));
+            String text = overrides.applyTo(type.name(), withParagraphs(documented, comments.message(type.name())));
             Map<String, String> fields = fields(
                     type, types, model.map(ClientModels.Model::properties).orElse(Map.of()));
             if (!text.isEmpty() || !fields.isEmpty()) {
@@ -57,18 +60,18 @@ final class DescriptionsTable {
 
     /** Returns the descriptions of a type's fields by name, including those of embedded structs. */
     private Map<String, String> fields(
-            GoTypes.Type type, Map<String, GoTypes.Type> types, Map<String, ClientModels.Property> told) {
+            GoTypes.Type type, Map<String, GoTypes.Type> types, Map<String, ClientModels.Property> documented) {
         Map<String, String> fields = new TreeMap<>();
         collect(type, types, fields);
-        told.forEach((name, property) -> {
-            String ofField = comments.form(property.description()).isEmpty() ? property.description() : "";
-            fields.put(name, both(ofField, fields.getOrDefault(name, "")));
+        documented.forEach((name, property) -> {
+            String ofField = comments.findType(property.description()).isEmpty() ? property.description() : "";
+            fields.put(name, withParagraphs(ofField, fields.getOrDefault(name, "")));
         });
         fields.replaceAll((name, text) -> enums.withValues(
-                overrides.corrected(type.name() + "." + name, text),
+                overrides.applyTo(type.name() + "." + name, text),
                 type.name(),
                 name,
-                facts.values(type.name(), name)));
+                attributes.values(type.name(), name)));
         fields.values().removeIf(String::isEmpty);
         return fields;
     }
@@ -83,7 +86,7 @@ final class DescriptionsTable {
             ClientModels.of(type.name())
                     .ifPresent(model -> model.properties()
                             .values()
-                            .forEach(property -> comments.form(property.description())
+                            .forEach(property -> comments.findType(property.description())
                                     .ifPresent(form -> forms.put(form, property.description()))));
         }
         return forms;
@@ -93,8 +96,10 @@ final class DescriptionsTable {
      * Returns the client model's description, with the paragraph breaks of the protobuf comment if they match, or the
      * comment alone if the model has no description.
      */
-    private static String both(String told, String comment) {
-        return told.isEmpty() ? comment : Paragraphs.restored(told, comment).orElse(told);
+    private static String withParagraphs(String documented, String comment) {
+        return documented.isEmpty()
+                ? comment
+                : Paragraphs.restore(documented, comment).orElse(documented);
     }
 
     /** Collects the comments on a type's fields, with an empty string for a field that has none. */
@@ -105,10 +110,10 @@ final class DescriptionsTable {
                 collect(inlined, types, to);
             }
         }
-        Map<String, String> own = comments.fields(type.name());
+        Map<String, String> fieldComments = comments.fields(type.name());
         for (GoTypes.Field field : type.fields()) {
             if (!field.inline()) {
-                to.put(field.json(), own.getOrDefault(field.json(), ""));
+                to.put(field.json(), fieldComments.getOrDefault(field.json(), ""));
             }
         }
     }

@@ -17,12 +17,12 @@ import tools.jackson.databind.JsonNode;
  */
 final class EnumDescriptions {
 
-    private final LegacyClientModels earlier;
+    private final LegacyClientModels legacyModels;
     private final Map<String, Map<String, String>> overlay = new HashMap<>();
     private final Set<String> unused = new HashSet<>();
 
-    EnumDescriptions(LegacyClientModels earlier, JsonNode overlay) {
-        this.earlier = earlier;
+    EnumDescriptions(LegacyClientModels legacyModels, JsonNode overlay) {
+        this.legacyModels = legacyModels;
         for (JsonNode entry : overlay) {
             Map<String, String> texts = new HashMap<>();
             entry.path("texts")
@@ -65,16 +65,16 @@ final class EnumDescriptions {
 
     private Optional<Map<String, String>> texts(String definition, String field, Set<String> values) {
         String name = definition + "." + field;
-        Map<String, String> own = overlay.get(name);
-        Optional<Map<String, String>> told = earlier.texts(definition, field, values);
-        if (own == null) {
-            return told;
+        Map<String, String> overrides = overlay.get(name);
+        Optional<Map<String, String>> documented = legacyModels.texts(definition, field, values);
+        if (overrides == null) {
+            return documented;
         }
-        if (told.isEmpty()
-                || values.stream().anyMatch(value -> !text(own, value).equals(text(told.get(), value)))) {
+        if (documented.isEmpty()
+                || values.stream().anyMatch(value -> !text(overrides, value).equals(text(documented.get(), value)))) {
             unused.remove(name);
         }
-        return Optional.of(own);
+        return Optional.of(overrides);
     }
 
     private static String text(Map<String, String> texts, String value) {

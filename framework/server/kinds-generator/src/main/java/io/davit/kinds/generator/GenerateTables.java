@@ -23,12 +23,12 @@ public final class GenerateTables {
     public static void main(String[] args) throws IOException {
         Path directory = Files.createDirectories(Path.of(args[0]));
         Map<String, GoTypes.Type> types = GoTypes.parse(Overlay.lines("go-types.txt"));
-        SchemaAttributes facts = SchemaAttributes.read(types.values());
+        SchemaAttributes attributes = SchemaAttributes.read(types.values());
         ByteArrayOutputStream table = new ByteArrayOutputStream();
-        new TypesTable(facts).write(types, table);
+        new TypesTable(attributes).write(types, table);
         writeIfChanged(directory.resolve("types.bin"), table.toByteArray());
         table.reset();
-        new DescriptionsTable(facts, ProtoComments.read(), EnumDescriptions.read(), DescriptionOverrides.read())
+        new DescriptionsTable(attributes, ProtoComments.read(), EnumDescriptions.read(), DescriptionOverrides.read())
                 .write(types, table);
         writeIfChanged(directory.resolve("descriptions.bin"), table.toByteArray());
     }

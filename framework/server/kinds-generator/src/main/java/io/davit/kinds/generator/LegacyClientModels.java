@@ -25,14 +25,14 @@ final class LegacyClientModels {
     private static final Pattern GETTER = Pattern.compile("public .* (?:get|is)(\\w+)\\(\\) \\{");
 
     /** The description of each value, by lowercase class and field name such as {@code v1podspec.dnspolicy}. */
-    private final Map<String, Map<String, String>> told = new TreeMap<>();
+    private final Map<String, Map<String, String>> descriptions = new TreeMap<>();
 
     private LegacyClientModels() {}
 
     /** Reads the sources on the class path. */
     static LegacyClientModels read() throws IOException {
         LegacyClientModels models = new LegacyClientModels();
-        for (List<String> source : SourceJar.beside(ANY_SOURCE)) {
+        for (List<String> source : SourceJar.siblingFiles(ANY_SOURCE)) {
             models.source(source);
         }
         return models;
@@ -44,14 +44,14 @@ final class LegacyClientModels {
      */
     Optional<Map<String, String>> texts(String definition, String field, Set<String> values) {
         for (String name : ClientModels.names(definition)) {
-            Map<String, String> same = told.get((name + "." + field).toLowerCase(Locale.ROOT));
+            Map<String, String> same = descriptions.get((name + "." + field).toLowerCase(Locale.ROOT));
             if (same != null && same.keySet().equals(values)) {
                 return Optional.of(same);
             }
         }
-        Set<Map<String, String>> alike = new HashSet<>(told.values());
-        alike.removeIf(texts -> !texts.keySet().equals(values));
-        return alike.size() == 1 ? alike.stream().findFirst() : Optional.empty();
+        Set<Map<String, String>> candidates = new HashSet<>(descriptions.values());
+        candidates.removeIf(texts -> !texts.keySet().equals(values));
+        return candidates.size() == 1 ? candidates.stream().findFirst() : Optional.empty();
     }
 
     private void source(List<String> lines) {
@@ -59,14 +59,14 @@ final class LegacyClientModels {
         Map<String, String> texts = Map.of();
         for (String line : lines) {
             String text = line.strip();
-            Matcher begun = CLASS.matcher(text);
+            Matcher classStart = CLASS.matcher(text);
             Matcher getter = GETTER.matcher(text);
-            if (begun.matches()) {
-                type = begun.group(1);
+            if (classStart.matches()) {
+                type = classStart.group(1);
             } else if (text.startsWith("\"") && text.contains(VALUES)) {
                 texts = values(text.substring(text.indexOf(VALUES)));
             } else if (getter.matches() && !texts.isEmpty()) {
-                told.put((type + "." + getter.group(1)).toLowerCase(Locale.ROOT), texts);
+                descriptions.put((type + "." + getter.group(1)).toLowerCase(Locale.ROOT), texts);
                 texts = Map.of();
             }
         }

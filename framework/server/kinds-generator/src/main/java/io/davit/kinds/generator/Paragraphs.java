@@ -11,8 +11,8 @@ final class Paragraphs {
     private final String flat;
     private final String lines;
     private final StringBuilder text = new StringBuilder();
-    private int inFlat;
-    private int inLines;
+    private int flatIndex;
+    private int linesIndex;
 
     private Paragraphs(String flat, String lines) {
         this.flat = flat;
@@ -25,30 +25,30 @@ final class Paragraphs {
      * @param flat the comment from the client models
      * @param lines the joined lines from the protobuf sources
      */
-    static Optional<String> restored(String flat, String lines) {
+    static Optional<String> restore(String flat, String lines) {
         return new Paragraphs(flat, lines).read();
     }
 
     private Optional<String> read() {
-        while (inFlat < flat.length() && inLines < lines.length()) {
-            String word = run(flat, inFlat, false);
-            if (!word.equals(run(lines, inLines, false))) {
+        while (flatIndex < flat.length() && linesIndex < lines.length()) {
+            String word = run(flat, flatIndex, false);
+            if (!word.equals(run(lines, linesIndex, false))) {
                 return Optional.empty();
             }
-            inFlat += word.length();
-            inLines += word.length();
-            String blanks = run(flat, inFlat, true);
-            String between = run(lines, inLines, true);
-            inFlat += blanks.length();
-            inLines += between.length();
-            text.append(word).append(between(blanks.length(), between));
+            flatIndex += word.length();
+            linesIndex += word.length();
+            String blanks = run(flat, flatIndex, true);
+            String between = run(lines, linesIndex, true);
+            flatIndex += blanks.length();
+            linesIndex += between.length();
+            text.append(word).append(separator(blanks.length(), between));
         }
-        return inFlat == flat.length() && inLines == lines.length()
+        return flatIndex == flat.length() && linesIndex == lines.length()
                 ? Optional.of(text.toString().strip())
                 : Optional.empty();
     }
 
-    private static String between(int length, String known) {
+    private static String separator(int length, String known) {
         if (length <= known.length()) {
             return known;
         }

@@ -24,7 +24,7 @@ final class ProtoComments {
             Map.of("&lt;", "<", "&gt;", ">", "&#64;", "@", "&#42;", "*", "&#47;", "/", "&#92;", "\\", "&quot;", "\"");
 
     /** Matches to-do notes and markers, which the API's descriptions also omit. */
-    private static final Pattern TO_AUTHORS = Pattern.compile("[T]ODO|\\+");
+    private static final Pattern AUTHOR_NOTES = Pattern.compile("[T]ODO|\\+");
 
     private static final List<String> FORMS =
             List.of("io.k8s.apimachinery.pkg.util.intstr.IntOrString", "io.k8s.apimachinery.pkg.api.resource.Quantity");
@@ -37,7 +37,7 @@ final class ProtoComments {
     /** Reads the sources on the class path. */
     static ProtoComments read() throws IOException {
         ProtoComments comments = new ProtoComments();
-        for (List<String> source : SourceJar.beside(ANY_SOURCE)) {
+        for (List<String> source : SourceJar.siblingFiles(ANY_SOURCE)) {
             comments.source(source);
         }
         return comments;
@@ -57,9 +57,9 @@ final class ProtoComments {
      * Finds the type that has this description and no client model class. The client models put such a description on
      * the fields of that type.
      */
-    Optional<String> form(String told) {
+    Optional<String> findType(String description) {
         return FORMS.stream()
-                .filter(form -> words(message(form)).equals(words(told)))
+                .filter(form -> words(message(form)).equals(words(description)))
                 .findFirst();
     }
 
@@ -80,9 +80,9 @@ final class ProtoComments {
         String current = "";
         for (String line : lines) {
             String text = line.strip();
-            Matcher begun = INTERFACE.matcher(text);
-            if (begun.find()) {
-                current = begun.group(1);
+            Matcher interfaceStart = INTERFACE.matcher(text);
+            if (interfaceStart.find()) {
+                current = interfaceStart.group(1);
             } else if (text.equals("/**")) {
                 comment.clear();
             } else if (text.equals("* <pre>")) {
@@ -90,22 +90,22 @@ final class ProtoComments {
             } else if (text.equals("* </pre>")) {
                 pre = false;
             } else if (pre) {
-                comment.add(unescaped(text.replaceFirst("^\\* ?", "")));
+                comment.add(unescape(text.replaceFirst("^\\* ?", "")));
             } else if (text.startsWith("public") && text.contains(" class ")) {
                 current = "";
             } else {
-                note(text, current, comment);
+                recordComment(text, current, comment);
             }
         }
     }
 
-    private void note(String text, String current, List<String> comment) {
+    private void recordComment(String text, String current, List<String> comment) {
         Matcher type = CLASS.matcher(text);
         Matcher field = FIELD.matcher(text);
         if (type.find()) {
-            messages.putIfAbsent(type.group(1), joined(comment));
+            messages.putIfAbsent(type.group(1), join(comment));
         } else if (!current.isEmpty() && field.find()) {
-            fields.computeIfAbsent(current, name -> new HashMap<>()).putIfAbsent(field.group(1), joined(comment));
+            fields.computeIfAbsent(current, name -> new HashMap<>()).putIfAbsent(field.group(1), join(comment));
         }
     }
 
@@ -113,17 +113,17 @@ final class ProtoComments {
      * Formats comment lines as the API's descriptions do: the lines of a paragraph are joined, indented lines are kept,
      * and notes for API authors are omitted.
      */
-    private static String joined(List<String> lines) {
+    private static String join(List<String> lines) {
         StringBuilder text = new StringBuilder();
         for (String line : lines) {
-            String bare = line.strip();
-            if (bare.equals("---")) {
+            String stripped = line.strip();
+            if (stripped.equals("---")) {
                 break;
             }
-            if (TO_AUTHORS.matcher(bare).lookingAt()) {
+            if (AUTHOR_NOTES.matcher(stripped).lookingAt()) {
                 continue;
             }
-            if (bare.isEmpty()) {
+            if (stripped.isEmpty()) {
                 endLine(text);
                 text.append("\n\n");
             } else if (line.startsWith(" ") || line.startsWith("\t")) {
@@ -143,7 +143,7 @@ final class ProtoComments {
         }
     }
 
-    private static String unescaped(String html) {
+    private static String unescape(String html) {
         String text = html;
         for (Map.Entry<String, String> escape : ESCAPES.entrySet()) {
             text = text.replace(escape.getKey(), escape.getValue());

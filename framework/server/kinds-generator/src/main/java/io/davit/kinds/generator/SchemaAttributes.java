@@ -15,15 +15,15 @@ final class SchemaAttributes {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    private final JsonNode facts;
+    private final JsonNode attributes;
     private final JsonNode onlyInV3;
     private final JsonNode elementEnums;
 
     /** Maps each embedded struct that is not itself a definition to a struct that embeds it. */
     private final Map<String, String> takers = new HashMap<>();
 
-    SchemaAttributes(JsonNode facts, JsonNode onlyInV3, JsonNode elementEnums, Collection<GoTypes.Type> types) {
-        this.facts = facts;
+    SchemaAttributes(JsonNode attributes, JsonNode onlyInV3, JsonNode elementEnums, Collection<GoTypes.Type> types) {
+        this.attributes = attributes;
         this.onlyInV3 = onlyInV3;
         this.elementEnums = elementEnums;
         for (GoTypes.Type type : types) {
@@ -43,11 +43,11 @@ final class SchemaAttributes {
     }
 
     boolean covers(String definition) {
-        return facts.has(definition);
+        return attributes.has(definition);
     }
 
     List<String> required(String definition) {
-        return texts(facts.path(told(definition)).path("required"));
+        return texts(attributes.path(sourceDefinition(definition)).path("required"));
     }
 
     /** Returns the enum values of a field; empty if any value is allowed. */
@@ -56,18 +56,18 @@ final class SchemaAttributes {
         return texts(
                 v3.isArray()
                         ? v3
-                        : facts.path(definition).path("fields").path(field).path("enum"));
+                        : attributes.path(definition).path("fields").path(field).path("enum"));
     }
 
     /** Returns a definition's attributes as a JSON object: map type, type, format, kinds and unions. */
     ObjectNode ofDefinition(String definition) {
-        ObjectNode own = JSON.createObjectNode();
-        for (Map.Entry<String, JsonNode> fact : facts.path(definition).properties()) {
+        ObjectNode result = JSON.createObjectNode();
+        for (Map.Entry<String, JsonNode> fact : attributes.path(definition).properties()) {
             if (!fact.getKey().equals("required") && !fact.getKey().equals("fields")) {
-                own.set(fact.getKey(), fact.getValue());
+                result.set(fact.getKey(), fact.getValue());
             }
         }
-        return own;
+        return result;
     }
 
     /**
@@ -75,25 +75,26 @@ final class SchemaAttributes {
      * they differ, and {@code elementEnum} applies to the elements of a list or map.
      */
     ObjectNode ofField(String definition, String field, String type) {
-        ObjectNode own = JSON.createObjectNode();
-        JsonNode both = facts.path(told(definition)).path("fields").path(field);
+        ObjectNode result = JSON.createObjectNode();
+        JsonNode both =
+                attributes.path(sourceDefinition(definition)).path("fields").path(field);
         if (both instanceof ObjectNode object) {
-            own.setAll(object);
+            result.setAll(object);
         }
-        JsonNode v3 = onlyInV3.path(told(definition)).path(field);
+        JsonNode v3 = onlyInV3.path(sourceDefinition(definition)).path(field);
         for (Map.Entry<String, JsonNode> fact : v3.properties()) {
-            if (!fact.getValue().equals(own.get(fact.getKey()))) {
-                own.set(fact.getKey() + "3", fact.getValue());
+            if (!fact.getValue().equals(result.get(fact.getKey()))) {
+                result.set(fact.getKey() + "3", fact.getValue());
             }
         }
         String element = type.replaceFirst("^(\\[\\]|map\\[.*\\])", "");
         if (!element.equals(type) && elementEnums.has(element)) {
-            own.set("elementEnum", elementEnums.path(element));
+            result.set("elementEnum", elementEnums.path(element));
         }
-        return own;
+        return result;
     }
 
-    private String told(String definition) {
+    private String sourceDefinition(String definition) {
         return covers(definition) ? definition : takers.getOrDefault(definition, definition);
     }
 

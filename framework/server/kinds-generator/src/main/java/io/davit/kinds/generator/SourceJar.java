@@ -20,7 +20,7 @@ final class SourceJar {
      * @param one the path of a source file that is unique to this jar, such as {@code
      *     /io/kubernetes/client/proto/Meta.java}
      */
-    static List<List<String>> beside(String one) throws IOException {
+    static List<List<String>> siblingFiles(String one) throws IOException {
         URL any = SourceJar.class.getResource(one);
         if (any == null || !(any.openConnection() instanceof JarURLConnection jar)) {
             throw new IllegalStateException("the sources with " + one + " are not on the class path");

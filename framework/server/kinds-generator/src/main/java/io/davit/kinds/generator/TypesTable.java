@@ -18,11 +18,11 @@ final class TypesTable {
     static final int CUSTOM = 1;
     static final int STRUCT = 2;
 
-    private final SchemaAttributes facts;
+    private final SchemaAttributes attributes;
     private final StringPool pool = new StringPool();
 
-    TypesTable(SchemaAttributes facts) {
-        this.facts = facts;
+    TypesTable(SchemaAttributes attributes) {
+        this.attributes = attributes;
     }
 
     void write(Map<String, GoTypes.Type> types, OutputStream to) throws IOException {
@@ -48,8 +48,8 @@ final class TypesTable {
     private void write(GoTypes.Type type, DataOutputStream out) throws IOException {
         out.writeByte(type.custom() ? CUSTOM : type.underlying().isEmpty() ? STRUCT : ALIAS);
         out.writeShort(pool.number(type.underlying()));
-        out.writeShort(pool.number(json(facts.ofDefinition(type.name()))));
-        Set<String> required = Set.copyOf(facts.required(type.name()));
+        out.writeShort(pool.number(json(attributes.ofDefinition(type.name()))));
+        Set<String> required = Set.copyOf(attributes.required(type.name()));
         out.writeShort(type.fields().size());
         for (GoTypes.Field field : type.fields()) {
             out.writeShort(pool.number(field.json()));
@@ -58,11 +58,11 @@ final class TypesTable {
                     | (field.omitZero() ? 2 : 0)
                     | (required.contains(field.json()) ? 4 : 0));
             out.writeShort(field.number());
-            out.writeShort(pool.number(json(facts.ofField(type.name(), field.json(), field.type()))));
+            out.writeShort(pool.number(json(attributes.ofField(type.name(), field.json(), field.type()))));
         }
     }
 
-    private static String json(ObjectNode facts) {
-        return facts.isEmpty() ? "" : facts.toString();
+    private static String json(ObjectNode values) {
+        return values.isEmpty() ? "" : values.toString();
     }
 }

@@ -13,19 +13,19 @@ class DescriptionOverridesTest {
                     """));
 
     @Test
-    void whiteSpaceIsPutBackBeforeAWordAndAtTheEnd() {
-        assertThat(overrides.corrected("a.B", "One  two. Three.")).isEqualTo("One  two.\n\nThree.\n");
+    void restoresWhitespace() {
+        assertThat(overrides.applyTo("a.B", "One  two. Three.")).isEqualTo("One  two.\n\nThree.\n");
     }
 
     @Test
-    void aTextMayBeAnother() {
-        assertThat(overrides.corrected("a.C", "A text.")).isEqualTo("Another text.");
+    void replacesADescription() {
+        assertThat(overrides.applyTo("a.C", "A text.")).isEqualTo("Another text.");
     }
 
     @Test
-    void whatIsNotNamedStaysAndWhatChangesNothingIsUnused() {
-        assertThat(overrides.corrected("a.D", "A text.")).isEqualTo("A text.");
-        assertThat(overrides.corrected("a.C", "Another text.")).isEqualTo("Another text.");
+    void keepsOtherDescriptionsAndReportsUnusedOverrides() {
+        assertThat(overrides.applyTo("a.D", "A text.")).isEqualTo("A text.");
+        assertThat(overrides.applyTo("a.C", "Another text.")).isEqualTo("Another text.");
         assertThat(overrides.unused()).containsExactlyInAnyOrder("a.B", "a.C");
     }
 }

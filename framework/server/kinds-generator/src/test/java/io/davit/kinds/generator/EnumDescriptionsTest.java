@@ -34,19 +34,19 @@ class EnumDescriptionsTest {
     }
 
     @Test
-    void withoutADescriptionTheListIsAllThereIs() {
+    void listsOnlyValuesWithoutADescription() {
         assertThat(texts.withValues("", "io.k8s.api.resource.v1.DeviceSubRequest", "allocationMode", List.of("All")))
                 .isEqualTo("Possible enum values:\n - `\"All\"`");
     }
 
     @Test
-    void whereAnyValueIsAllowedNoneIsListed() {
+    void listsNoValuesForNonEnumFields() {
         assertThat(texts.withValues("Free.", SERVICE_SPEC, "clusterIP", List.of()))
                 .isEqualTo("Free.");
     }
 
     @Test
-    void theOverlayComesBeforeTheEarlierModels() {
+    void theOverlayOverridesLegacyModels() {
         assertThat(texts.withValues("", SERVICE_SPEC, "externalTrafficPolicy", List.of("Cluster", "Local")))
                 .contains("routes traffic to all endpoints");
     }
@@ -60,22 +60,22 @@ class EnumDescriptionsTest {
     }
 
     @Test
-    void theEarlierModelsTellOfAFieldOrOfTheSameValues() throws IOException {
-        LegacyClientModels earlier = LegacyClientModels.read();
-        Map<String, String> protocols = earlier.texts(CONTAINER_PORT, "protocol", Set.of("SCTP", "TCP", "UDP"))
+    void legacyModelsMatchByFieldOrByValues() throws IOException {
+        LegacyClientModels previous = LegacyClientModels.read();
+        Map<String, String> protocols = previous.texts(CONTAINER_PORT, "protocol", Set.of("SCTP", "TCP", "UDP"))
                 .orElseThrow();
         assertThat(protocols).containsEntry("TCP", "is the TCP protocol.");
-        assertThat(earlier.texts("io.k8s.api.core.v1.Tunnel", "through", Set.of("SCTP", "TCP", "UDP")))
+        assertThat(previous.texts("io.k8s.api.core.v1.Tunnel", "through", Set.of("SCTP", "TCP", "UDP")))
                 .contains(protocols);
-        assertThat(earlier.texts(CONTAINER_PORT, "protocol", Set.of("TCP"))).isEmpty();
+        assertThat(previous.texts(CONTAINER_PORT, "protocol", Set.of("TCP"))).isEmpty();
     }
 
     @Test
-    void theOverlaysHoldOnlyWhatNoPublishedModelTells() throws IOException {
+    void overlaysContainOnlyUnpublishedDescriptions() throws IOException {
         Map<String, GoTypes.Type> types = GoTypes.parse(Overlay.lines("go-types.txt"));
         DescriptionOverrides overrides = DescriptionOverrides.read();
-        SchemaAttributes facts = SchemaAttributes.read(types.values());
-        DescriptionsTable table = new DescriptionsTable(facts, ProtoComments.read(), texts, overrides);
+        SchemaAttributes attributes = SchemaAttributes.read(types.values());
+        DescriptionsTable table = new DescriptionsTable(attributes, ProtoComments.read(), texts, overrides);
         table.write(types, OutputStream.nullOutputStream());
         assertThat(texts.unused()).isEmpty();
         assertThat(overrides.unused()).isEmpty();

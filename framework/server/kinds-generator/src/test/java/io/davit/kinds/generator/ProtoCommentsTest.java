@@ -26,7 +26,7 @@ class ProtoCommentsTest {
 
     /** That the two libraries are of one release shows in that they say the same. */
     @Test
-    void sayOfAlmostAllFieldsWhatTheClientModelsSay() throws IOException {
+    void mostlyAgreeWithTheClientModels() throws IOException {
         ProtoComments comments = ProtoComments.read();
         int same = 0;
         int other = 0;
@@ -38,10 +38,12 @@ class ProtoCommentsTest {
             for (Map.Entry<String, ClientModels.Property> field : told.entrySet()) {
                 String known = field.getValue().description();
                 String text = fields.getOrDefault(field.getKey(), "");
-                if (known.isEmpty() || text.isEmpty() || comments.form(known).isPresent()) {
+                if (known.isEmpty()
+                        || text.isEmpty()
+                        || comments.findType(known).isPresent()) {
                     continue;
                 }
-                if (Paragraphs.restored(known, text).isPresent()) {
+                if (Paragraphs.restore(known, text).isPresent()) {
                     same++;
                 } else {
                     other++;

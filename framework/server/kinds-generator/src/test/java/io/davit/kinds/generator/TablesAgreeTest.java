@@ -69,7 +69,7 @@ class TablesAgreeTest {
 
     @Test
     void fieldNumbersAreThoseOfTheProtobufDescriptors() {
-        List<String> wrong = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         int compared = 0;
         for (FileDescriptor file : FILES) {
             for (Descriptor message : file.getMessageTypes()) {
@@ -85,21 +85,21 @@ class TablesAgreeTest {
                     FieldDescriptor descriptor = message.findFieldByNumber(field.number());
                     compared++;
                     if (descriptor == null || !agree(field, descriptor)) {
-                        wrong.add(type.name() + "." + field.json() + " " + field.type() + ": " + descriptor);
+                        problems.add(type.name() + "." + field.json() + " " + field.type() + ": " + descriptor);
                     }
                 }
             }
         }
-        assertThat(wrong).isEmpty();
+        assertThat(problems).isEmpty();
         assertThat(compared).isGreaterThan(1000);
     }
 
     @Test
     void everyDefinitionThatOpenApiKnowsHasAPublishedModel() throws IOException {
-        SchemaAttributes facts = SchemaAttributes.read(types.values());
+        SchemaAttributes attributes = SchemaAttributes.read(types.values());
         List<String> missing = new ArrayList<>();
         for (GoTypes.Type type : types.values()) {
-            if (facts.covers(type.name()) && !type.fields().isEmpty()) {
+            if (attributes.covers(type.name()) && !type.fields().isEmpty()) {
                 Optional<ClientModels.Model> model = ClientModels.of(type.name());
                 if (model.isEmpty()) {
                     missing.add(type.name());

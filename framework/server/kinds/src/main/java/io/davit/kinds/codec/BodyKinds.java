@@ -85,14 +85,14 @@ final class BodyKinds {
     }
 
     /** Returns the body's kind, with omitted parts taken from the expected kind. Any other kind is a bad request. */
-    static GroupVersionKind checkKind(GroupVersionKind expected, StructType type, RootTexts said) {
-        GroupVersionKind actual = withDefaults(expected, said);
+    static GroupVersionKind checkKind(GroupVersionKind expected, StructType type, RootTexts texts) {
+        GroupVersionKind actual = withDefaults(expected, texts);
         if (actual.equals(expected)) {
             return actual;
         }
         TypeTable table = TypeTable.get();
         boolean sameKind = actual.kind().equals(expected.kind());
-        if (sameKind && type.name().contains(META_PACKAGE) && knows(table, actual.groupVersion())) {
+        if (sameKind && type.name().contains(META_PACKAGE) && isKnownVersion(table, actual.groupVersion())) {
             return actual;
         }
         if (actual.equals(OLD_EVICTION) && sameKind) {
@@ -102,7 +102,7 @@ final class BodyKinds {
             throw ApiException.badRequest("the API version in the data (" + actual.apiVersion()
                     + ") does not match the expected API version (" + expected.apiVersion() + ")");
         }
-        if (!registered(table, actual)) {
+        if (!isRegistered(table, actual)) {
             throw mismatch(
                     expected,
                     actual,
@@ -120,11 +120,11 @@ final class BodyKinds {
      * Returns whether the kind is registered. Options kinds are registered in every group and version, and other {@code
      * meta/v1} kinds in none.
      */
-    private static boolean registered(TypeTable table, GroupVersionKind kind) {
+    private static boolean isRegistered(TypeTable table, GroupVersionKind kind) {
         StructType type = table.kind(kind);
-        boolean everywhere = type != null
+        boolean inAllGroups = type != null
                 && (!type.name().contains(META_PACKAGE) || kind.kind().endsWith("Options"));
-        return everywhere && knows(table, kind.groupVersion());
+        return inAllGroups && isKnownVersion(table, kind.groupVersion());
     }
 
     /**
@@ -135,8 +135,8 @@ final class BodyKinds {
         return !kind.group().isEmpty() && kind.version().matches("v\\d+(alpha|beta)\\d+");
     }
 
-    private static boolean knows(TypeTable table, GroupVersion groupVersion) {
-        return META_VERSIONS.contains(groupVersion.toString()) || table.knows(groupVersion);
+    private static boolean isKnownVersion(TypeTable table, GroupVersion groupVersion) {
+        return META_VERSIONS.contains(groupVersion.toString()) || table.hasGroupVersion(groupVersion);
     }
 
     /** Returns whether both kinds represent the same object: versions of one group, or Events in their two groups. */
@@ -144,10 +144,10 @@ final class BodyKinds {
         return one.group().equals(other.group()) || one.kind().equals("Event");
     }
 
-    private static GroupVersionKind withDefaults(GroupVersionKind expected, RootTexts said) {
-        GroupVersion groupVersion = groupVersion(expected, said.apiVersion, said.body);
-        String kind = said.kind.isEmpty() ? expected.kind() : said.kind;
-        return said.apiVersion.isEmpty() ? expected.groupVersion().kind(kind) : groupVersion.kind(kind);
+    private static GroupVersionKind withDefaults(GroupVersionKind expected, RootTexts texts) {
+        GroupVersion groupVersion = groupVersion(expected, texts.apiVersion, texts.body);
+        String kind = texts.kind.isEmpty() ? expected.kind() : texts.kind;
+        return texts.apiVersion.isEmpty() ? expected.groupVersion().kind(kind) : groupVersion.kind(kind);
     }
 
     static GroupVersion groupVersion(GroupVersionKind expected, String apiVersion, byte[] body) {
@@ -163,14 +163,14 @@ final class BodyKinds {
         return group.isEmpty() ? "core" : dot < 0 ? group : group.substring(0, dot);
     }
 
-    private static ApiException mismatch(GroupVersionKind expected, GroupVersionKind actual, String why) {
+    private static ApiException mismatch(GroupVersionKind expected, GroupVersionKind actual, String reason) {
         return ApiException.badRequest(actual.kind() + " in version \"" + actual.version()
-                + "\" cannot be handled as a " + expected.kind() + ": " + why);
+                + "\" cannot be handled as a " + expected.kind() + ": " + reason);
     }
 
-    static ApiException unrecognized(GroupVersionKind expected, String why, byte[] body) {
+    static ApiException unrecognized(GroupVersionKind expected, String reason, byte[] body) {
         return ApiException.badRequest("the object provided is unrecognized (must be of type " + expected.kind() + "): "
-                + why + " (" + summary(body) + ")");
+                + reason + " (" + summary(body) + ")");
     }
 
     /** Describes the body's JSON syntax error. */
@@ -212,10 +212,10 @@ final class BodyKinds {
         if (body.length == 0) {
             return "<empty>";
         }
-        int shown = Math.min(body.length, SUMMARY_BYTES);
+        int summaryLength = Math.min(body.length, SUMMARY_BYTES);
         String text = body[0] == '{'
-                ? new String(body, 0, shown, StandardCharsets.UTF_8)
-                : HexFormat.of().formatHex(body, 0, shown);
+                ? new String(body, 0, summaryLength, StandardCharsets.UTF_8)
+                : HexFormat.of().formatHex(body, 0, summaryLength);
         return body.length > SUMMARY_BYTES ? text + " ..." : text;
     }
 }

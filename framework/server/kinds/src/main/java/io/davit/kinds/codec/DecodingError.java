@@ -9,28 +9,28 @@ public sealed interface DecodingError {
     /**
      * The value has the wrong JSON type.
      *
-     * @param found the actual value, such as {@code string} or {@code number 1.5}
-     * @param place the field, such as {@code Deployment.spec.replicas}; empty if the value is not in a field
+     * @param actual the actual value, such as {@code string} or {@code number 1.5}
+     * @param field the field, such as {@code Deployment.spec.replicas}; empty if the value is not in a field
      * @param type the expected type, such as {@code int32}
      */
-    record WrongType(String found, String place, String type) implements DecodingError {
+    record WrongType(String actual, String field, String type) implements DecodingError {
 
         /** Returns whether a number has a fraction or exponent where an integer is expected. */
         public boolean isFraction() {
-            return found.startsWith("number ")
-                    && found.chars().anyMatch(c -> c == '.' || c == 'e' || c == 'E')
+            return actual.startsWith("number ")
+                    && actual.chars().anyMatch(c -> c == '.' || c == 'e' || c == 'E')
                     && type.contains("int");
         }
 
         @Override
         public String text() {
-            return place.isEmpty()
-                    ? textWithoutPlace()
-                    : "json: cannot unmarshal " + found + " into Go struct field " + place + " of type " + type;
+            return field.isEmpty()
+                    ? textWithoutField()
+                    : "json: cannot unmarshal " + actual + " into Go struct field " + field + " of type " + type;
         }
 
-        public String textWithoutPlace() {
-            return "json: cannot unmarshal " + found + " into Go value of type " + type;
+        public String textWithoutField() {
+            return "json: cannot unmarshal " + actual + " into Go value of type " + type;
         }
     }
 

@@ -5,18 +5,18 @@ final class DecodingException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient DecodingError why;
+    private final transient DecodingError reason;
 
-    DecodingException(DecodingError why) {
-        super(why.text(), null, false, false);
-        this.why = why;
+    DecodingException(DecodingError reason) {
+        super(reason.text(), null, false, false);
+        this.reason = reason;
     }
 
     DecodingException(String malformed) {
         this(new DecodingError.Malformed(malformed));
     }
 
-    DecodingError why() {
-        return why;
+    DecodingError reason() {
+        return reason;
     }
 }

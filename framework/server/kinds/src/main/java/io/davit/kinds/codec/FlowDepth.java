@@ -14,17 +14,17 @@ final class FlowDepth {
     }
 
     /** Returns whether the nesting exceeds the limit; false if that cannot be determined without parsing. */
-    static boolean exceeds(int most, String text) {
-        return new FlowDepth(text).exceeds(most);
+    static boolean exceeds(int max, String text) {
+        return new FlowDepth(text).exceeds(max);
     }
 
-    private boolean exceeds(int most) {
+    private boolean exceeds(int max) {
         int depth = 0;
         char before = ',';
         for (; at < text.length(); at++) {
             char c = text.charAt(at);
             depth += c == '[' || c == '{' ? 1 : c == ']' || c == '}' ? -1 : 0;
-            if (depth > most) {
+            if (depth > max) {
                 return true;
             }
             boolean blank = c <= ' ';

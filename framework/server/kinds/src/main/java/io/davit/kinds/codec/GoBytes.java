@@ -10,14 +10,14 @@ final class GoBytes {
 
     /** Returns the canonical encoding, or null if the string is not valid Base64. */
     static @Nullable String canonical(String text) {
-        String bare = text.indexOf('\n') < 0 && text.indexOf('\r') < 0
+        String stripped = text.indexOf('\n') < 0 && text.indexOf('\r') < 0
                 ? text
                 : text.replace("\n", "").replace("\r", "");
-        if (bare.length() % 4 != 0) {
+        if (stripped.length() % 4 != 0) {
             return null;
         }
         try {
-            byte[] bytes = Base64.getDecoder().decode(bare);
+            byte[] bytes = Base64.getDecoder().decode(stripped);
             return Base64.getEncoder().encodeToString(bytes);
         } catch (IllegalArgumentException e) {
             return null;
@@ -41,11 +41,11 @@ final class GoBytes {
                 break;
             }
             if (!digit) {
-                return complaint(i);
+                return errorAt(i);
             }
             inGroup = (inGroup + 1) % 4;
         }
-        return complaint(Math.max(0, text.length() - inGroup));
+        return errorAt(Math.max(0, text.length() - inGroup));
     }
 
     private static boolean onlyPaddingFrom(String text, int from, int count) {
@@ -53,7 +53,7 @@ final class GoBytes {
         return rest.equals("=".repeat(count));
     }
 
-    private static String complaint(int at) {
+    private static String errorAt(int at) {
         return "illegal base64 data at input byte " + at;
     }
 }

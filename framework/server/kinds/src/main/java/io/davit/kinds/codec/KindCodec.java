@@ -31,7 +31,7 @@ import tools.jackson.databind.node.StringNode;
  */
 public final class KindCodec {
 
-    private static final Map<GroupVersionKind, KindCodec> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<GroupVersionKind, KindCodec> CACHE = new ConcurrentHashMap<>();
 
     private final GroupVersionKind expected;
     private final StructType type;
@@ -46,16 +46,16 @@ public final class KindCodec {
      * group.
      */
     public static @Nullable KindCodec of(GroupVersionKind kind) {
-        KindCodec known = KNOWN.get(kind);
-        if (known == null) {
+        KindCodec cached = CACHE.get(kind);
+        if (cached == null) {
             StructType type = TypeTable.get().kind(kind);
             if (type == null) {
                 return null;
             }
-            known = new KindCodec(kind, type);
-            KNOWN.put(kind, known);
+            cached = new KindCodec(kind, type);
+            CACHE.put(kind, cached);
         }
-        return known;
+        return cached;
     }
 
     public GroupVersionKind kind() {
@@ -119,7 +119,7 @@ public final class KindCodec {
             reader.read(type);
             return reader.typeError();
         } catch (DecodingException e) {
-            return e.why();
+            return e.reason();
         }
     }
 
@@ -137,8 +137,8 @@ public final class KindCodec {
     }
 
     /** Returns a decoded object with its fields in the order of the Go structs, and unknown fields last. */
-    public ObjectNode ordered(ObjectNode object) {
-        ObjectNode result = Normalization.ordered(object, type);
+    public ObjectNode inFieldOrder(ObjectNode object) {
+        ObjectNode result = Normalization.inFieldOrder(object, type);
         result.remove(List.of("kind", "apiVersion"));
         ObjectNode whole = Json.object();
         for (String field : List.of("kind", "apiVersion")) {
@@ -154,10 +154,10 @@ public final class KindCodec {
         return UnstructuredConverter.problem(object, type);
     }
 
-    private Decoded decodeTree(JsonNode tree, byte @Nullable [] body, List<String> earlier) {
-        byte[] shown = body == null ? Json.bytes(tree) : body;
+    private Decoded decodeTree(JsonNode tree, byte @Nullable [] body, List<String> previous) {
+        byte[] source = body == null ? Json.bytes(tree) : body;
         if (!tree.isObject() && !tree.isNull()) {
-            throw BodyKinds.unrecognized(expected, BodyKinds.NO_KIND + BodyKinds.wrongRoot(tree.asToken()), shown);
+            throw BodyKinds.unrecognized(expected, BodyKinds.NO_KIND + BodyKinds.wrongRoot(tree.asToken()), source);
         }
         if (body != null) {
             BodyKinds.checkTexts(expected, tree, body);
@@ -165,7 +165,7 @@ public final class KindCodec {
         try (JsonParser parser = Json.parser(tree)) {
             parser.nextToken();
             TypedReader reader = new TypedReader(parser);
-            return finish(read(reader, shown), reader, shown, earlier);
+            return finish(read(reader, source), reader, source, previous);
         }
     }
 
@@ -176,16 +176,16 @@ public final class KindCodec {
         } catch (DecodingException e) {
             BodyKinds.checkTexts(expected, body);
             BodyKinds.checkKind(expected, type, BodyKinds.rootTexts(body));
-            throw refused(e.why().text());
+            throw rejected(e.reason().text());
         }
     }
 
-    private Decoded finish(ObjectNode object, TypedReader reader, byte[] body, List<String> earlier) {
+    private Decoded finish(ObjectNode object, TypedReader reader, byte[] body, List<String> previous) {
         DecodingError problem = reader.typeError();
         if (problem != null) {
             BodyKinds.checkTexts(expected, body);
         }
-        GroupVersionKind said = BodyKinds.checkKind(
+        GroupVersionKind kind = BodyKinds.checkKind(
                 expected,
                 type,
                 new BodyKinds.RootTexts(
@@ -193,12 +193,12 @@ public final class KindCodec {
                         object.path("kind").asString(""),
                         body));
         if (problem != null) {
-            throw refused(problem.text());
+            throw rejected(problem.text());
         }
-        ObjectNode whole = withKind(object, said);
-        List<String> problems = new ArrayList<>(earlier);
+        ObjectNode result = withKind(object, kind);
+        List<String> problems = new ArrayList<>(previous);
         problems.addAll(reader.problems());
-        return new Decoded(whole, said, problems);
+        return new Decoded(result, kind, problems);
     }
 
     /** Puts {@code kind} and {@code apiVersion} first, as Kubernetes does. */
@@ -206,39 +206,39 @@ public final class KindCodec {
         if (object.has("kind") && object.has("apiVersion")) {
             return object;
         }
-        ObjectNode whole = Json.object();
-        whole.set("kind", StringNode.valueOf(kind.kind()));
-        whole.set("apiVersion", StringNode.valueOf(kind.apiVersion()));
+        ObjectNode result = Json.object();
+        result.set("kind", StringNode.valueOf(kind.kind()));
+        result.set("apiVersion", StringNode.valueOf(kind.apiVersion()));
         object.remove("kind");
         object.remove("apiVersion");
-        whole.setAll(object);
-        return whole;
+        result.setAll(object);
+        return result;
     }
 
     /** Creates the error for a body in another encoding whose header cannot be parsed. */
-    public ApiException unrecognized(String why, byte[] body) {
-        return BodyKinds.unrecognized(expected, why, body);
+    public ApiException unrecognized(String reason, byte[] body) {
+        return BodyKinds.unrecognized(expected, reason, body);
     }
 
     /** Creates the error for a body of this kind that cannot be decoded. */
-    public ApiException refused(String problem) {
-        return refused(expected, problem);
+    public ApiException rejected(String problem) {
+        return rejected(expected, problem);
     }
 
     /** Creates the error for a body of the given kind that cannot be decoded. */
-    public static ApiException refused(GroupVersionKind kind, String problem) {
-        return refused(kind, kind, problem);
+    public static ApiException rejected(GroupVersionKind kind, String problem) {
+        return rejected(kind, kind, problem);
     }
 
     /** Creates the error for a body whose declared kind differs from the expected one. */
-    public static ApiException refused(GroupVersionKind said, GroupVersionKind expected, String problem) {
-        return ApiException.badRequest(said.kind() + " in version \"" + said.version() + "\" cannot be handled as a "
+    public static ApiException rejected(GroupVersionKind kind, GroupVersionKind expected, String problem) {
+        return ApiException.badRequest(kind.kind() + " in version \"" + kind.version() + "\" cannot be handled as a "
                 + expected.kind() + ": " + problem);
     }
 
     /** Creates the error for a body that is not JSON or does not declare its kind. */
-    public static ApiException unrecognized(GroupVersionKind kind, String why, byte[] body) {
-        return BodyKinds.unrecognized(kind, why, body);
+    public static ApiException unrecognized(GroupVersionKind kind, String reason, byte[] body) {
+        return BodyKinds.unrecognized(kind, reason, body);
     }
 
     /**

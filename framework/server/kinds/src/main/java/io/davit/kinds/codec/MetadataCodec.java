@@ -46,7 +46,7 @@ public final class MetadataCodec {
             Normalization.STORED.complete(metadata, TYPE);
             return new Metadata(metadata, reader.problems());
         } catch (DecodingException e) {
-            throw ApiException.badRequest(e.why().text());
+            throw ApiException.badRequest(e.reason().text());
         }
     }
 

@@ -34,18 +34,18 @@ enum Normalization {
                 write(object, field, value);
             } else {
                 Normalization below = this == SENT && value.isArray() && isWhole(field) ? LISTED : this;
-                below.inside(value, field.type());
+                below.normalizeChildren(value, field.type());
             }
         }
     }
 
     private static boolean isWhole(Field field) {
-        String listType = field.facts().path("listType").asString("");
+        String listType = field.attributes().path("listType").asString("");
         return !listType.equals("map") && !listType.equals("set");
     }
 
     /** Returns the object with its fields in the order of the Go struct. */
-    static ObjectNode ordered(ObjectNode object, StructType type) {
+    static ObjectNode inFieldOrder(ObjectNode object, StructType type) {
         ObjectNode result = Json.object();
         for (Field field : type.fields()) {
             JsonNode value = object.get(field.name());
@@ -63,7 +63,7 @@ enum Normalization {
 
     private static JsonNode orderedValue(JsonNode value, GoType type) {
         return switch (type) {
-            case StructType struct when value instanceof ObjectNode object -> ordered(object, struct);
+            case StructType struct when value instanceof ObjectNode object -> inFieldOrder(object, struct);
             case GoType.Pointer pointer -> orderedValue(value, pointer.target());
             case GoType.ListOf list
             when value instanceof ArrayNode array -> {
@@ -85,8 +85,8 @@ enum Normalization {
 
     private void write(ObjectNode object, Field field, @Nullable JsonNode value) {
         JsonNode zero = ZeroValues.ofField(field);
-        boolean kept = this == LISTED || (this == SENT && zero != null);
-        if (kept && value != null && value.isContainer()) {
+        boolean retained = this == LISTED || (this == SENT && zero != null);
+        if (retained && value != null && value.isContainer()) {
             return;
         }
         if (zero != null) {
@@ -96,16 +96,16 @@ enum Normalization {
         }
     }
 
-    private void inside(JsonNode value, GoType type) {
+    private void normalizeChildren(JsonNode value, GoType type) {
         switch (type) {
             case StructType struct when value instanceof ObjectNode object -> complete(object, struct);
-            case GoType.Pointer pointer -> inside(value, pointer.target());
+            case GoType.Pointer pointer -> normalizeChildren(value, pointer.target());
             case GoType.ListOf list
             when holdsStructs(list.element()) && value instanceof ArrayNode array ->
-                array.forEach(element -> inside(element, list.element()));
+                array.forEach(element -> normalizeChildren(element, list.element()));
             case GoType.MapOf map
             when holdsStructs(map.value()) && value instanceof ObjectNode object ->
-                object.values().forEach(element -> inside(element, map.value()));
+                object.values().forEach(element -> normalizeChildren(element, map.value()));
             default -> {}
         }
     }

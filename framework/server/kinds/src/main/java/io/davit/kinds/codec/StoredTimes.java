@@ -9,7 +9,7 @@ import java.time.ZoneOffset;
 /** Parses the timestamps in objects, with a fast path for whole seconds in UTC, because the JDK's parser is slow. */
 public final class StoredTimes {
 
-    private static final String USUAL = "0000-00-00T00:00:00Z";
+    private static final String CANONICAL_LAYOUT = "0000-00-00T00:00:00Z";
 
     private StoredTimes() {}
 
@@ -17,7 +17,7 @@ public final class StoredTimes {
      * @throws DateTimeException if the string is not an RFC 3339 timestamp
      */
     public static Instant parse(String text) {
-        if (!isUsual(text)) {
+        if (!isCanonical(text)) {
             return OffsetDateTime.parse(text).toInstant();
         }
         return LocalDateTime.of(
@@ -30,13 +30,13 @@ public final class StoredTimes {
                 .toInstant(ZoneOffset.UTC);
     }
 
-    private static boolean isUsual(String text) {
-        if (text.length() != USUAL.length()) {
+    private static boolean isCanonical(String text) {
+        if (text.length() != CANONICAL_LAYOUT.length()) {
             return false;
         }
-        for (int i = 0; i < USUAL.length(); i++) {
+        for (int i = 0; i < CANONICAL_LAYOUT.length(); i++) {
             char found = text.charAt(i);
-            if (USUAL.charAt(i) == '0' ? found < '0' || found > '9' : found != USUAL.charAt(i)) {
+            if (CANONICAL_LAYOUT.charAt(i) == '0' ? found < '0' || found > '9' : found != CANONICAL_LAYOUT.charAt(i)) {
                 return false;
             }
         }

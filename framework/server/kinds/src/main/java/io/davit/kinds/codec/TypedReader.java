@@ -39,7 +39,7 @@ final class TypedReader {
 
     private final JsonParser parser;
     private final Set<String> problems = new LinkedHashSet<>();
-    private boolean silent;
+    private boolean suppressErrors;
     private final StringBuilder path = new StringBuilder();
     private final List<String> fieldStack = new ArrayList<>();
     private @Nullable StructType context;
@@ -106,25 +106,25 @@ final class TypedReader {
         return switch (type.primitive()) {
             case STRING -> {
                 if (token != JsonToken.VALUE_STRING) {
-                    yield wrong(type, token);
+                    yield typeMismatch(type, token);
                 }
-                String text = wellFormed(parser.getString());
+                String text = toWellFormed(parser.getString());
                 yield text.isEmpty() ? null : StringNode.valueOf(text);
             }
             case BOOL ->
                 switch (token) {
                     case VALUE_TRUE -> BooleanNode.TRUE;
                     case VALUE_FALSE -> null;
-                    default -> wrong(type, token);
+                    default -> typeMismatch(type, token);
                 };
             case INT32, INT64 -> integer(type, token);
             case FLOAT64 -> {
                 if (!token.isNumeric()) {
-                    yield wrong(type, token);
+                    yield typeMismatch(type, token);
                 }
                 double number = parser.getDoubleValue();
                 if (!Double.isFinite(number)) {
-                    yield wrongNumber(type);
+                    yield numberMismatch(type);
                 }
                 yield number == 0 ? null : number(number);
             }
@@ -133,33 +133,33 @@ final class TypedReader {
 
     private static JsonNode number(double number) {
         if (number == Math.rint(number) && Math.abs(number) < 1e15) {
-            return whole((long) number);
+            return integerNode((long) number);
         }
         return Json.mapper().getNodeFactory().numberNode(number);
     }
 
     /** Returns the node that parsing this integer from JSON would produce. */
-    private static JsonNode whole(long value) {
+    private static JsonNode integerNode(long value) {
         return value == (int) value ? IntNode.valueOf((int) value) : LongNode.valueOf(value);
     }
 
     private @Nullable JsonNode integer(GoType.Basic type, JsonToken token) {
         if (token == JsonToken.VALUE_NUMBER_FLOAT) {
-            return wrongNumber(type);
+            return numberMismatch(type);
         }
         if (token != JsonToken.VALUE_NUMBER_INT) {
-            return wrong(type, token);
+            return typeMismatch(type, token);
         }
         BigInteger big =
                 parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER ? parser.getBigIntegerValue() : null;
         if (big != null && big.bitLength() > 63) {
-            return wrongNumber(type);
+            return numberMismatch(type);
         }
         long value = big == null ? parser.getLongValue() : big.longValue();
         if (type.primitive() == GoType.Primitive.INT32 && value != (int) value) {
-            return wrongNumber(type);
+            return numberMismatch(type);
         }
-        return value == 0 ? null : whole(value);
+        return value == 0 ? null : integerNode(value);
     }
 
     private @Nullable JsonNode struct(StructType type, JsonToken token, @Nullable JsonNode existing) {
@@ -167,7 +167,7 @@ final class TypedReader {
             return existing;
         }
         if (token != JsonToken.START_OBJECT) {
-            return wrong(type, token);
+            return typeMismatch(type, token);
         }
         List<Field> fields = type.fields();
         @Nullable JsonNode[] values = new JsonNode[fields.size()];
@@ -194,7 +194,7 @@ final class TypedReader {
                 }
                 seen[index] = true;
                 int above = fieldStack.size();
-                fieldStack.addAll(type.embedding(index));
+                fieldStack.addAll(type.enclosingStructs(index));
                 fieldStack.add(name);
                 JsonNode before = values[index];
                 values[index] = value(fields.get(index).type(), before != null && before.isNull() ? null : before);
@@ -203,14 +203,14 @@ final class TypedReader {
             path.setLength(length);
         }
         context = outer;
-        return written(fields, values);
+        return toObject(fields, values);
     }
 
     /**
      * Preserves empty lists and maps, because messages and some validations distinguish them from nil. They become nil
      * when stored.
      */
-    private static ObjectNode written(List<Field> fields, @Nullable JsonNode[] values) {
+    private static ObjectNode toObject(List<Field> fields, @Nullable JsonNode[] values) {
         ObjectNode object = Json.object();
         for (int i = 0; i < values.length; i++) {
             Field field = fields.get(i);
@@ -227,7 +227,7 @@ final class TypedReader {
             return null;
         }
         if (token != JsonToken.START_ARRAY) {
-            return wrong(type, token);
+            return typeMismatch(type, token);
         }
         ArrayNode array = Json.array();
         int length = path.length();
@@ -245,7 +245,7 @@ final class TypedReader {
             return null;
         }
         if (token != JsonToken.START_OBJECT) {
-            return wrong(type, token);
+            return typeMismatch(type, token);
         }
         ObjectNode object = existing instanceof ObjectNode before ? before : Json.object();
         Set<String> seen = new LinkedHashSet<>();
@@ -253,7 +253,7 @@ final class TypedReader {
         String last = "";
         boolean sorted = object.isEmpty();
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-            String name = wellFormed(parser.currentName());
+            String name = toWellFormed(parser.currentName());
             parser.nextToken();
             path.append(length == 0 ? "" : ".").append(name);
             if (!seen.add(name)) {
@@ -284,13 +284,13 @@ final class TypedReader {
                 String text = parser.getString();
                 String canonical = GoBytes.canonical(text);
                 if (canonical == null) {
-                    remember(new DecodingError.Malformed(GoBytes.problem(text)));
+                    recordError(new DecodingError.Malformed(GoBytes.problem(text)));
                     yield null;
                 }
                 yield StringNode.valueOf(canonical);
             }
             case START_ARRAY -> byteList();
-            default -> wrong(type, token);
+            default -> typeMismatch(type, token);
         };
     }
 
@@ -303,7 +303,7 @@ final class TypedReader {
             JsonNode number = token == JsonToken.VALUE_NULL ? null : basic(each, token);
             int value = number == null ? 0 : number.asInt(0);
             if (value < 0 || value > 255) {
-                wrongNumber(each);
+                numberMismatch(each);
             }
             bytes.write(value);
         }
@@ -326,7 +326,7 @@ final class TypedReader {
             return null;
         }
         if (token != JsonToken.VALUE_STRING) {
-            throw new DecodingException(wrongType(named(token), "string"));
+            throw new DecodingException(wrongType(tokenName(token), "string"));
         }
         String time = GoTime.normal(parser.getString(), micro);
         return time == null ? null : StringNode.valueOf(time);
@@ -351,7 +351,7 @@ final class TypedReader {
 
     private @Nullable JsonNode intOrString(JsonToken token) {
         if (token == JsonToken.VALUE_STRING) {
-            return StringNode.valueOf(wellFormed(parser.getString()));
+            return StringNode.valueOf(toWellFormed(parser.getString()));
         }
         if (token == JsonToken.VALUE_NULL) {
             return null;
@@ -362,7 +362,7 @@ final class TypedReader {
             return number == null ? IntNode.valueOf(0) : number;
         }
         throw new DecodingException(
-                wrongType(token.isNumeric() ? "number " + parser.getString() : named(token), "int32"));
+                wrongType(token.isNumeric() ? "number " + parser.getString() : tokenName(token), "int32"));
     }
 
     private @Nullable JsonNode schemaOr(GoType.Form form, JsonToken token) {
@@ -373,10 +373,10 @@ final class TypedReader {
                 TypeTable.get().required("io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps");
         if (token == JsonToken.START_OBJECT) {
             // Go uses a custom unmarshaler for these, which does not report unknown fields.
-            boolean outer = silent;
-            silent = true;
+            boolean outer = suppressErrors;
+            suppressErrors = true;
             JsonNode value = value(schema, null);
-            silent = outer;
+            suppressErrors = outer;
             return value;
         }
         return switch (form) {
@@ -410,18 +410,18 @@ final class TypedReader {
         return null;
     }
 
-    private @Nullable JsonNode wrong(GoType type, JsonToken token) {
-        remember(wrongType(named(token), type.display()));
+    private @Nullable JsonNode typeMismatch(GoType type, JsonToken token) {
+        recordError(wrongType(tokenName(token), type.display()));
         parser.skipChildren();
         return null;
     }
 
-    private @Nullable JsonNode wrongNumber(GoType type) {
-        remember(wrongType("number " + parser.getString(), type.display()));
+    private @Nullable JsonNode numberMismatch(GoType type) {
+        recordError(wrongType("number " + parser.getString(), type.display()));
         return null;
     }
 
-    private void remember(DecodingError problem) {
+    private void recordError(DecodingError problem) {
         if (typeError == null) {
             typeError = problem;
         }
@@ -429,11 +429,11 @@ final class TypedReader {
 
     private DecodingError wrongType(String found, String type) {
         StructType owner = context;
-        String place = owner == null ? "" : owner.simpleName() + "." + String.join(".", fieldStack);
-        return new DecodingError.WrongType(found, place, type);
+        String location = owner == null ? "" : owner.simpleName() + "." + String.join(".", fieldStack);
+        return new DecodingError.WrongType(found, location, type);
     }
 
-    private static String named(JsonToken token) {
+    private static String tokenName(JsonToken token) {
         return switch (token) {
             case VALUE_STRING -> "string";
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> "number";
@@ -443,14 +443,14 @@ final class TypedReader {
         };
     }
 
-    private void problem(String what) {
-        if (!silent && problems.size() < MAX_PROBLEMS) {
-            problems.add(what + " \"" + path + "\"");
+    private void problem(String description) {
+        if (!suppressErrors && problems.size() < MAX_PROBLEMS) {
+            problems.add(description + " \"" + path + "\"");
         }
     }
 
     /** Replaces unpaired surrogates, which UTF-8 cannot encode, with U+FFFD, as Go does. */
-    private static String wellFormed(String text) {
+    private static String toWellFormed(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (Character.isSurrogate(c)) {
@@ -458,7 +458,7 @@ final class TypedReader {
                         && i + 1 < text.length()
                         && Character.isLowSurrogate(text.charAt(i + 1));
                 if (!pair) {
-                    return replaced(text);
+                    return replaceSurrogates(text);
                 }
                 i++;
             }
@@ -466,7 +466,7 @@ final class TypedReader {
         return text;
     }
 
-    private static String replaced(String text) {
+    private static String replaceSurrogates(String text) {
         StringBuilder fixed = new StringBuilder(text.length());
         text.codePoints().forEach(c -> fixed.appendCodePoint(c >= 0xD800 && c <= 0xDFFF ? 0xFFFD : c));
         return fixed.toString();

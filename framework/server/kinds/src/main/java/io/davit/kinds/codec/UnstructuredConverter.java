@@ -121,7 +121,7 @@ final class UnstructuredConverter {
                     yield value;
                 }
                 // Go can convert an integer to a string, so the message for integers differs.
-                throw value.isIntegralNumber() ? unfit("int64", type) : unknown("string");
+                throw value.isIntegralNumber() ? conversionError("int64", type) : unknown("string");
             }
             case BOOL -> {
                 if (value.isBoolean()) {
@@ -136,24 +136,24 @@ final class UnstructuredConverter {
                 throw unknown("float64");
             }
             case INT32 -> {
-                long whole = whole(value, type, "int32");
-                yield IntNode.valueOf((int) whole);
+                long integer = toLong(value, type, "int32");
+                yield IntNode.valueOf((int) integer);
             }
-            case INT64 -> LongNode.valueOf(whole(value, type, "int64"));
+            case INT64 -> LongNode.valueOf(toLong(value, type, "int64"));
         };
     }
 
-    private static long whole(JsonNode value, GoType.Basic type, String kind) {
+    private static long toLong(JsonNode value, GoType.Basic type, String kind) {
         if (!value.isNumber()) {
             throw unknown(kind);
         }
         if (!value.isIntegralNumber() && value.doubleValue() != Math.rint(value.doubleValue())) {
-            throw unfit("float64", type);
+            throw conversionError("float64", type);
         }
         return value.isIntegralNumber() ? value.bigIntegerValue().longValue() : (long) value.doubleValue();
     }
 
-    private static Misfit unfit(String from, GoType.Basic type) {
+    private static Misfit conversionError(String from, GoType.Basic type) {
         return new Misfit("cannot convert " + from + " to " + type.display());
     }
 

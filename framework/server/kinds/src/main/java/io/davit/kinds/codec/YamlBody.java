@@ -53,7 +53,7 @@ public final class YamlBody {
     private final Set<String> open = new HashSet<>();
 
     private final List<String> duplicates = new ArrayList<>();
-    private @Nullable Event last;
+    private @Nullable Event lastEvent;
     private JsonNode root = NullNode.getInstance();
     private int line;
     private int nodes;
@@ -140,7 +140,7 @@ public final class YamlBody {
         try {
             return nextDocument();
         } catch (MarkedYamlEngineException e) {
-            throw new InvalidYamlException(YamlSyntaxErrors.complaint(e, last));
+            throw new InvalidYamlException(YamlSyntaxErrors.describe(e, lastEvent));
         } catch (YamlVersionException e) {
             throw new InvalidYamlException("yaml: found incompatible YAML document");
         } catch (YamlEngineException e) {
@@ -153,8 +153,8 @@ public final class YamlBody {
      * the depth of flow-style collections.
      */
     private Event next() throws InvalidYamlException {
-        last = events.next();
-        if (last instanceof CollectionStartEvent start) {
+        lastEvent = events.next();
+        if (lastEvent instanceof CollectionStartEvent start) {
             depth++;
             levels += start.isFlow() ? depth : 0;
             tooDeep = depth > Json.MAX_DEPTH || levels > MAX_LEVELS;
@@ -163,10 +163,10 @@ public final class YamlBody {
                         depth > Json.MAX_DEPTH ? TOO_DEEP : "yaml: too many nested lists and maps");
             }
         }
-        if (last instanceof CollectionEndEvent) {
+        if (lastEvent instanceof CollectionEndEvent) {
             depth--;
         }
-        return last;
+        return lastEvent;
     }
 
     private boolean nextDocument() throws InvalidYamlException {
@@ -179,11 +179,11 @@ public final class YamlBody {
                     root = node(first);
                 } catch (InvalidYamlException e) {
                     if (!tooDeep) {
-                        readOn();
+                        skipToDocumentEnd();
                     }
                     throw e;
                 }
-                readOn();
+                skipToDocumentEnd();
                 return true;
             }
         }
@@ -193,7 +193,7 @@ public final class YamlBody {
     /**
      * Reads to the end of the document, because a syntax error anywhere in it takes precedence over semantic errors.
      */
-    private void readOn() throws InvalidYamlException {
+    private void skipToDocumentEnd() throws InvalidYamlException {
         while (events.hasNext() && next().getEventId() != Event.ID.DocumentEnd) {
             // Only syntax errors matter here.
         }
@@ -204,20 +204,20 @@ public final class YamlBody {
             throw new InvalidYamlException("yaml: document contains excessive aliasing");
         }
         return switch (event) {
-            case AliasEvent alias -> aliased(alias);
-            case ScalarEvent scalar -> anchored(scalar, scalar(scalar));
+            case AliasEvent alias -> resolveAlias(alias);
+            case ScalarEvent scalar -> registerAnchor(scalar, scalar(scalar));
             case SequenceStartEvent start -> sequence(start);
             case MappingStartEvent start -> mapping(start);
             default -> throw new InvalidYamlException("yaml: unexpected " + event.getEventId());
         };
     }
 
-    private JsonNode anchored(NodeEvent event, JsonNode node) {
+    private JsonNode registerAnchor(NodeEvent event, JsonNode node) {
         event.getAnchor().ifPresent(anchor -> anchors.put(anchor.getValue(), node));
         return node;
     }
 
-    private JsonNode aliased(AliasEvent alias) throws InvalidYamlException {
+    private JsonNode resolveAlias(AliasEvent alias) throws InvalidYamlException {
         String name = alias.getAlias().getValue();
         JsonNode node = anchors.get(name);
         if (open.contains(name)) {
@@ -260,12 +260,12 @@ public final class YamlBody {
                 merge(node(next()), merged);
                 continue;
             }
-            JsonNode named = node(event);
-            String key = key(named);
+            JsonNode keyNode = node(event);
+            String key = key(keyNode);
             Event value = next();
             if (object.has(key)) {
                 int line = value.getStartMark().map(Mark::getLine).orElse(0) + 1;
-                duplicates.add("line " + line + ": key " + Json.text(named) + " already set in map");
+                duplicates.add("line " + line + ": key " + Json.text(keyNode) + " already set in map");
             }
             object.set(key, node(value));
         }
@@ -280,7 +280,7 @@ public final class YamlBody {
 
     private void leave(CollectionStartEvent start, JsonNode read) {
         start.getAnchor().map(Anchor::getValue).ifPresent(open::remove);
-        anchored(start, read);
+        registerAnchor(start, read);
     }
 
     private static boolean merges(ScalarEvent key) {
@@ -302,12 +302,12 @@ public final class YamlBody {
 
     private String key(JsonNode key) throws InvalidYamlException {
         if (key.isContainer()) {
-            throw new InvalidYamlException("yaml: invalid map key: " + YamlKey.shown(key));
+            throw new InvalidYamlException("yaml: invalid map key: " + YamlKey.format(key));
         }
         if (key.isNull()) {
             JsonNode value = node(next());
-            String shown = value.isNull() ? "<nil>" : value.isString() ? value.asString() : YamlKey.shown(value);
-            throw new InvalidYamlException("unsupported map key of type: %!s(<nil>), key: <nil>, value: " + shown);
+            String formatted = value.isNull() ? "<nil>" : value.isString() ? value.asString() : YamlKey.format(value);
+            throw new InvalidYamlException("unsupported map key of type: %!s(<nil>), key: <nil>, value: " + formatted);
         }
         return key.asString("");
     }
@@ -316,13 +316,13 @@ public final class YamlBody {
         @Nullable String tag = event.getTag().orElse(null);
         if (tag == null) {
             return event.getScalarStyle() == ScalarStyle.PLAIN
-                    ? YamlScalar.plain(event.getValue())
+                    ? YamlScalar.resolvePlain(event.getValue())
                     : YamlScalar.text(event.getValue());
         }
         return switch (tag) {
             case CORE + "binary" -> YamlScalar.binary(event.getValue());
             case CORE + "bool", CORE + "int", CORE + "float", CORE + "null" ->
-                YamlScalar.tagged(event.getValue(), tag.substring(CORE.length()));
+                YamlScalar.resolveTagged(event.getValue(), tag.substring(CORE.length()));
             default -> YamlScalar.text(event.getValue());
         };
     }

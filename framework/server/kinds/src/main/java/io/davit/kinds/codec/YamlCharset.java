@@ -106,8 +106,8 @@ final class YamlCharset {
     }
 
     private static void check(int code, int width) throws YamlBody.InvalidYamlException {
-        int needed = code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
-        if (width != needed) {
+        int required = code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
+        if (width != required) {
             throw new YamlBody.InvalidYamlException("yaml: invalid length of a UTF-8 sequence");
         }
         if ((code >= Character.MIN_SURROGATE && code <= Character.MAX_SURROGATE) || code > Character.MAX_CODE_POINT) {

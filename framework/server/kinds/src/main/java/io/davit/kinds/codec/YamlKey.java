@@ -12,14 +12,14 @@ final class YamlKey {
 
     private YamlKey() {}
 
-    static String shown(JsonNode value) {
+    static String format(JsonNode value) {
         if (value.isArray()) {
-            return value.valueStream().map(YamlKey::shown).collect(Collectors.joining(", ", "[]interface {}{", "}"));
+            return value.valueStream().map(YamlKey::format).collect(Collectors.joining(", ", "[]interface {}{", "}"));
         }
         if (value.isObject()) {
             return value.propertyStream()
                     .sorted(java.util.Map.Entry.comparingByKey())
-                    .map(member -> Quoted.of(member.getKey()) + ":" + shown(member.getValue()))
+                    .map(member -> Quoted.of(member.getKey()) + ":" + format(member.getValue()))
                     .collect(Collectors.joining(", ", "map[interface {}]interface {}{", "}"));
         }
         return value.isNull() ? "interface {}(nil)" : Quoted.value(value);

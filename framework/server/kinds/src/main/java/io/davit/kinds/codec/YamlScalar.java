@@ -43,15 +43,15 @@ final class YamlScalar {
     }
 
     /** Resolves a scalar with an explicit tag. */
-    static JsonNode tagged(String value, String tag) throws YamlBody.InvalidYamlException {
-        JsonNode read = plain(value);
+    static JsonNode resolveTagged(String value, String tag) throws YamlBody.InvalidYamlException {
+        JsonNode read = resolvePlain(value);
         if (read.isString()) {
             throw new YamlBody.InvalidYamlException("yaml: cannot decode !!str `" + value + "` as a !!" + tag);
         }
         return read;
     }
 
-    static JsonNode plain(String value) throws YamlBody.InvalidYamlException {
+    static JsonNode resolvePlain(String value) throws YamlBody.InvalidYamlException {
         if (NULLS.contains(value)) {
             return NullNode.getInstance();
         }
@@ -77,15 +77,15 @@ final class YamlScalar {
     }
 
     private static @Nullable JsonNode number(String value) {
-        String bare = value.replace("_", "");
-        BigInteger whole = whole(bare);
-        if (whole != null && (whole.bitLength() < 64 || (whole.signum() > 0 && whole.bitLength() == 64))) {
-            return integer(whole);
+        String stripped = value.replace("_", "");
+        BigInteger integer = parseInteger(stripped);
+        if (integer != null && (integer.bitLength() < 64 || (integer.signum() > 0 && integer.bitLength() == 64))) {
+            return integer(integer);
         }
-        if (!FLOAT.matcher(bare).matches()) {
+        if (!FLOAT.matcher(stripped).matches()) {
             return null;
         }
-        double number = Double.parseDouble(bare);
+        double number = Double.parseDouble(stripped);
         if (!Double.isFinite(number)) {
             return null;
         }
@@ -107,7 +107,7 @@ final class YamlScalar {
      * Parses a decimal, {@code 0x}, {@code 0b}, {@code 0o} or leading-zero octal integer; returns null for anything
      * else.
      */
-    private static @Nullable BigInteger whole(String text) {
+    private static @Nullable BigInteger parseInteger(String text) {
         boolean signed = text.startsWith("-") || text.startsWith("+");
         String digits = signed ? text.substring(1) : text;
         int radix = 10;

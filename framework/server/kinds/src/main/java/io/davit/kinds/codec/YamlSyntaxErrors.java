@@ -13,43 +13,44 @@ import org.snakeyaml.engine.v2.exceptions.ScannerException;
 final class YamlSyntaxErrors {
 
     /** The prefix of a SnakeYAML message, and libyaml's message for the same error. */
-    private record Words(String ours, String libyaml) {}
+    private record Translation(String parserMessage, String libyaml) {}
 
     private static final String SEQUENCE = "while parsing a block collection";
 
-    private static final List<Words> WORDS = List.of(
-            new Words("mapping values are not allowed", "mapping values are not allowed in this context"),
-            new Words("mapping keys are not allowed", "mapping keys are not allowed in this context"),
-            new Words("sequence entries are not allowed", "block sequence entries are not allowed in this context"),
-            new Words("expected ',' or ']'", "did not find expected ',' or ']'"),
-            new Words("expected ',' or '}'", "did not find expected ',' or '}'"),
-            new Words("expected <block end>", "did not find expected key"),
-            new Words("expected the node content", "did not find expected node content"),
-            new Words("expected '<document start>'", "did not find expected <document start>"),
-            new Words("found undefined tag handle", "found undefined tag handle"),
-            new Words("found duplicate YAML directive", "found duplicate %YAML directive"),
-            new Words("duplicate tag handle", "found duplicate %TAG directive"),
-            new Words("found character", "found character that cannot start any token"),
-            new Words("found unexpected document separator", "found unexpected document indicator"),
-            new Words("found unknown escape character", "found unknown escape character"),
-            new Words("expected escape sequence", "did not find expected hexdecimal number"),
-            new Words("unexpected character found", "did not find expected alphabetic or numeric character"),
-            new Words("expected a comment or a line break", "did not find expected comment or line break"),
-            new Words("expected chomping or indentation", "did not find expected comment or line break"),
-            new Words("expected indentation indicator", "found an indentation indicator equal to 0"),
-            new Words("expected URI escape sequence", "did not find URI escaped octet"),
-            new Words("expected URI", "did not find expected tag URI"),
-            new Words("expected '!'", "did not find expected '!'"),
-            new Words("expected '>'", "did not find the expected '>'"),
-            new Words("expected ' '", "did not find expected whitespace or line break"),
-            new Words("expected alphabetic or numeric", "could not find expected directive name"));
+    private static final List<Translation> TRANSLATIONS = List.of(
+            new Translation("mapping values are not allowed", "mapping values are not allowed in this context"),
+            new Translation("mapping keys are not allowed", "mapping keys are not allowed in this context"),
+            new Translation(
+                    "sequence entries are not allowed", "block sequence entries are not allowed in this context"),
+            new Translation("expected ',' or ']'", "did not find expected ',' or ']'"),
+            new Translation("expected ',' or '}'", "did not find expected ',' or '}'"),
+            new Translation("expected <block end>", "did not find expected key"),
+            new Translation("expected the node content", "did not find expected node content"),
+            new Translation("expected '<document start>'", "did not find expected <document start>"),
+            new Translation("found undefined tag handle", "found undefined tag handle"),
+            new Translation("found duplicate YAML directive", "found duplicate %YAML directive"),
+            new Translation("duplicate tag handle", "found duplicate %TAG directive"),
+            new Translation("found character", "found character that cannot start any token"),
+            new Translation("found unexpected document separator", "found unexpected document indicator"),
+            new Translation("found unknown escape character", "found unknown escape character"),
+            new Translation("expected escape sequence", "did not find expected hexdecimal number"),
+            new Translation("unexpected character found", "did not find expected alphabetic or numeric character"),
+            new Translation("expected a comment or a line break", "did not find expected comment or line break"),
+            new Translation("expected chomping or indentation", "did not find expected comment or line break"),
+            new Translation("expected indentation indicator", "found an indentation indicator equal to 0"),
+            new Translation("expected URI escape sequence", "did not find URI escaped octet"),
+            new Translation("expected URI", "did not find expected tag URI"),
+            new Translation("expected '!'", "did not find expected '!'"),
+            new Translation("expected '>'", "did not find the expected '>'"),
+            new Translation("expected ' '", "did not find expected whitespace or line break"),
+            new Translation("expected alphabetic or numeric", "could not find expected directive name"));
 
     private YamlSyntaxErrors() {}
 
     /**
      * @param before the last event that was read
      */
-    static String complaint(MarkedYamlEngineException e, @Nullable Event before) {
+    static String describe(MarkedYamlEngineException e, @Nullable Event before) {
         return "yaml: " + line(e) + problem(e, before);
     }
 
@@ -103,8 +104,8 @@ final class YamlSyntaxErrors {
         if (problem.startsWith("expected <block end>") && SEQUENCE.equals(e.getContext())) {
             return "did not find expected '-' indicator";
         }
-        for (Words words : WORDS) {
-            if (problem.startsWith(words.ours())) {
+        for (Translation words : TRANSLATIONS) {
+            if (problem.startsWith(words.parserMessage())) {
                 return words.libyaml();
             }
         }

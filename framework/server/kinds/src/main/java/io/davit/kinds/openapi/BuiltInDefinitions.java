@@ -26,13 +26,13 @@ final class BuiltInDefinitions {
     static final String PATCH = META + "Patch";
 
     /** The kinds that are registered in every group and version, and list them all. */
-    private static final Set<String> EVERYWHERE = Set.of(META + "DeleteOptions", META + "WatchEvent");
+    private static final Set<String> COMMON_KINDS = Set.of(META + "DeleteOptions", META + "WatchEvent");
 
     private final Dialect dialect;
     private final List<GroupVersion> groupVersions;
     private final TypeTable types = TypeTable.get();
-    private final Map<String, ObjectNode> written = new TreeMap<>();
-    private final Deque<String> wanted = new ArrayDeque<>();
+    private final Map<String, ObjectNode> definitions = new TreeMap<>();
+    private final Deque<String> pending = new ArrayDeque<>();
 
     /**
      * @param groupVersions the group versions that the document covers
@@ -44,22 +44,22 @@ final class BuiltInDefinitions {
 
     /** Returns the {@code $ref} value of a definition, and adds the definition to {@link #all}. */
     String reference(String definition) {
-        if (!written.containsKey(definition) && !wanted.contains(definition)) {
-            wanted.add(definition);
+        if (!definitions.containsKey(definition) && !pending.contains(definition)) {
+            pending.add(definition);
         }
         return dialect.reference(definition);
     }
 
     /** Returns all definitions referenced so far, by name. */
     ObjectNode all() {
-        while (!wanted.isEmpty()) {
-            String name = wanted.remove();
-            if (!written.containsKey(name)) {
-                written.put(name, definition(name));
+        while (!pending.isEmpty()) {
+            String name = pending.remove();
+            if (!definitions.containsKey(name)) {
+                definitions.put(name, definition(name));
             }
         }
         ObjectNode all = Json.object();
-        written.forEach(all::set);
+        definitions.forEach(all::set);
         return all;
     }
 
@@ -69,13 +69,13 @@ final class BuiltInDefinitions {
             return struct(struct);
         }
         return name.equals(PATCH)
-                ? described(StaticDescriptions.PATCH).put("type", "object")
-                : form((GoType.Custom) types.type(name));
+                ? describe(StaticDescriptions.PATCH).put("type", "object")
+                : customSchema((GoType.Custom) types.type(name));
     }
 
     private ObjectNode struct(StructType type) {
         Descriptions.Description texts = Descriptions.get().of(type.name());
-        ObjectNode schema = described(texts.text());
+        ObjectNode schema = describe(texts.text());
         schema.put("type", "object");
         ArrayNode required = Json.array();
         Map<String, ObjectNode> properties = new TreeMap<>();
@@ -91,74 +91,75 @@ final class BuiltInDefinitions {
         if (!properties.isEmpty()) {
             properties.forEach(schema.withObject("properties")::set);
         }
-        JsonNode facts = type.facts();
-        kinds(type, facts, schema);
-        if (facts.has("mapType")) {
-            schema.set("x-kubernetes-map-type", facts.path("mapType"));
+        JsonNode attributes = type.attributes();
+        kinds(type, attributes, schema);
+        if (attributes.has("mapType")) {
+            schema.set("x-kubernetes-map-type", attributes.path("mapType"));
         }
-        if (facts.has("unions")) {
-            schema.set("x-kubernetes-unions", facts.path("unions"));
+        if (attributes.has("unions")) {
+            schema.set("x-kubernetes-unions", attributes.path("unions"));
         }
         return schema;
     }
 
-    private void kinds(StructType type, JsonNode facts, ObjectNode schema) {
-        if (EVERYWHERE.contains(type.name())) {
-            Set<GroupVersion> everywhere =
+    private void kinds(StructType type, JsonNode attributes, ObjectNode schema) {
+        if (COMMON_KINDS.contains(type.name())) {
+            Set<GroupVersion> allVersions =
                     new TreeSet<>(Comparator.comparing(GroupVersion::group).thenComparing(GroupVersion::version));
-            everywhere.add(new GroupVersion("", "v1"));
-            everywhere.addAll(groupVersions);
+            allVersions.add(new GroupVersion("", "v1"));
+            allVersions.addAll(groupVersions);
             ArrayNode kinds = schema.putArray("x-kubernetes-group-version-kind");
-            everywhere.forEach(groupVersion -> kinds.add(KindExtension.node(groupVersion.kind(type.simpleName()))));
-        } else if (facts.path("kind").isObject()) {
-            schema.putArray("x-kubernetes-group-version-kind").add(facts.path("kind"));
+            allVersions.forEach(groupVersion -> kinds.add(KindExtension.node(groupVersion.kind(type.simpleName()))));
+        } else if (attributes.path("kind").isObject()) {
+            schema.putArray("x-kubernetes-group-version-kind").add(attributes.path("kind"));
         }
     }
 
     private ObjectNode property(Field field, String text) {
-        ObjectNode schema = described(text);
-        JsonNode facts = field.facts();
-        shape(field.type(), facts, schema, true);
-        if (facts.has("format")) {
-            schema.set("format", facts.path("format"));
+        ObjectNode schema = describe(text);
+        JsonNode attributes = field.attributes();
+        shape(field.type(), attributes, schema, true);
+        if (attributes.has("format")) {
+            schema.set("format", attributes.path("format"));
         }
-        if (dialect == Dialect.V3 && facts.has("default3")) {
-            schema.set("default", facts.path("default3"));
+        if (dialect == Dialect.V3 && attributes.has("default3")) {
+            schema.set("default", attributes.path("default3"));
         }
-        JsonNode values = dialect == Dialect.V3 && facts.has("enum3") ? facts.path("enum3") : facts.path("enum");
+        JsonNode values =
+                dialect == Dialect.V3 && attributes.has("enum3") ? attributes.path("enum3") : attributes.path("enum");
         if (values.isArray()) {
             schema.set("enum", values);
         }
-        copy(facts, "listMapKeys", schema, "x-kubernetes-list-map-keys");
-        copy(facts, "listType", schema, "x-kubernetes-list-type");
-        copy(facts, "mapType", schema, "x-kubernetes-map-type");
-        copy(facts, "patchMergeKey", schema, "x-kubernetes-patch-merge-key");
-        copy(facts, "patchStrategy", schema, "x-kubernetes-patch-strategy");
+        copy(attributes, "listMapKeys", schema, "x-kubernetes-list-map-keys");
+        copy(attributes, "listType", schema, "x-kubernetes-list-type");
+        copy(attributes, "mapType", schema, "x-kubernetes-map-type");
+        copy(attributes, "patchMergeKey", schema, "x-kubernetes-patch-merge-key");
+        copy(attributes, "patchStrategy", schema, "x-kubernetes-patch-strategy");
         return schema.size() == 1 && schema.has("allOf")
                 ? (ObjectNode) schema.path("allOf").path(0)
                 : schema;
     }
 
-    private static void copy(JsonNode facts, String fact, ObjectNode schema, String name) {
-        if (facts.has(fact)) {
-            schema.set(name, facts.path(fact));
+    private static void copy(JsonNode attributes, String fact, ObjectNode schema, String name) {
+        if (attributes.has(fact)) {
+            schema.set(name, attributes.path(fact));
         }
     }
 
     /** Adds the keywords that follow from the Go type. In v3, non-pointer structs default to an empty object. */
-    private void shape(GoType type, JsonNode facts, ObjectNode schema, boolean property) {
+    private void shape(GoType type, JsonNode attributes, ObjectNode schema, boolean property) {
         switch (type) {
             case GoType.Pointer pointer -> {
-                shape(pointer.target(), facts, schema, property);
+                shape(pointer.target(), attributes, schema, property);
                 schema.remove("default");
             }
             case GoType.Basic basic -> basic(basic.primitive(), schema);
             case GoType.Bytes ignored -> schema.put("type", "string").put("format", "byte");
             case GoType.ListOf list ->
-                schema.put("type", "array").set("items", element(list.element(), facts.path("elementEnum")));
+                schema.put("type", "array").set("items", element(list.element(), attributes.path("elementEnum")));
             case GoType.MapOf map ->
                 schema.put("type", "object")
-                        .set("additionalProperties", element(map.value(), facts.path("elementEnum")));
+                        .set("additionalProperties", element(map.value(), attributes.path("elementEnum")));
             case StructType struct -> {
                 if (dialect == Dialect.V3) {
                     schema.putObject("default");
@@ -174,9 +175,9 @@ final class BuiltInDefinitions {
      * Adds a reference. OpenAPI v3 ignores the siblings of {@code $ref}, so it is wrapped in {@code allOf} if it has
      * any.
      */
-    private void refer(String definition, ObjectNode schema, boolean besideOthers) {
+    private void refer(String definition, ObjectNode schema, boolean hasSiblings) {
         String reference = reference(definition);
-        if (dialect == Dialect.V3 && besideOthers) {
+        if (dialect == Dialect.V3 && hasSiblings) {
             schema.putArray("allOf").addObject().put("$ref", reference);
         } else {
             schema.put("$ref", reference);
@@ -211,9 +212,9 @@ final class BuiltInDefinitions {
         }
     }
 
-    private ObjectNode form(GoType.Custom type) {
+    private ObjectNode customSchema(GoType.Custom type) {
         String text = Descriptions.get().of(type.name()).text();
-        ObjectNode schema = described(text.isEmpty() ? StaticDescriptions.of(type.form()) : text);
+        ObjectNode schema = describe(text.isEmpty() ? StaticDescriptions.of(type.form()) : text);
         boolean v3 = dialect == Dialect.V3;
         switch (type.form()) {
             case TIME, MICRO_TIME -> schema.put("type", "string").put("format", "date-time");
@@ -245,7 +246,7 @@ final class BuiltInDefinitions {
         }
     }
 
-    private static ObjectNode described(String text) {
+    private static ObjectNode describe(String text) {
         ObjectNode schema = Json.object();
         if (!text.isEmpty()) {
             schema.put("description", text);

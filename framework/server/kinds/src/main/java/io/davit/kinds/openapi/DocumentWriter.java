@@ -24,7 +24,7 @@ final class DocumentWriter {
     private final CustomDefinitions custom;
     private final PathWriter paths;
     private final Map<String, ObjectNode> customDefinitions = new TreeMap<>();
-    private final ObjectNode written = Json.object();
+    private final ObjectNode output = Json.object();
 
     DocumentWriter(Dialect dialect, List<GroupVersion> groupVersions) {
         this.dialect = dialect;
@@ -40,7 +40,7 @@ final class DocumentWriter {
     }
 
     /** Adds the discovery path of a group version, such as {@code /apis/apps/v1/}. */
-    void groupVersion(GroupVersion groupVersion) {
+    void writeGroupVersion(GroupVersion groupVersion) {
         String id = "get" + OperationNames.groupVersion(groupVersion) + "APIResources";
         String tag = OperationNames.tag(groupVersion);
         information(
@@ -51,7 +51,7 @@ final class DocumentWriter {
                 META + "APIResourceList");
     }
 
-    void group(String group) {
+    void writeGroup(String group) {
         String id = "get" + OperationNames.group(group) + "APIGroup";
         information(
                 "/apis/" + group + "/",
@@ -61,15 +61,15 @@ final class DocumentWriter {
                 META + "APIGroup");
     }
 
-    void core() {
+    void writeCore() {
         information("/api/", "getCoreAPIVersions", "core", "get available API versions", META + "APIVersions");
     }
 
-    void groups() {
+    void writeGroups() {
         information("/apis/", "getAPIVersions", "apis", "get available API versions", META + "APIGroupList");
     }
 
-    void version() {
+    void writeVersion() {
         add(
                 "/version/",
                 "version",
@@ -86,7 +86,7 @@ final class DocumentWriter {
                         List.of("application/json"))));
     }
 
-    void resource(ResourceDefinition definition) {
+    void writeResource(ResourceDefinition definition) {
         if (definition.custom()) {
             customDefinitions.put(CustomDefinitions.name(definition.kind()), custom.object(definition));
             customDefinitions.put(CustomDefinitions.listName(definition), custom.list(definition));
@@ -117,7 +117,7 @@ final class DocumentWriter {
     }
 
     private void add(String path, String tag, List<Operation> operations) {
-        written.set(path, paths.write(operations, tag));
+        output.set(path, paths.write(operations, tag));
     }
 
     ObjectNode document() {
@@ -133,7 +133,7 @@ final class DocumentWriter {
         if (dialect == Dialect.V2) {
             document.put("swagger", "2.0");
             document.set("info", info);
-            document.set("paths", written);
+            document.set("paths", output);
             document.set("definitions", definitions);
             document.set("parameters", paths.sharedParameters());
             document.putObject("securityDefinitions").set("BearerToken", token);
@@ -141,7 +141,7 @@ final class DocumentWriter {
         } else {
             document.put("openapi", "3.0.0");
             document.set("info", info);
-            document.set("paths", written);
+            document.set("paths", output);
             ObjectNode components = document.putObject("components");
             components.set("schemas", definitions);
             components.putObject("securitySchemes").set("BearerToken", token);

@@ -30,19 +30,19 @@ public final class OpenApi {
      * Increment this whenever the output for the same resources changes, because clients cache documents by hash for a
      * year.
      */
-    private static final String FORM = "3";
+    private static final String FORMAT_VERSION = "3";
 
-    private final List<ResourceDefinition> served;
+    private final List<ResourceDefinition> resources;
     private final Map<String, Part> parts;
     private volatile @Nullable OpenApiDocument v2;
 
-    private OpenApi(List<ResourceDefinition> served, Map<String, Part> parts) {
-        this.served = served;
+    private OpenApi(List<ResourceDefinition> resources, Map<String, Part> parts) {
+        this.resources = resources;
         this.parts = parts;
     }
 
-    public static OpenApi of(List<ResourceDefinition> served) {
-        return new OpenApi(List.copyOf(served), parts(served, Map.of()));
+    public static OpenApi of(List<ResourceDefinition> resources) {
+        return new OpenApi(List.copyOf(resources), parts(resources, Map.of()));
     }
 
     /** Returns the documents for a changed set of resources. */
@@ -76,66 +76,66 @@ public final class OpenApi {
 
     /** Returns the {@code /openapi/v2} document. */
     public OpenApiDocument v2() {
-        OpenApiDocument known = v2;
-        if (known == null) {
-            List<ResourceDefinition> builtIn = builtIn(served);
+        OpenApiDocument cached = v2;
+        if (cached == null) {
+            List<ResourceDefinition> builtIn = builtInResources(resources);
             List<GroupVersion> groupVersions = DocumentWriter.groupVersions(builtIn);
             DocumentWriter writer = new DocumentWriter(Dialect.V2, groupVersions);
-            writer.core();
-            writer.groups();
-            writer.version();
+            writer.writeCore();
+            writer.writeGroups();
+            writer.writeVersion();
             DocumentWriter.groups(builtIn).stream()
                     .filter(group -> !group.isEmpty())
-                    .forEach(writer::group);
-            groupVersions.forEach(writer::groupVersion);
-            served.forEach(writer::resource);
-            known = new OpenApiDocument(Dialect.V2, Json.bytes(writer.document()), hash("v2", served));
-            v2 = known;
+                    .forEach(writer::writeGroup);
+            groupVersions.forEach(writer::writeGroupVersion);
+            resources.forEach(writer::writeResource);
+            cached = new OpenApiDocument(Dialect.V2, Json.bytes(writer.document()), hash("v2", resources));
+            v2 = cached;
         }
-        return known;
+        return cached;
     }
 
-    private static Map<String, Part> parts(List<ResourceDefinition> served, Map<String, Part> known) {
+    private static Map<String, Part> parts(List<ResourceDefinition> resources, Map<String, Part> cached) {
         Map<GroupVersion, List<ResourceDefinition>> byVersion = new LinkedHashMap<>();
-        served.forEach(definition -> byVersion
+        resources.forEach(definition -> byVersion
                 .computeIfAbsent(definition.groupVersion(), unused -> new ArrayList<>())
                 .add(definition));
         Map<String, Part> parts = new TreeMap<>();
-        keep(parts, known, new Part("api", List.of()));
-        keep(parts, known, new Part("apis", List.of()));
-        keep(parts, known, new Part("version", List.of()));
-        for (String group : DocumentWriter.groups(builtIn(served))) {
+        reuseOrAdd(parts, cached, new Part("api", List.of()));
+        reuseOrAdd(parts, cached, new Part("apis", List.of()));
+        reuseOrAdd(parts, cached, new Part("version", List.of()));
+        for (String group : DocumentWriter.groups(builtInResources(resources))) {
             if (!group.isEmpty()) {
-                keep(parts, known, new Part("apis/" + group, List.of()));
+                reuseOrAdd(parts, cached, new Part("apis/" + group, List.of()));
             }
         }
-        byVersion.forEach((groupVersion, definitions) -> keep(
-                parts, known, new Part(ResourceOperations.path(groupVersion).substring(1), definitions)));
+        byVersion.forEach((groupVersion, definitions) -> reuseOrAdd(
+                parts, cached, new Part(ResourceOperations.path(groupVersion).substring(1), definitions)));
         return parts;
     }
 
     /** Returns the built-in resources. Unlike custom resources, they also get paths for their groups and versions. */
-    private static List<ResourceDefinition> builtIn(List<ResourceDefinition> definitions) {
+    private static List<ResourceDefinition> builtInResources(List<ResourceDefinition> definitions) {
         return definitions.stream().filter(definition -> !definition.custom()).toList();
     }
 
-    private static void keep(Map<String, Part> parts, Map<String, Part> known, Part made) {
-        Part before = known.get(made.path);
-        parts.put(made.path, before != null && before.definitions.equals(made.definitions) ? before : made);
+    private static void reuseOrAdd(Map<String, Part> parts, Map<String, Part> cached, Part created) {
+        Part before = cached.get(created.path);
+        parts.put(created.path, before != null && before.definitions.equals(created.definitions) ? before : created);
     }
 
     private static String hash(String path, List<ResourceDefinition> definitions) {
         MessageDigest digest = sha256();
-        digest.update((FORM + path).getBytes(StandardCharsets.UTF_8));
+        digest.update((FORMAT_VERSION + path).getBytes(StandardCharsets.UTF_8));
         digest.update(BuiltInTables.fingerprint());
         for (ResourceDefinition definition : definitions) {
-            digest.update(facts(definition).getBytes(StandardCharsets.UTF_8));
+            digest.update(fingerprint(definition).getBytes(StandardCharsets.UTF_8));
         }
         return HexFormat.of().withUpperCase().formatHex(digest.digest());
     }
 
     /** Returns all properties of a resource that affect its document, for hashing. */
-    private static String facts(ResourceDefinition definition) {
+    private static String fingerprint(ResourceDefinition definition) {
         String names = String.join(
                 "|",
                 definition.kind().toString(),
@@ -145,7 +145,7 @@ public final class OpenApi {
                 definition.verbs().toString(),
                 String.valueOf(definition.documentsDeleted()),
                 definition.subresources().values().stream()
-                        .map(OpenApi::facts)
+                        .map(OpenApi::fingerprint)
                         .toList()
                         .toString());
         return definition.custom()
@@ -155,7 +155,7 @@ public final class OpenApi {
                 : names;
     }
 
-    private static String facts(Subresource part) {
+    private static String fingerprint(Subresource part) {
         return part.name() + " " + part.kind() + " " + new TreeSet<>(part.verbs());
     }
 
@@ -181,36 +181,36 @@ public final class OpenApi {
         }
 
         String hash() {
-            String known = hash;
-            if (known == null) {
-                known = OpenApi.hash(path, definitions);
-                hash = known;
+            String cached = hash;
+            if (cached == null) {
+                cached = OpenApi.hash(path, definitions);
+                hash = cached;
             }
-            return known;
+            return cached;
         }
 
         OpenApiDocument document() {
-            OpenApiDocument known = document;
-            if (known == null) {
-                known = new OpenApiDocument(Dialect.V3, Json.bytes(write()), hash());
-                document = known;
+            OpenApiDocument cached = document;
+            if (cached == null) {
+                cached = new OpenApiDocument(Dialect.V3, Json.bytes(write()), hash());
+                document = cached;
             }
-            return known;
+            return cached;
         }
 
         private ObjectNode write() {
-            List<GroupVersion> groupVersions = DocumentWriter.groupVersions(builtIn(definitions));
+            List<GroupVersion> groupVersions = DocumentWriter.groupVersions(builtInResources(definitions));
             DocumentWriter writer = new DocumentWriter(Dialect.V3, groupVersions);
             switch (path) {
-                case "api" -> writer.core();
-                case "apis" -> writer.groups();
-                case "version" -> writer.version();
+                case "api" -> writer.writeCore();
+                case "apis" -> writer.writeGroups();
+                case "version" -> writer.writeVersion();
                 default -> {
                     if (definitions.isEmpty()) {
-                        writer.group(path.substring(path.indexOf('/') + 1));
+                        writer.writeGroup(path.substring(path.indexOf('/') + 1));
                     }
-                    groupVersions.forEach(writer::groupVersion);
-                    definitions.forEach(writer::resource);
+                    groupVersions.forEach(writer::writeGroupVersion);
+                    definitions.forEach(writer::writeResource);
                 }
             }
             boolean custom = !definitions.isEmpty() && groupVersions.isEmpty();

@@ -32,12 +32,12 @@ public final class OpenApiDocument {
      * or {@code …spec.v3…} for v3.
      */
     public byte[] protobuf() {
-        byte[] known = protobuf;
-        if (known == null) {
-            known = ProtobufWriter.write(Json.parse(json), dialect);
-            protobuf = known;
+        byte[] cached = protobuf;
+        if (cached == null) {
+            cached = ProtobufWriter.write(Json.parse(json), dialect);
+            protobuf = cached;
         }
-        return known;
+        return cached;
     }
 
     /**
@@ -52,10 +52,10 @@ public final class OpenApiDocument {
         for (JsonNode other : others) {
             digest.update(Json.bytes(other));
             for (String part : List.of("paths", "definitions")) {
-                ObjectNode present = all.withObjectProperty(part);
+                ObjectNode existing = all.withObjectProperty(part);
                 other.path(part).properties().stream()
-                        .filter(each -> !present.has(each.getKey()))
-                        .forEach(each -> present.set(each.getKey(), each.getValue()));
+                        .filter(each -> !existing.has(each.getKey()))
+                        .forEach(each -> existing.set(each.getKey(), each.getValue()));
             }
         }
         return new OpenApiDocument(

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind the kind that it operates on; null for discovery
  * @param parameters the query and path parameters
  * @param body the request body; null if there is none
- * @param answers the possible responses
+ * @param responses the possible responses
  * @param consumes the media types of the request body
  * @param produces the media types of the responses
  */
@@ -24,7 +24,7 @@ record Operation(
         @Nullable GroupVersionKind kind,
         List<Parameter> parameters,
         @Nullable Body body,
-        List<Response> answers,
+        List<Response> responses,
         List<String> consumes,
         List<String> produces) {
 

@@ -9,13 +9,13 @@ final class OperationNames {
 
     /** Returns a name such as {@code CoreV1}, {@code RbacAuthorizationV1} or {@code StableExampleComV1}. */
     static String groupVersion(GroupVersion groupVersion) {
-        return group(groupVersion.group()) + capitalized(groupVersion.version());
+        return group(groupVersion.group()) + capitalize(groupVersion.version());
     }
 
     static String group(String group) {
         StringBuilder name = new StringBuilder();
-        for (String part : bare(group).split("[.-]")) {
-            name.append(capitalized(part));
+        for (String part : shortGroup(group).split("[.-]")) {
+            name.append(capitalize(part));
         }
         return name.toString();
     }
@@ -30,7 +30,7 @@ final class OperationNames {
         return Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
 
-    private static String bare(String group) {
+    private static String shortGroup(String group) {
         if (group.isEmpty()) {
             return "core";
         }
@@ -46,7 +46,7 @@ final class OperationNames {
         return ("AEIOU".indexOf(Character.toUpperCase(kind.charAt(0))) >= 0 ? "an " : "a ") + kind;
     }
 
-    static String capitalized(String word) {
+    static String capitalize(String word) {
         return word.isEmpty() ? word : Character.toUpperCase(word.charAt(0)) + word.substring(1);
     }
 }

@@ -38,7 +38,7 @@ final class OperationParameters {
             "timeoutSeconds",
             "watch");
 
-    static final List<Parameter> DELETE_SOME = with(
+    static final List<Parameter> DELETE_COLLECTION = with(
             DELETE,
             LIST.stream()
                     .filter(parameter -> !Set.of("watch", "allowWatchBookmarks").contains(parameter.name()))
@@ -61,11 +61,11 @@ final class OperationParameters {
         return queryOf(TypeTable.get().meta(kind), List.of(fields)::contains);
     }
 
-    private static List<Parameter> queryOf(StructType type, Predicate<String> wanted) {
+    private static List<Parameter> queryOf(StructType type, Predicate<String> desired) {
         Descriptions.Description texts = Descriptions.get().of(type.name());
         List<Parameter> parameters = new ArrayList<>();
         for (Field field : type.fields()) {
-            if (wanted.test(field.name())) {
+            if (desired.test(field.name())) {
                 QueryTypes.of(field.type())
                         .ifPresent(is -> parameters.add(Parameter.query(field.name(), is, texts.field(field.name()))));
             }
@@ -73,13 +73,13 @@ final class OperationParameters {
         return parameters;
     }
 
-    static List<Parameter> with(List<Parameter> some, List<Parameter> more) {
-        List<Parameter> all = new ArrayList<>(some);
+    static List<Parameter> with(List<Parameter> base, List<Parameter> more) {
+        List<Parameter> all = new ArrayList<>(base);
         all.addAll(more);
         return all;
     }
 
-    static List<Parameter> with(List<Parameter> some, Parameter more) {
-        return with(some, List.of(more));
+    static List<Parameter> with(List<Parameter> base, Parameter more) {
+        return with(base, List.of(more));
     }
 }

@@ -48,17 +48,17 @@ final class PathWriter {
         node.putArray("tags").add(tag);
         node.put("description", operation.description());
         node.put("operationId", operation.id());
-        List<Parameter> own = new ArrayList<>(operation.parameters());
-        own.removeAll(shared);
+        List<Parameter> operationParameters = new ArrayList<>(operation.parameters());
+        operationParameters.removeAll(shared);
         Operation.Body body = operation.body();
         if (dialect == Dialect.V2) {
             node.set("consumes", texts(operation.consumes()));
             node.set("produces", texts(operation.produces()));
             node.putArray("schemes").add("https");
         }
-        boolean bodyAmongParameters = dialect == Dialect.V2 && body != null;
-        if (!own.isEmpty() || bodyAmongParameters) {
-            node.set("parameters", parameters(own, bodyAmongParameters ? body : null));
+        boolean bodyIsParameter = dialect == Dialect.V2 && body != null;
+        if (!operationParameters.isEmpty() || bodyIsParameter) {
+            node.set("parameters", parameters(operationParameters, bodyIsParameter ? body : null));
         }
         if (dialect == Dialect.V3 && body != null) {
             ObjectNode request = node.putObject("requestBody");
@@ -68,8 +68,8 @@ final class PathWriter {
             }
         }
         ObjectNode responses = node.putObject("responses");
-        for (Response response : operation.answers()) {
-            responses.set(response.code(), answer(response, operation.produces()));
+        for (Response response : operation.responses()) {
+            responses.set(response.code(), responseNode(response, operation.produces()));
         }
         if (!operation.action().isEmpty()) {
             node.put("x-kubernetes-action", operation.action());
@@ -102,16 +102,16 @@ final class PathWriter {
 
     private static ObjectNode v2(Parameter parameter) {
         ObjectNode node = Json.object().put("uniqueItems", true).put("type", parameter.type());
-        return place(parameter, node);
+        return describeParameter(parameter, node);
     }
 
     private static ObjectNode v3(Parameter parameter) {
-        ObjectNode node = place(parameter, Json.object());
+        ObjectNode node = describeParameter(parameter, Json.object());
         node.putObject("schema").put("type", parameter.type()).put("uniqueItems", true);
         return node;
     }
 
-    private static ObjectNode place(Parameter parameter, ObjectNode node) {
+    private static ObjectNode describeParameter(Parameter parameter, ObjectNode node) {
         if (!parameter.description().isEmpty()) {
             node.put("description", parameter.description());
         }
@@ -122,7 +122,7 @@ final class PathWriter {
         return node;
     }
 
-    private ObjectNode answer(Response response, List<String> produces) {
+    private ObjectNode responseNode(Response response, List<String> produces) {
         ObjectNode node = Json.object().put("description", response.description());
         if (!response.definition().isEmpty()) {
             if (dialect == Dialect.V2) {

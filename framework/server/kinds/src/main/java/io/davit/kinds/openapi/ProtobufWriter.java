@@ -28,20 +28,20 @@ final class ProtobufWriter {
 
     static byte[] write(JsonNode document, Dialect dialect) {
         ProtobufWriter writer = new ProtobufWriter(MessageLayout.of(dialect));
-        writer.message("Document", document);
+        writer.writeMessage("Document", document);
         return writer.out.toBytes();
     }
 
-    private void message(String name, JsonNode value) {
+    private void writeMessage(String name, JsonNode value) {
         List<Slot> slots = layout.message(name);
         switch (slots.getFirst().key()) {
             case "choice" ->
                 slots.stream()
                         .filter(slot -> holds(slot.test(), value))
                         .findFirst()
-                        .ifPresent(slot -> field(slot.number(), slot.type(), value));
-            case "list" -> elements(slots.getFirst(), value);
-            default -> members(slots, value);
+                        .ifPresent(slot -> writeField(slot.number(), slot.type(), value));
+            case "list" -> writeElements(slots.getFirst(), value);
+            default -> writeMembers(slots, value);
         }
     }
 
@@ -59,32 +59,32 @@ final class ProtobufWriter {
         };
     }
 
-    private void elements(Slot slot, JsonNode value) {
+    private void writeElements(Slot slot, JsonNode value) {
         if (!value.isArray()) {
-            field(slot.number(), slot.type(), value);
+            writeField(slot.number(), slot.type(), value);
             return;
         }
         for (int i = value.size() - 1; i >= 0; i--) {
-            field(slot.number(), slot.type(), value.path(i));
+            writeField(slot.number(), slot.type(), value.path(i));
         }
     }
 
-    private void members(List<Slot> slots, JsonNode value) {
-        Set<String> named = slots.stream().map(Slot::key).collect(Collectors.toSet());
+    private void writeMembers(List<Slot> slots, JsonNode value) {
+        Set<String> declared = slots.stream().map(Slot::key).collect(Collectors.toSet());
         for (int i = slots.size() - 1; i >= 0; i--) {
             Slot slot = slots.get(i);
             switch (slot.key()) {
-                case "*" -> others(slot, value, named, false);
-                case "x-*" -> others(slot, value, named, true);
+                case "*" -> writeAdditional(slot, value, declared, false);
+                case "x-*" -> writeAdditional(slot, value, declared, true);
                 default -> {
                     JsonNode member = value.get(slot.key());
                     if (member == null || member.isNull()) {
                         continue;
                     }
                     if (slot.repeated()) {
-                        elements(slot, member);
+                        writeElements(slot, member);
                     } else {
-                        field(slot.number(), slot.type(), member);
+                        writeField(slot.number(), slot.type(), member);
                     }
                 }
             }
@@ -92,23 +92,23 @@ final class ProtobufWriter {
     }
 
     /** Writes each member that the layout does not list as a name-value message. */
-    private void others(Slot slot, JsonNode value, Set<String> named, boolean extensions) {
+    private void writeAdditional(Slot slot, JsonNode value, Set<String> declared, boolean extensions) {
         List<Map.Entry<String, JsonNode>> members = new ArrayList<>(value.properties());
         for (int i = members.size() - 1; i >= 0; i--) {
             String key = members.get(i).getKey();
-            boolean extension = key.startsWith("x-") && named.contains("x-*");
-            if (extension == extensions && !named.contains(key)) {
+            boolean extension = key.startsWith("x-") && declared.contains("x-*");
+            if (extension == extensions && !declared.contains(key)) {
                 int before = out.size();
-                field(2, slot.type(), members.get(i).getValue());
-                text(1, key);
+                writeField(2, slot.type(), members.get(i).getValue());
+                writeText(1, key);
                 out.enclose(slot.number(), before);
             }
         }
     }
 
-    private void field(int number, String type, JsonNode value) {
+    private void writeField(int number, String type, JsonNode value) {
         switch (type) {
-            case "string" -> text(number, value.asString(""));
+            case "string" -> writeText(number, value.asString(""));
             case "bool" -> {
                 out.varint(value.asBoolean(false) ? 1 : 0);
                 out.tag(number, VARINT);
@@ -124,13 +124,13 @@ final class ProtobufWriter {
             case "any" -> {
                 int before = out.size();
                 // The field holds YAML, of which JSON is a subset.
-                text(2, Json.text(value) + "\n");
+                writeText(2, Json.text(value) + "\n");
                 out.enclose(number, before);
             }
             default -> {
                 if (fits(type, value)) {
                     int before = out.size();
-                    message(type, value);
+                    writeMessage(type, value);
                     out.enclose(number, before);
                 }
             }
@@ -143,7 +143,7 @@ final class ProtobufWriter {
         return !slots.getFirst().key().equals("choice") || slots.stream().anyMatch(slot -> holds(slot.test(), value));
     }
 
-    private void text(int number, String text) {
+    private void writeText(int number, String text) {
         int before = out.size();
         out.text(text);
         out.enclose(number, before);

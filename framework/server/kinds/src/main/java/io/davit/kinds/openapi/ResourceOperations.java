@@ -1,7 +1,7 @@
 package io.davit.kinds.openapi;
 
 import static io.davit.kinds.openapi.OperationParameters.DELETE;
-import static io.davit.kinds.openapi.OperationParameters.DELETE_SOME;
+import static io.davit.kinds.openapi.OperationParameters.DELETE_COLLECTION;
 import static io.davit.kinds.openapi.OperationParameters.LIST;
 import static io.davit.kinds.openapi.OperationParameters.PATCH;
 import static io.davit.kinds.openapi.OperationParameters.PRETTY;
@@ -81,86 +81,91 @@ final class ResourceOperations {
         boolean namespaced = definition.namespaced();
         String plural = definition.plural();
         String scope = namespaced ? "/namespaces/{namespace}/" : "/";
-        List<Parameter> where =
+        List<Parameter> pathParameters =
                 namespaced ? List.of(Parameter.path("namespace", StaticDescriptions.NAMESPACE)) : List.of();
-        collection(prefix + scope + plural, where);
-        one(prefix + scope + plural + "/{name}", with(where, named(definition.kind())));
+        addCollection(prefix + scope + plural, pathParameters);
+        one(prefix + scope + plural + "/{name}", with(pathParameters, nameParameter(definition.kind())));
         if (namespaced && definition.allows("list")) {
             String name = "list" + names() + kind() + "ForAllNamespaces";
             add(prefix + "/" + plural, read("get", name, "list", LIST, list, true));
         }
         for (Subresource subresource : definition.subresources().values()) {
-            subresource(prefix + scope + plural + "/{name}/" + subresource.name(), where, subresource);
+            addSubresource(prefix + scope + plural + "/{name}/" + subresource.name(), pathParameters, subresource);
         }
         if (definition.allows("watch") && !definition.custom()) {
-            watches(scope, where);
+            addWatches(scope, pathParameters);
         }
     }
 
-    private void collection(String path, List<Parameter> where) {
+    private void addCollection(String path, List<Parameter> pathParameters) {
         if (definition.allows("list")) {
-            add(path, read("get", "list" + scoped(), "list", with(LIST, where), list, true));
+            add(path, read("get", "list" + scoped(), "list", with(LIST, pathParameters), list, true));
         }
         if (definition.allows("create")) {
-            add(path, create("create" + scoped(), "", definition.kind(), object, with(WRITE, where)));
+            add(path, create("create" + scoped(), "", definition.kind(), object, with(WRITE, pathParameters)));
         }
         if (definition.allows("deletecollection")) {
             String name = "delete" + names() + "Collection" + (definition.namespaced() ? "Namespaced" : "") + kind();
             // For custom resources, Kubernetes documents the list parameters here.
-            List<Parameter> parameters = with(definition.custom() ? LIST : DELETE_SOME, where);
-            add(path, delete(name, "deletecollection", parameters, List.of(answer("200", "OK", STATUS))));
+            List<Parameter> parameters = with(definition.custom() ? LIST : DELETE_COLLECTION, pathParameters);
+            add(path, delete(name, "deletecollection", parameters, List.of(response("200", "OK", STATUS))));
         }
     }
 
-    private void one(String path, List<Parameter> where) {
+    private void one(String path, List<Parameter> pathParameters) {
         if (definition.allows("get")) {
-            add(path, read("get", "read" + scoped(), "get", read(where), object, false));
+            add(path, read("get", "read" + scoped(), "get", read(pathParameters), object, false));
         }
         if (definition.allows("update")) {
-            add(path, replace("replace" + scoped(), "", definition.kind(), object, with(WRITE, where)));
+            add(path, replace("replace" + scoped(), "", definition.kind(), object, with(WRITE, pathParameters)));
         }
         if (definition.allows("delete")) {
-            String answered = definition.documentsDeleted() ? object : STATUS;
-            List<Response> answers = List.of(answer("200", "OK", answered), answer("202", "Accepted", answered));
-            add(path, delete("delete" + scoped(), "delete", with(DELETE, where), answers));
+            String responseSchema = definition.documentsDeleted() ? object : STATUS;
+            List<Response> responses =
+                    List.of(response("200", "OK", responseSchema), response("202", "Accepted", responseSchema));
+            add(path, delete("delete" + scoped(), "delete", with(DELETE, pathParameters), responses));
         }
         if (definition.allows("patch")) {
-            add(path, patch("patch" + scoped(), "", definition.kind(), object, where));
+            add(path, patch("patch" + scoped(), "", definition.kind(), object, pathParameters));
         }
     }
 
-    private void subresource(String path, List<Parameter> where, Subresource subresource) {
+    private void addSubresource(String path, List<Parameter> pathParameters, Subresource subresource) {
         String name = subresource.name();
-        String suffix = OperationNames.capitalized(name);
+        String suffix = OperationNames.capitalize(name);
         GroupVersionKind kind = subresource.kind();
         if (kind.kind().endsWith("Options")) {
-            connect(path, with(where, named(kind)), subresource);
+            addConnect(path, with(pathParameters, nameParameter(kind)), subresource);
             return;
         }
-        boolean own = kind.equals(definition.kind());
-        String content = own ? object : builtIn(kind);
+        boolean isMainKind = kind.equals(definition.kind());
+        String content = isMainKind ? object : builtIn(kind);
         // All operations of a custom resource name its own kind, regardless of their request and response kinds.
-        GroupVersionKind named = definition.custom() ? definition.kind() : kind;
-        List<Parameter> all = with(where, named(named));
+        GroupVersionKind gvk = definition.custom() ? definition.kind() : kind;
+        List<Parameter> all = with(pathParameters, nameParameter(gvk));
         if (subresource.verbs().contains("get")) {
-            add(path, get(subresource, "read" + scoped() + suffix, named, content, all));
+            add(path, get(subresource, "read" + scoped() + suffix, gvk, content, all));
         }
         if (subresource.verbs().contains("update")) {
-            add(path, replace("replace" + scoped() + suffix, name, named, content, with(WRITE, all)));
+            add(path, replace("replace" + scoped() + suffix, name, gvk, content, with(WRITE, all)));
         }
         if (subresource.verbs().contains("create")) {
-            add(path, create("create" + scoped() + suffix, name, named, content, with(WRITE, all)));
+            add(path, create("create" + scoped() + suffix, name, gvk, content, with(WRITE, all)));
         }
         if (subresource.verbs().contains("patch")) {
-            add(path, patch("patch" + scoped() + suffix, name, named, content, all));
+            add(path, patch("patch" + scoped() + suffix, name, gvk, content, all));
         }
     }
 
     private Operation get(
-            Subresource subresource, String name, GroupVersionKind kind, String content, List<Parameter> where) {
+            Subresource subresource,
+            String name,
+            GroupVersionKind kind,
+            String content,
+            List<Parameter> pathParameters) {
         boolean log = subresource.name().equals("log");
-        List<String> produces = new ArrayList<>(plain());
-        List<Parameter> parameters = new ArrayList<>(read(where));
+        List<String> produces = new ArrayList<>(mediaTypes());
+        List<Parameter> parameters = new ArrayList<>(read(pathParameters));
         if (log) {
             produces.addFirst("text/plain");
             parameters.addAll(queryOf(kind.groupVersion().kind("PodLogOptions")));
@@ -173,18 +178,18 @@ final class ResourceOperations {
                 kind,
                 with(parameters, PRETTY),
                 null,
-                ok(answer("200", "OK", log ? "string" : content)),
-                consumed(),
+                ok(response("200", "OK", log ? "string" : content)),
+                consumedMediaTypes(),
                 produces);
     }
 
     /** Adds a connect subresource, which accepts every HTTP method and takes its options as query parameters. */
-    private void connect(String path, List<Parameter> where, Subresource subresource) {
+    private void addConnect(String path, List<Parameter> pathParameters, Subresource subresource) {
         GroupVersionKind kind = subresource.kind();
         Set<String> verbs = subresource.verbs();
-        String suffix = OperationNames.capitalized(subresource.name());
+        String suffix = OperationNames.capitalize(subresource.name());
         String to = subresource.name() + " of " + kind();
-        List<Parameter> parameters = new ArrayList<>(where);
+        List<Parameter> parameters = new ArrayList<>(pathParameters);
         parameters.addAll(queryOf(kind));
         List<String> methods = new ArrayList<>();
         for (String method : METHODS) {
@@ -195,11 +200,11 @@ final class ResourceOperations {
             }
         }
         for (String method : methods) {
-            String name = "connect" + names() + OperationNames.capitalized(method) + target() + suffix;
+            String name = "connect" + names() + OperationNames.capitalize(method) + target() + suffix;
             add(path, connection(method, name, to, kind, parameters));
             if (verbs.contains("delete")) {
-                List<Parameter> further = with(parameters, Parameter.path("path", StaticDescriptions.PATH));
-                add(path + "/{path}", connection(method, name + "WithPath", to, kind, further));
+                List<Parameter> withPath = with(parameters, Parameter.path("path", StaticDescriptions.PATH));
+                add(path + "/{path}", connection(method, name + "WithPath", to, kind, withPath));
             }
         }
     }
@@ -214,28 +219,28 @@ final class ResourceOperations {
                 kind,
                 parameters,
                 null,
-                ok(answer("200", "OK", "string")),
+                ok(response("200", "OK", "string")),
                 ANY,
                 ANY);
     }
 
-    private List<Parameter> read(List<Parameter> where) {
-        return definition.custom() ? with(READ_CUSTOM, where) : where;
+    private List<Parameter> read(List<Parameter> pathParameters) {
+        return definition.custom() ? with(READ_CUSTOM, pathParameters) : pathParameters;
     }
 
-    private static Parameter named(GroupVersionKind kind) {
+    private static Parameter nameParameter(GroupVersionKind kind) {
         return Parameter.path("name", "name of the " + kind.kind());
     }
 
-    private void watches(String scope, List<Parameter> where) {
+    private void addWatches(String scope, List<Parameter> pathParameters) {
         String plural = definition.plural();
         String watch = prefix + "/watch";
         if (definition.allows("get")) {
-            List<Parameter> parameters = with(with(LIST, where), named(definition.kind()));
+            List<Parameter> parameters = with(with(LIST, pathParameters), nameParameter(definition.kind()));
             add(watch + scope + plural + "/{name}", watch("watch" + scoped(), "watch", parameters));
         }
         if (definition.allows("list")) {
-            add(watch + scope + plural, watch("watch" + scoped() + "List", "watchlist", with(LIST, where)));
+            add(watch + scope + plural, watch("watch" + scoped() + "List", "watchlist", with(LIST, pathParameters)));
             if (definition.namespaced()) {
                 String name = "watch" + names() + kind() + "ListForAllNamespaces";
                 add(watch + "/" + plural, watch(name, "watchlist", LIST));
@@ -257,9 +262,9 @@ final class ResourceOperations {
                 definition.kind(),
                 with(parameters, PRETTY),
                 null,
-                ok(answer("200", "OK", WATCH_EVENT)),
+                ok(response("200", "OK", WATCH_EVENT)),
                 ANY,
-                streaming());
+                streamingMediaTypes());
     }
 
     private Operation read(
@@ -275,9 +280,9 @@ final class ResourceOperations {
                 definition.kind(),
                 with(parameters, PRETTY),
                 null,
-                ok(answer("200", "OK", content)),
-                consumed(),
-                streams ? streaming() : plain());
+                ok(response("200", "OK", content)),
+                consumedMediaTypes(),
+                streams ? streamingMediaTypes() : mediaTypes());
     }
 
     /**
@@ -285,18 +290,20 @@ final class ResourceOperations {
      */
     private Operation create(
             String name, String subresource, GroupVersionKind kind, String content, List<Parameter> parameters) {
-        List<Response> answers =
-                ok(answer("200", "OK", content), answer("201", "Created", content), answer("202", "Accepted", content));
+        List<Response> responses = ok(
+                response("200", "OK", content),
+                response("201", "Created", content),
+                response("202", "Accepted", content));
         String description = subresource.isEmpty()
                 ? "create " + OperationNames.withArticle(kind.kind())
                 : "create " + subresource + " of " + OperationNames.withArticle(kind());
-        return write("post", name, description, "post", kind, content, parameters, answers);
+        return write("post", name, description, "post", kind, content, parameters, responses);
     }
 
     private Operation replace(
             String name, String subresource, GroupVersionKind kind, String content, List<Parameter> parameters) {
-        List<Response> answers = ok(answer("200", "OK", content), answer("201", "Created", content));
-        return write("put", name, "replace " + specified(subresource), "put", kind, content, parameters, answers);
+        List<Response> responses = ok(response("200", "OK", content), response("201", "Created", content));
+        return write("put", name, "replace " + specified(subresource), "put", kind, content, parameters, responses);
     }
 
     private Operation write(
@@ -307,7 +314,7 @@ final class ResourceOperations {
             GroupVersionKind kind,
             String content,
             List<Parameter> parameters,
-            List<Response> answers) {
+            List<Response> responses) {
         return new Operation(
                 method,
                 name,
@@ -316,13 +323,13 @@ final class ResourceOperations {
                 kind,
                 with(parameters, PRETTY),
                 new Body(content, true),
-                answers,
-                consumed(),
-                plain());
+                responses,
+                consumedMediaTypes(),
+                mediaTypes());
     }
 
     private Operation patch(
-            String name, String subresource, GroupVersionKind kind, String content, List<Parameter> where) {
+            String name, String subresource, GroupVersionKind kind, String content, List<Parameter> pathParameters) {
         List<String> consumes = new ArrayList<>();
         consumes.add("application/json-patch+json");
         consumes.add("application/merge-patch+json");
@@ -336,16 +343,16 @@ final class ResourceOperations {
                 "partially update " + specified(subresource),
                 "patch",
                 kind,
-                with(with(PATCH, where), PRETTY),
+                with(with(PATCH, pathParameters), PRETTY),
                 new Body(BuiltInDefinitions.PATCH, true),
                 definition.custom()
-                        ? ok(answer("200", "OK", content))
-                        : ok(answer("200", "OK", content), answer("201", "Created", content)),
+                        ? ok(response("200", "OK", content))
+                        : ok(response("200", "OK", content), response("201", "Created", content)),
                 consumes,
-                plain());
+                mediaTypes());
     }
 
-    private Operation delete(String name, String action, List<Parameter> parameters, List<Response> answers) {
+    private Operation delete(String name, String action, List<Parameter> parameters, List<Response> responses) {
         return new Operation(
                 "delete",
                 name,
@@ -356,18 +363,18 @@ final class ResourceOperations {
                 definition.kind(),
                 with(parameters, PRETTY),
                 action.equals("deletecollection") && definition.custom() ? null : new Body(DELETE_OPTIONS, false),
-                ok(answers.toArray(Response[]::new)),
-                consumed(),
-                plain());
+                ok(responses.toArray(Response[]::new)),
+                consumedMediaTypes(),
+                mediaTypes());
     }
 
-    private List<String> plain() {
+    private List<String> mediaTypes() {
         return definition.custom()
                 ? JSON_OR_YAML
                 : List.of("application/json", "application/yaml", "application/vnd.kubernetes.protobuf");
     }
 
-    private List<String> streaming() {
+    private List<String> streamingMediaTypes() {
         return definition.custom()
                 ? JSON_OR_YAML
                 : List.of(
@@ -379,17 +386,17 @@ final class ResourceOperations {
     }
 
     /** Returns the media types of request bodies, which are listed only for custom resources. */
-    private List<String> consumed() {
+    private List<String> consumedMediaTypes() {
         return definition.custom() ? JSON_OR_YAML : ANY;
     }
 
-    private static List<Response> ok(Response... answers) {
-        List<Response> all = new ArrayList<>(List.of(answers));
-        all.add(answer("401", "Unauthorized", ""));
+    private static List<Response> ok(Response... responses) {
+        List<Response> all = new ArrayList<>(List.of(responses));
+        all.add(response("401", "Unauthorized", ""));
         return all;
     }
 
-    private static Response answer(String code, String description, String content) {
+    private static Response response(String code, String description, String content) {
         return new Response(code, description, content);
     }
 

@@ -16,7 +16,7 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
     private static final byte[] PREFIX = {'k', '8', 's', 0};
 
     /** The number of bytes that {@link #open} writes. */
-    private static final int BEHIND = 4;
+    private static final int TRAILER_BYTES = 4;
 
     static boolean has(byte[] bytes) {
         return bytes.length >= PREFIX.length
@@ -39,7 +39,7 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
             }
             switch (number) {
                 case 1 -> {
-                    WireReader type = in.nested();
+                    WireReader type = in.readNested();
                     while (!type.done()) {
                         int part = type.field();
                         if (type.wireType() == WireReader.BYTES && part == 1) {
@@ -90,7 +90,7 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
 
     /** Prepends the prefix, version and kind to the message written since {@link #open}. */
     static void close(WireWriter out, String apiVersion, String kind) {
-        out.enclose(2, BEHIND);
+        out.enclose(2, TRAILER_BYTES);
         names(out, apiVersion, kind);
     }
 
@@ -98,7 +98,7 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
      * Prepends the prefix, version, kind and length to the start of a message whose remaining {@code more} bytes are
      * written separately.
      */
-    static void begin(WireWriter out, String apiVersion, String kind, long more) {
+    static void writeHeader(WireWriter out, String apiVersion, String kind, long more) {
         out.varint(out.size() + more);
         out.tag(2, WireReader.BYTES);
         names(out, apiVersion, kind);

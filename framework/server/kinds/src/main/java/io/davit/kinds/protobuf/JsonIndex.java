@@ -35,7 +35,7 @@ final class JsonIndex {
     private int count;
 
     /** A reusable buffer for unescaping strings. */
-    private byte[] plain = new byte[0];
+    private byte[] unescapeBuffer = new byte[0];
 
     /** Indexes a document, replacing the previous one. */
     void read(byte[] text) {
@@ -45,14 +45,14 @@ final class JsonIndex {
         for (int at = 0; at < text.length; ) {
             switch (text[at]) {
                 case '{', '[' -> {
-                    int container = begin(at++);
+                    int container = beginValue(at++);
                     nexts[container] = open;
                     open = container;
                 }
                 case '}', ']' -> {
                     int closed = open;
                     open = nexts[closed];
-                    end(closed, ++at);
+                    endValue(closed, ++at);
                 }
                 case '"' -> at = string(at);
                 case ',', ':', ' ', '\n', '\r', '\t' -> at++;
@@ -62,13 +62,13 @@ final class JsonIndex {
     }
 
     private int string(int from) {
-        int value = begin(from);
+        int value = beginValue(from);
         int at = quoteOrEscape(from + 1);
         while (json[at] != '"') {
             escaped[value] = true;
             at = quoteOrEscape(at + 2);
         }
-        return end(value, at + 1);
+        return endValue(value, at + 1);
     }
 
     /** Returns the position of the next quote or backslash, comparing eight bytes at a time. */
@@ -97,10 +97,10 @@ final class JsonIndex {
         while (at < json.length && json[at] > ' ' && json[at] != ',' && json[at] != '}' && json[at] != ']') {
             at++;
         }
-        return end(begin(from), Math.max(at, from + 1));
+        return endValue(beginValue(from), Math.max(at, from + 1));
     }
 
-    private int begin(int at) {
+    private int beginValue(int at) {
         if (count == starts.length) {
             starts = Arrays.copyOf(starts, 2 * count);
             ends = Arrays.copyOf(ends, 2 * count);
@@ -112,7 +112,7 @@ final class JsonIndex {
         return count++;
     }
 
-    private int end(int value, int at) {
+    private int endValue(int value, int at) {
         ends[value] = at;
         nexts[value] = count;
         return at;
@@ -216,23 +216,23 @@ final class JsonIndex {
      */
     private boolean writeUnescaped(int string, WireWriter out) {
         int from = starts[string] + 1;
-        if (plain.length < ends[string] - from) {
-            plain = new byte[ends[string] - from];
+        if (unescapeBuffer.length < ends[string] - from) {
+            unescapeBuffer = new byte[ends[string] - from];
         }
         int length = 0;
         while (true) {
             int to = quoteOrEscape(from);
-            System.arraycopy(json, from, plain, length, to - from);
+            System.arraycopy(json, from, unescapeBuffer, length, to - from);
             length += to - from;
             if (json[to] == '"') {
-                out.raw(plain, 0, length);
+                out.raw(unescapeBuffer, 0, length);
                 return true;
             }
-            int known = "nrtbf\"\\/".indexOf(json[to + 1]);
-            if (known < 0) {
+            int escapeIndex = "nrtbf\"\\/".indexOf(json[to + 1]);
+            if (escapeIndex < 0) {
                 return false;
             }
-            plain[length++] = (byte) "\n\r\t\b\f\"\\/".charAt(known);
+            unescapeBuffer[length++] = (byte) "\n\r\t\b\f\"\\/".charAt(escapeIndex);
             from = to + 2;
         }
     }

@@ -5,7 +5,7 @@ final class MalformedException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    static final String CUT_OFF = "unexpected EOF";
+    static final String UNEXPECTED_EOF = "unexpected EOF";
 
     MalformedException(String message) {
         super(message, null, false, false);
@@ -13,6 +13,6 @@ final class MalformedException extends Exception {
 
     String message() {
         String message = getMessage();
-        return message == null ? CUT_OFF : message;
+        return message == null ? UNEXPECTED_EOF : message;
     }
 }

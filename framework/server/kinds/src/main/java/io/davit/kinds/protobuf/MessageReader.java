@@ -40,7 +40,7 @@ final class MessageReader {
         @Nullable JsonNode[] slots = new JsonNode[type.fields().size()];
         readInto(slots, 0, type, in);
         depth--;
-        return written(type.fields(), slots);
+        return toObject(type.fields(), slots);
     }
 
     /** An inlined struct is a nested message in protobuf, but its fields belong to the parent in JSON. */
@@ -62,14 +62,14 @@ final class MessageReader {
             if (found == null) {
                 in.skip();
             } else if (found.inline() && found.type() instanceof StructType inlined) {
-                readInto(slots, slot, inlined, nested(in));
+                readInto(slots, slot, inlined, readNested(in));
             } else {
                 slots[slot] = value(found.type(), in, slots[slot]);
             }
         }
     }
 
-    private static ObjectNode written(List<Field> fields, @Nullable JsonNode[] slots) {
+    private static ObjectNode toObject(List<Field> fields, @Nullable JsonNode[] slots) {
         ObjectNode object = Json.object();
         for (int i = 0; i < slots.length; i++) {
             JsonNode value = slots[i] == null ? ZeroValues.ofField(fields.get(i)) : slots[i];
@@ -98,10 +98,10 @@ final class MessageReader {
                 byte[] bytes = bytes(in);
                 yield StringNode.valueOf(Base64.getEncoder().encodeToString(bytes));
             }
-            case StructType struct -> read(struct, nested(in));
-            case GoType.ListOf list -> list.message() ? texts(nested(in)) : list(list.element(), in, before);
-            case GoType.MapOf map -> map(map, nested(in), before);
-            case GoType.Custom custom -> custom(custom.form(), nested(in));
+            case StructType struct -> read(struct, readNested(in));
+            case GoType.ListOf list -> list.message() ? texts(readNested(in)) : list(list.element(), in, before);
+            case GoType.MapOf map -> map(map, readNested(in), before);
+            case GoType.Custom custom -> custom(custom.form(), readNested(in));
             case GoType.Any ignored -> throw new MalformedException("proto: a value of any type");
         };
     }
@@ -120,7 +120,7 @@ final class MessageReader {
             }
             case INT64 -> {
                 long value = varint(in);
-                yield value == 0 ? null : whole(value);
+                yield value == 0 ? null : integerNode(value);
             }
             case FLOAT64 -> {
                 expect(in, WireReader.FIXED64);
@@ -133,20 +133,22 @@ final class MessageReader {
         };
     }
 
-    private static JsonNode whole(long value) {
+    private static JsonNode integerNode(long value) {
         return value == (int) value ? IntNode.valueOf((int) value) : LongNode.valueOf(value);
     }
 
     private static JsonNode number(double value) {
-        boolean whole = value == Math.rint(value) && Math.abs(value) < 1e15;
-        return whole ? whole((long) value) : Json.mapper().getNodeFactory().numberNode(value);
+        boolean isIntegral = value == Math.rint(value) && Math.abs(value) < 1e15;
+        return isIntegral
+                ? integerNode((long) value)
+                : Json.mapper().getNodeFactory().numberNode(value);
     }
 
     private JsonNode list(GoType element, WireReader in, @Nullable JsonNode before) throws MalformedException {
-        ArrayNode array = before instanceof ArrayNode known ? known : Json.array();
+        ArrayNode array = before instanceof ArrayNode existing ? existing : Json.array();
         boolean number = element instanceof GoType.Basic basic && basic.primitive() != GoType.Primitive.STRING;
         if (number && in.wireType() == WireReader.BYTES) {
-            WireReader packed = in.nested();
+            WireReader packed = in.readNested();
             while (!packed.done()) {
                 JsonNode value = value(element, packed, null);
                 array.add(value == null ? ZeroValues.ofElement(element) : value);
@@ -171,7 +173,7 @@ final class MessageReader {
     }
 
     private JsonNode map(GoType.MapOf type, WireReader entry, @Nullable JsonNode before) throws MalformedException {
-        ObjectNode object = before instanceof ObjectNode known ? known : Json.object();
+        ObjectNode object = before instanceof ObjectNode existing ? existing : Json.object();
         String key = "";
         JsonNode value = null;
         while (!entry.done()) {
@@ -271,11 +273,11 @@ final class MessageReader {
         while (!in.done()) {
             int number = in.field();
             if (number == 1) {
-                single = read(schema, nested(in));
+                single = read(schema, readNested(in));
             } else if (number == 2) {
                 several = several == null ? Json.array() : several;
                 if (form == GoType.Form.SCHEMA_OR_ARRAY) {
-                    several.add(read(schema, nested(in)));
+                    several.add(read(schema, readNested(in)));
                 } else {
                     expect(in, WireReader.BYTES);
                     several.add(in.text());
@@ -294,16 +296,16 @@ final class MessageReader {
         while (!in.done()) {
             switch (in.field()) {
                 case 1 -> allows = varint(in) != 0;
-                case 2 -> schema = read(TypeTable.get().required(SCHEMA), nested(in));
+                case 2 -> schema = read(TypeTable.get().required(SCHEMA), readNested(in));
                 default -> in.skip();
             }
         }
         return schema == null ? BooleanNode.valueOf(allows) : schema;
     }
 
-    private static WireReader nested(WireReader in) throws MalformedException {
+    private static WireReader readNested(WireReader in) throws MalformedException {
         expect(in, WireReader.BYTES);
-        return in.nested();
+        return in.readNested();
     }
 
     private static byte[] bytes(WireReader in) throws MalformedException {

@@ -26,10 +26,10 @@ final class MessageWriter {
 
     /** Encodes the entire indexed document. */
     void write(StructType type) {
-        message(JsonIndex.ROOT, type);
+        writeMessage(JsonIndex.ROOT, type);
     }
 
-    private void message(int object, StructType type) {
+    private void writeMessage(int object, StructType type) {
         List<Field> fields = type.declaredFields();
         for (int i = fields.size() - 1; i >= 0; i--) {
             Field field = fields.get(i);
@@ -38,57 +38,57 @@ final class MessageWriter {
             }
             if (field.inline() && field.type() instanceof StructType inlined) {
                 int before = out.size();
-                message(object, inlined);
+                writeMessage(object, inlined);
                 out.enclose(field.number(), before);
             } else {
                 int value = json.member(object, field.name());
                 if (value != JsonIndex.ABSENT && !json.isNull(value)) {
-                    field(field.number(), field.type(), value);
+                    writeField(field.number(), field.type(), value);
                 }
             }
         }
     }
 
-    private void field(int number, GoType type, int value) {
+    private void writeField(int number, GoType type, int value) {
         if (type instanceof GoType.Pointer pointer) {
-            field(number, pointer.target(), value);
+            writeField(number, pointer.target(), value);
         } else if (type instanceof GoType.Basic basic) {
-            basic(number, basic.primitive(), value);
+            writeBasic(number, basic.primitive(), value);
         } else if (type instanceof GoType.ListOf list && !list.message()) {
             int[] elements = json.children(value);
             for (int i = elements.length - 1; i >= 0; i--) {
-                field(number, list.element(), elements[i]);
+                writeField(number, list.element(), elements[i]);
             }
         } else if (type instanceof GoType.MapOf map) {
-            map(number, map, value);
+            writeMap(number, map, value);
         } else {
             int before = out.size();
-            body(type, value);
+            writeBody(type, value);
             out.enclose(number, before);
         }
     }
 
     /** Writes the content of a length-delimited field. */
-    private void body(GoType type, int value) {
+    private void writeBody(GoType type, int value) {
         switch (type) {
-            case StructType struct -> message(value, struct);
-            case GoType.Custom custom -> custom(custom.form(), value);
+            case StructType struct -> writeMessage(value, struct);
+            case GoType.Custom custom -> writeCustom(custom.form(), value);
             case GoType.Bytes ignored -> out.raw(Base64.getDecoder().decode(json.text(value)));
             case GoType.ListOf ignored -> {
                 int[] elements = json.children(value);
                 for (int i = elements.length - 1; i >= 0; i--) {
-                    text(1, elements[i]);
+                    writeText(1, elements[i]);
                 }
             }
             default -> throw new IllegalArgumentException("protobuf has no " + type.display());
         }
     }
 
-    private void basic(int number, GoType.Primitive primitive, int value) {
+    private void writeBasic(int number, GoType.Primitive primitive, int value) {
         switch (primitive) {
-            case STRING -> text(number, value);
-            case BOOL -> varint(number, json.isTrue(value) ? 1 : 0);
-            case INT32, INT64 -> varint(number, json.asLong(value));
+            case STRING -> writeText(number, value);
+            case BOOL -> writeVarint(number, json.isTrue(value) ? 1 : 0);
+            case INT32, INT64 -> writeVarint(number, json.asLong(value));
             case FLOAT64 -> {
                 out.fixed64(Double.doubleToRawLongBits(json.asDouble(value)));
                 out.tag(number, WireReader.FIXED64);
@@ -96,85 +96,85 @@ final class MessageWriter {
         }
     }
 
-    private void map(int number, GoType.MapOf type, int value) {
+    private void writeMap(int number, GoType.MapOf type, int value) {
         int[] namesAndValues = json.children(value);
         for (int i = namesAndValues.length - 1; i > 0; i -= 2) {
             int before = out.size();
             if (!json.isNull(namesAndValues[i])) {
-                field(2, type.value(), namesAndValues[i]);
+                writeField(2, type.value(), namesAndValues[i]);
             }
-            text(1, namesAndValues[i - 1]);
+            writeText(1, namesAndValues[i - 1]);
             out.enclose(number, before);
         }
     }
 
-    private void custom(GoType.Form form, int value) {
+    private void writeCustom(GoType.Form form, int value) {
         if (json.isNull(value)) {
             return;
         }
         switch (form) {
             case TIME -> Times.write(json.text(value), false, out);
             case MICRO_TIME -> Times.write(json.text(value), true, out);
-            case QUANTITY -> text(1, value);
-            case INT_OR_STRING -> intOrString(value);
-            case RAW_EXTENSION, FIELDS_V1, JSON -> raw(value);
-            case SCHEMA_OR_ARRAY, SCHEMA_OR_STRINGS -> schemaOrList(value);
-            case SCHEMA_OR_BOOL -> schemaOrBool(value);
+            case QUANTITY -> writeText(1, value);
+            case INT_OR_STRING -> writeIntOrString(value);
+            case RAW_EXTENSION, FIELDS_V1, JSON -> writeRaw(value);
+            case SCHEMA_OR_ARRAY, SCHEMA_OR_STRINGS -> writeSchemaOrList(value);
+            case SCHEMA_OR_BOOL -> writeSchemaOrBool(value);
         }
     }
 
-    private void intOrString(int value) {
+    private void writeIntOrString(int value) {
         boolean string = json.isString(value);
         if (string) {
-            text(3, value);
+            writeText(3, value);
         } else {
             out.enclose(3, out.size());
         }
-        varint(2, string ? 0 : json.asLong(value));
-        varint(1, string ? 1 : 0);
+        writeVarint(2, string ? 0 : json.asLong(value));
+        writeVarint(1, string ? 1 : 0);
     }
 
-    private void raw(int value) {
+    private void writeRaw(int value) {
         int before = out.size();
         json.writeJson(value, out);
         out.enclose(1, before);
     }
 
-    private void schemaOrList(int value) {
+    private void writeSchemaOrList(int value) {
         if (!json.isArray(value)) {
-            schema(1, value);
+            writeSchema(1, value);
             return;
         }
         int[] elements = json.children(value);
         for (int i = elements.length - 1; i >= 0; i--) {
             if (json.isString(elements[i])) {
-                text(2, elements[i]);
+                writeText(2, elements[i]);
             } else {
-                schema(2, elements[i]);
+                writeSchema(2, elements[i]);
             }
         }
     }
 
-    private void schemaOrBool(int value) {
+    private void writeSchemaOrBool(int value) {
         if (json.isObject(value)) {
-            schema(2, value);
+            writeSchema(2, value);
         }
-        varint(1, json.isObject(value) || json.isTrue(value) ? 1 : 0);
+        writeVarint(1, json.isObject(value) || json.isTrue(value) ? 1 : 0);
     }
 
-    private void schema(int number, int value) {
+    private void writeSchema(int number, int value) {
         int before = out.size();
-        message(value, TypeTable.get().required(SCHEMA));
+        writeMessage(value, TypeTable.get().required(SCHEMA));
         out.enclose(number, before);
     }
 
-    private void text(int number, int value) {
+    private void writeText(int number, int value) {
         int before = out.size();
         json.writeText(value, out);
         out.enclose(number, before);
     }
 
-    private void varint(int number, long value) {
+    private void writeVarint(int number, long value) {
         out.varint(value);
         out.tag(number, WireReader.VARINT);
     }

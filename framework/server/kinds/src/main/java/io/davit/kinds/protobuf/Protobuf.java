@@ -116,17 +116,17 @@ public final class Protobuf {
             }
             return codec.decode(envelope.object(new MessageReader(), type));
         } catch (MalformedException e) {
-            throw codec.refused(e.message());
+            throw codec.rejected(e.message());
         }
     }
 
     private static GroupVersionKind withDefaults(Envelope envelope, GroupVersionKind expected)
             throws MalformedException {
-        GroupVersionKind said = envelope.kind();
-        String kind = said.kind().isEmpty() ? expected.kind() : said.kind();
+        GroupVersionKind groupVersionKind = envelope.kind();
+        String kind = groupVersionKind.kind().isEmpty() ? expected.kind() : groupVersionKind.kind();
         return envelope.apiVersion().isEmpty()
                 ? expected.groupVersion().kind(kind)
-                : said.groupVersion().kind(kind);
+                : groupVersionKind.groupVersion().kind(kind);
     }
 
     static StructType type(GroupVersionKind kind) {

@@ -19,13 +19,13 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ProtobufList {
 
     /** The field number of {@code items} in every list, which follows {@code metadata}. */
-    private static final int ITEMS = 2;
+    private static final int ITEMS_FIELD = 2;
 
     /** The approximate size of a chunk, in bytes of JSON. */
-    private static final int PART = 256 * 1024;
+    private static final int CHUNK_BYTES = 256 * 1024;
 
     /** The number of leading chunks that are cached, and therefore encoded only once. */
-    private static final int KEPT = 64;
+    private static final int CACHED_CHUNKS = 64;
 
     private final ObjectNode list;
     private final List<byte[]> items;
@@ -34,7 +34,7 @@ public final class ProtobufList {
     /** The index of each chunk's first item, followed by the total number of items. */
     private final List<Integer> starts = new ArrayList<>();
 
-    private final List<byte[]> kept;
+    private final List<byte[]> cached;
 
     /**
      * @param list the list without its items
@@ -45,23 +45,23 @@ public final class ProtobufList {
         this.list = list;
         this.items = items;
         this.itemType = Protobuf.type(kind);
-        long filled = PART;
+        long filled = CHUNK_BYTES;
         for (int item = 0; item < items.size(); item++) {
-            if (filled >= PART) {
+            if (filled >= CHUNK_BYTES) {
                 starts.add(item);
                 filled = 0;
             }
             filled += itemLength.applyAsInt(item);
         }
         starts.add(items.size());
-        this.kept = IntStream.range(0, Math.min(KEPT, parts()))
+        this.cached = IntStream.range(0, Math.min(CACHED_CHUNKS, parts()))
                 .mapToObj(this::encode)
                 .toList();
     }
 
     /** Returns whether all chunks are already encoded. */
     public boolean isEncoded() {
-        return kept.size() == parts();
+        return cached.size() == parts();
     }
 
     public int parts() {
@@ -70,7 +70,7 @@ public final class ProtobufList {
 
     /** Returns one encoded chunk of items. */
     public byte[] part(int number) {
-        return number < kept.size() ? kept.get(number) : encode(number);
+        return number < cached.size() ? cached.get(number) : encode(number);
     }
 
     /** Returns the bytes that precede the chunks, given the chunks' total size. */
@@ -82,7 +82,7 @@ public final class ProtobufList {
         index.read(Json.bytes(list));
         new MessageWriter(index, out)
                 .write(Protobuf.type(GroupVersion.parse(apiVersion).kind(kind)));
-        Envelope.begin(out, apiVersion, kind, itemBytes);
+        Envelope.writeHeader(out, apiVersion, kind, itemBytes);
         return out.toBytes();
     }
 
@@ -102,7 +102,7 @@ public final class ProtobufList {
             out.clear();
             index.read(items.get(item));
             writer.write(itemType);
-            out.enclose(ITEMS, 0);
+            out.enclose(ITEMS_FIELD, 0);
             out.copyTo(all);
         }
         return all.toByteArray();

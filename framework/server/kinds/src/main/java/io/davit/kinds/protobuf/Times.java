@@ -16,7 +16,8 @@ final class Times {
     private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss'Z'");
     private static final DateTimeFormatter MICROS = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'");
     private static final long ZERO = Instant.parse("0001-01-01T00:00:00Z").getEpochSecond();
-    private static final long LAST = Instant.parse("9999-12-31T23:59:59Z").getEpochSecond();
+    private static final long MAX_SECONDS =
+            Instant.parse("9999-12-31T23:59:59Z").getEpochSecond();
 
     private Times() {}
 
@@ -36,7 +37,7 @@ final class Times {
         if (seconds == ZERO) {
             return null;
         }
-        if (seconds < ZERO || seconds > LAST || nanos < 0 || nanos > 999_999_999) {
+        if (seconds < ZERO || seconds > MAX_SECONDS || nanos < 0 || nanos > 999_999_999) {
             throw new MalformedException("Time.MarshalJSON: year outside of range [0,9999]");
         }
         OffsetDateTime time = Instant.ofEpochSecond(seconds, micro ? nanos : 0).atOffset(ZoneOffset.UTC);

@@ -65,7 +65,7 @@ final class WireReader {
 
     long fixed64() throws MalformedException {
         if (end - at < 8) {
-            throw new MalformedException(MalformedException.CUT_OFF);
+            throw new MalformedException(MalformedException.UNEXPECTED_EOF);
         }
         long value = 0;
         for (int i = 0; i < 8; i++) {
@@ -76,7 +76,7 @@ final class WireReader {
     }
 
     /** Returns a reader for a length-delimited value, and advances past it. */
-    WireReader nested() throws MalformedException {
+    WireReader readNested() throws MalformedException {
         int length = length();
         WireReader inner = new WireReader(bytes, at, at + length);
         at += length;
@@ -115,21 +115,21 @@ final class WireReader {
             throw new MalformedException("proto: negative length found during unmarshaling");
         }
         if (length > end - at) {
-            throw new MalformedException(MalformedException.CUT_OFF);
+            throw new MalformedException(MalformedException.UNEXPECTED_EOF);
         }
         return (int) length;
     }
 
     private void pass(int count) throws MalformedException {
         if (count > end - at) {
-            throw new MalformedException(MalformedException.CUT_OFF);
+            throw new MalformedException(MalformedException.UNEXPECTED_EOF);
         }
         at += count;
     }
 
     private byte next() throws MalformedException {
         if (at >= end) {
-            throw new MalformedException(MalformedException.CUT_OFF);
+            throw new MalformedException(MalformedException.UNEXPECTED_EOF);
         }
         return bytes[at++];
     }

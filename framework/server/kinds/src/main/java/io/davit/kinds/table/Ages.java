@@ -22,7 +22,7 @@ public final class Ages {
     private Ages() {}
 
     /** Returns the age of the object. */
-    public static String created(ObjectNode object, Instant now) {
+    public static String ageOf(ObjectNode object, Instant now) {
         return since(Cells.text(object, "metadata", "creationTimestamp"), now);
     }
 

@@ -55,12 +55,12 @@ public final class Cells {
         return text(object, "metadata", "name");
     }
 
-    public static boolean terminating(JsonNode object) {
+    public static boolean isTerminating(JsonNode object) {
         return has(object, "metadata", "deletionTimestamp");
     }
 
     /** Joins the elements of a list with commas. */
-    public static String joined(JsonNode list) {
+    public static String join(JsonNode list) {
         return String.join(",", texts(list));
     }
 
@@ -71,7 +71,7 @@ public final class Cells {
     }
 
     /** Joins one field of each element with commas. */
-    public static String joined(JsonNode list, String field) {
+    public static String join(JsonNode list, String field) {
         List<String> all = new ArrayList<>();
         list.forEach(each -> all.add(text(each, field)));
         return String.join(",", all);
@@ -103,16 +103,16 @@ public final class Cells {
     }
 
     /** Formats an optional boolean as {@code True}, {@code False} or {@code <unset>}. */
-    public static String word(JsonNode value) {
+    public static String formatBoolean(JsonNode value) {
         if (!value.isBoolean()) {
             return UNSET;
         }
         return value.booleanValue() ? "True" : "False";
     }
 
-    /** Joins the first {@code most} values, followed by the number of remaining ones. */
-    public static String some(List<String> all, int most, String separator) {
-        String shown = String.join(separator, all.subList(0, Math.min(most, all.size())));
-        return all.size() > most ? shown + " + " + (all.size() - most) + " more..." : shown;
+    /** Joins the first {@code max} values, followed by the number of remaining ones. */
+    public static String joinTruncated(List<String> all, int max, String separator) {
+        String joined = String.join(separator, all.subList(0, Math.min(max, all.size())));
+        return all.size() > max ? joined + " + " + (all.size() - max) + " more..." : joined;
     }
 }

@@ -25,7 +25,7 @@ final class CustomPrinter {
     private CustomPrinter() {}
 
     static TablePrinter of(List<PrinterColumn> columns) {
-        TablePrinterBuilder built = TablePrinterBuilder.named();
+        TablePrinterBuilder built = TablePrinterBuilder.withNameColumn();
         for (PrinterColumn each : columns.isEmpty() ? List.of(AGE) : columns) {
             Optional<JsonPath> path = JsonPath.parse(each.jsonPath());
             if (path.isEmpty()) {
@@ -54,8 +54,8 @@ final class CustomPrinter {
 
     private static JsonNode cell(String type, JsonNode value, Instant now) {
         return switch (type) {
-            case "string" -> StringNode.valueOf(printed(value));
-            case "integer" -> value.isNumber() ? LongNode.valueOf(whole(value)) : NullNode.instance;
+            case "string" -> StringNode.valueOf(print(value));
+            case "integer" -> value.isNumber() ? LongNode.valueOf(toLong(value)) : NullNode.instance;
             case "number" -> value.isNumber() ? value : NullNode.instance;
             case "boolean" -> value.isBoolean() ? value : NullNode.instance;
             case "date" -> value.isString() ? StringNode.valueOf(date(value.stringValue(), now)) : NullNode.instance;
@@ -63,14 +63,14 @@ final class CustomPrinter {
         };
     }
 
-    private static String printed(JsonNode value) {
+    private static String print(JsonNode value) {
         if (value.isNull()) {
             return "<no value>";
         }
         return value.isContainer() ? GoValueFormat.json(value) : GoValueFormat.of(value);
     }
 
-    private static long whole(JsonNode value) {
+    private static long toLong(JsonNode value) {
         return value.isIntegralNumber() ? value.longValue() : (long) value.doubleValue();
     }
 

@@ -3,8 +3,8 @@ package io.davit.kinds.table;
 /** Unquotes a Go string literal, which in JSONPath may also use single quotes. */
 final class GoStringLiteral {
 
-    private static final String NAMED = "abfnrtv";
-    private static final String MEANT = "\u0007\b\f\n\r\t\u000b";
+    private static final String ESCAPE_LETTERS = "abfnrtv";
+    private static final String ESCAPE_VALUES = "\u0007\b\f\n\r\t\u000b";
 
     private final String text;
     private final char quote;
@@ -37,8 +37,8 @@ final class GoStringLiteral {
 
     private int escape() throws JsonPathException {
         char c = at < text.length() ? text.charAt(at++) : 0;
-        if (NAMED.indexOf(c) >= 0) {
-            return MEANT.charAt(NAMED.indexOf(c));
+        if (ESCAPE_LETTERS.indexOf(c) >= 0) {
+            return ESCAPE_VALUES.charAt(ESCAPE_LETTERS.indexOf(c));
         }
         if (c == '\\' || c == quote) {
             return c;
@@ -55,7 +55,7 @@ final class GoStringLiteral {
         };
     }
 
-    private int digits(int count, int radix, int most) throws JsonPathException {
+    private int digits(int count, int radix, int max) throws JsonPathException {
         long value = 0;
         for (int i = 0; i < count; i++) {
             int digit = at < text.length() ? Character.digit(text.charAt(at++), radix) : -1;
@@ -64,7 +64,7 @@ final class GoStringLiteral {
             }
             value = value * radix + digit;
         }
-        if (value > most || value >= Character.MIN_SURROGATE && value <= Character.MAX_SURROGATE) {
+        if (value > max || value >= Character.MIN_SURROGATE && value <= Character.MAX_SURROGATE) {
             throw new JsonPathException("invalid syntax");
         }
         return (int) value;

@@ -32,7 +32,7 @@ final class GoValueFormat {
             value.properties().forEach(e -> sorted.put(e.getKey(), e.getValue()));
             String separator = "{";
             for (Map.Entry<String, JsonNode> each : sorted.entrySet()) {
-                text.append(separator).append(quoted(each.getKey())).append(':');
+                text.append(separator).append(quote(each.getKey())).append(':');
                 write(each.getValue(), text);
                 separator = ",";
             }
@@ -45,7 +45,7 @@ final class GoValueFormat {
             }
             text.append(']');
         } else if (value.isString()) {
-            text.append(quoted(value.stringValue()));
+            text.append(quote(value.stringValue()));
         } else if (value.isNumber() && !value.isIntegralNumber()) {
             text.append(number(value.doubleValue(), -6));
         } else {
@@ -53,7 +53,7 @@ final class GoValueFormat {
         }
     }
 
-    private static String quoted(String text) {
+    private static String quote(String text) {
         return Json.quote(text).replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026");
     }
 

@@ -50,17 +50,17 @@ final class JsonPathParser {
             } else if (text.startsWith("..", at)) {
                 descendants();
             } else {
-                step(text.charAt(at));
+                parseStep(text.charAt(at));
             }
         }
         return steps;
     }
 
-    private void step(char c) throws JsonPathException {
+    private void parseStep(char c) throws JsonPathException {
         switch (c) {
             case ' ', '@', '$' -> at++;
-            case '[' -> bracket();
-            case '"', '\'' -> steps.add(quoted(c));
+            case '[' -> parseBracket();
+            case '"', '\'' -> steps.add(quote(c));
             case '.' -> {
                 at++;
                 steps.add(name());
@@ -69,7 +69,7 @@ final class JsonPathParser {
                 if (c == '+' || c == '-' || Character.isDigit(c)) {
                     steps.add(number());
                 } else if (isWordStart(text.codePointAt(at))) {
-                    steps.add(word());
+                    steps.add(parseIdentifier());
                 } else {
                     throw new JsonPathException("unrecognized character in action");
                 }
@@ -107,7 +107,7 @@ final class JsonPathParser {
         return name.toString().equals("*") ? new Wildcard() : new Field(name.toString());
     }
 
-    private String upToNameEnd() {
+    private String readName() {
         int start = at;
         while (ENDS_NAME.indexOf(text.charAt(at)) < 0) {
             at++;
@@ -115,8 +115,8 @@ final class JsonPathParser {
         return text.substring(start, at);
     }
 
-    private JsonPathStep word() {
-        String word = upToNameEnd();
+    private JsonPathStep parseIdentifier() {
+        String word = readName();
         return word.equals("true") || word.equals("false")
                 ? new Literal(BooleanNode.valueOf(word.equals("true")))
                 : new Word(word);
@@ -138,7 +138,7 @@ final class JsonPathParser {
         }
     }
 
-    private JsonPathStep quoted(char quote) throws JsonPathException {
+    private JsonPathStep quote(char quote) throws JsonPathException {
         int start = ++at;
         while (text.charAt(at) != quote || text.charAt(at - 1) == '\\') {
             at++;
@@ -149,7 +149,7 @@ final class JsonPathParser {
         return new Literal(StringNode.valueOf(GoStringLiteral.of(text.substring(start, at++), quote)));
     }
 
-    private void bracket() throws JsonPathException {
+    private void parseBracket() throws JsonPathException {
         int end = text.indexOf(']', at);
         int line = text.indexOf('\n', at);
         if (end < 0 || line >= 0 && line < end) {

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ShortNode;
 sealed interface JsonPathStep {
 
     /** The maximum number of results of a step, since each {@code ..} multiplies them. */
-    int MOST_VALUES = 100_000;
+    int MAX_VALUES = 100_000;
 
     List<JsonNode> from(List<JsonNode> values) throws JsonPathException;
 
@@ -20,7 +20,7 @@ sealed interface JsonPathStep {
         List<JsonNode> at = from;
         for (JsonPathStep step : steps) {
             at = step.from(at);
-            if (at.size() > MOST_VALUES) {
+            if (at.size() > MAX_VALUES) {
                 throw new JsonPathException("too many values");
             }
         }
@@ -102,7 +102,7 @@ sealed interface JsonPathStep {
                 return;
             }
             found.add(value);
-            if (found.size() > MOST_VALUES) {
+            if (found.size() > MAX_VALUES) {
                 throw new JsonPathException("too many values");
             }
             for (JsonNode each : children) {
@@ -156,7 +156,7 @@ sealed interface JsonPathStep {
             List<JsonNode> found = new ArrayList<>();
             for (List<JsonPathStep> each : parts) {
                 found.addAll(walk(each, values));
-                if (found.size() > MOST_VALUES) {
+                if (found.size() > MAX_VALUES) {
                     throw new JsonPathException("too many values");
                 }
             }

@@ -17,13 +17,13 @@ public final class Selectors {
         if (all.stream().anyMatch(each -> each.text.isEmpty())) {
             return "<error>";
         }
-        return all.isEmpty() ? Cells.NONE : joined(all);
+        return all.isEmpty() ? Cells.NONE : join(all);
     }
 
     /** Formats the selector; returns an empty string if it is empty or invalid. */
     public static String orEmpty(JsonNode selector) {
         List<Requirement> all = requirements(selector);
-        return all.stream().anyMatch(each -> each.text.isEmpty()) ? "" : joined(all);
+        return all.stream().anyMatch(each -> each.text.isEmpty()) ? "" : join(all);
     }
 
     private static List<Requirement> requirements(JsonNode selector) {
@@ -51,7 +51,7 @@ public final class Selectors {
                 });
     }
 
-    private static String joined(List<Requirement> all) {
+    private static String join(List<Requirement> all) {
         return String.join(",", all.stream().map(Requirement::text).toList());
     }
 

@@ -38,12 +38,12 @@ public final class TablePrinterBuilder {
     }
 
     /** Starts a printer with the Name column. */
-    public static TablePrinterBuilder named() {
-        return named(Cells::name);
+    public static TablePrinterBuilder withNameColumn() {
+        return withNameColumn(Cells::name);
     }
 
     /** Starts a printer with a Name column whose value is computed, such as to append a marker. */
-    public static TablePrinterBuilder named(Function<ObjectNode, String> name) {
+    public static TablePrinterBuilder withNameColumn(Function<ObjectNode, String> name) {
         return empty().name(name);
     }
 
@@ -56,7 +56,8 @@ public final class TablePrinterBuilder {
     }
 
     /** Adds a column whose value depends on the current time, such as an age. */
-    public TablePrinterBuilder timed(String name, String description, BiFunction<ObjectNode, Instant, String> cell) {
+    public TablePrinterBuilder timeColumn(
+            String name, String description, BiFunction<ObjectNode, Instant, String> cell) {
         return column(name, "string", "", description, (o, now) -> StringNode.valueOf(cell.apply(o, now)));
     }
 
@@ -74,7 +75,7 @@ public final class TablePrinterBuilder {
     }
 
     public TablePrinterBuilder age() {
-        return timed("Age", CREATED, Ages::created);
+        return timeColumn("Age", CREATED, Ages::ageOf);
     }
 
     public TablePrinterBuilder createdAt() {
@@ -104,11 +105,11 @@ public final class TablePrinterBuilder {
             String description,
             BiFunction<ObjectNode, Instant, JsonNode> cell) {
         headings.add(new TableColumn(name, type, format, description, priority));
-        return unnamed(cell);
+        return extraCell(cell);
     }
 
     /** Adds a cell without a column definition. */
-    public TablePrinterBuilder unnamed(BiFunction<ObjectNode, Instant, JsonNode> cell) {
+    public TablePrinterBuilder extraCell(BiFunction<ObjectNode, Instant, JsonNode> cell) {
         cells.add(cell);
         return this;
     }

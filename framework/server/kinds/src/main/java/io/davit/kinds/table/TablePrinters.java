@@ -6,8 +6,8 @@ import java.util.List;
 public final class TablePrinters {
 
     private static final TablePrinter CREATED_AT =
-            TablePrinterBuilder.named().createdAt().build();
-    private static final TablePrinter SCALE = TablePrinterBuilder.named()
+            TablePrinterBuilder.withNameColumn().createdAt().build();
+    private static final TablePrinter SCALE = TablePrinterBuilder.withNameColumn()
             .integer("Desired", "The desired number of replicas.", s -> Cells.integer(s, "spec", "replicas"))
             .integer("Available", "The current number of replicas.", s -> Cells.integer(s, "status", "replicas"))
             .age()
@@ -22,7 +22,7 @@ public final class TablePrinters {
 
     /** Returns a printer for the name and the age. */
     public static TablePrinter age() {
-        return TablePrinterBuilder.named().age().build();
+        return TablePrinterBuilder.withNameColumn().age().build();
     }
 
     /** Returns a printer for a CRD's additional printer columns, or for the age if it has none. */

@@ -41,12 +41,12 @@ public final class BuiltInSchemas {
     }
 
     private static Schema definition(StructType type) {
-        Schema known = DEFINITIONS.get(type.name());
-        if (known == null) {
-            known = read(type);
-            DEFINITIONS.put(type.name(), known);
+        Schema cached = DEFINITIONS.get(type.name());
+        if (cached == null) {
+            cached = read(type);
+            DEFINITIONS.put(type.name(), cached);
         }
-        return known;
+        return cached;
     }
 
     private static Schema read(StructType type) {
@@ -62,54 +62,55 @@ public final class BuiltInSchemas {
                 .type("object")
                 .properties(properties)
                 .required(required)
-                .atomicMap(type.facts().path("mapType").asString("").equals("atomic"))
+                .atomicMap(type.attributes().path("mapType").asString("").equals("atomic"))
                 .build();
     }
 
     private static Schema field(Field field) {
-        Schema.Builder schema = typed(field.type());
-        JsonNode facts = field.facts();
-        switch (facts.path("listType").asString("")) {
+        Schema.Builder schema = builderFor(field.type());
+        JsonNode attributes = field.attributes();
+        switch (attributes.path("listType").asString("")) {
             case "map" -> schema.listType(ListType.MAP).listMapKeys(field.factTexts("listMapKeys"));
             case "set" -> schema.listType(ListType.SET);
             default -> schema.listType(ListType.ATOMIC);
         }
-        schema.atomicMap(facts.path("mapType").asString("").equals("atomic"));
-        schema.granularMap(facts.path("mapType").asString("").equals("granular"));
-        if (facts.has("patchStrategy")) {
-            schema.patchStrategies(Set.of(facts.path("patchStrategy").asString().split(",")));
+        schema.atomicMap(attributes.path("mapType").asString("").equals("atomic"));
+        schema.granularMap(attributes.path("mapType").asString("").equals("granular"));
+        if (attributes.has("patchStrategy")) {
+            schema.patchStrategies(
+                    Set.of(attributes.path("patchStrategy").asString().split(",")));
         }
-        schema.patchMergeKey(facts.path("patchMergeKey").asString(""));
-        if (facts.has("format")) {
-            schema.format(facts.path("format").asString());
+        schema.patchMergeKey(attributes.path("patchMergeKey").asString(""));
+        if (attributes.has("format")) {
+            schema.format(attributes.path("format").asString());
         }
-        if (facts.has("enum")) {
+        if (attributes.has("enum")) {
             List<JsonNode> values = new ArrayList<>();
-            facts.path("enum").forEach(values::add);
+            attributes.path("enum").forEach(values::add);
             schema.enumeration(values);
         }
-        if (facts.has("default3")) {
-            schema.defaultValue(facts.path("default3"));
+        if (attributes.has("default3")) {
+            schema.defaultValue(attributes.path("default3"));
         }
         return schema.build();
     }
 
-    private static Schema.Builder typed(GoType type) {
+    private static Schema.Builder builderFor(GoType type) {
         return switch (type) {
             case GoType.Basic basic -> basic(basic.primitive());
             case GoType.Bytes ignored -> Schema.builder().type("string").format("byte");
             case GoType.ListOf list ->
-                Schema.builder().type("array").items(typed(list.element()).build());
+                Schema.builder().type("array").items(builderFor(list.element()).build());
             case GoType.MapOf map ->
                 Schema.builder()
                         .type("object")
-                        .additionalProperties(typed(map.value()).build());
-            case GoType.Pointer pointer -> typed(pointer.target());
+                        .additionalProperties(builderFor(map.value()).build());
+            case GoType.Pointer pointer -> builderFor(pointer.target());
             case GoType.Any ignored -> Schema.builder();
             case StructType struct -> Schema.builder().reference(struct.name(), () -> definition(struct));
             case GoType.Custom custom -> {
-                Schema form = form(custom.form());
-                yield Schema.builder().reference(custom.name(), () -> form);
+                Schema customSchema = customSchema(custom.form());
+                yield Schema.builder().reference(custom.name(), () -> customSchema);
             }
         };
     }
@@ -124,7 +125,7 @@ public final class BuiltInSchemas {
         };
     }
 
-    private static Schema form(GoType.Form form) {
+    private static Schema customSchema(GoType.Form form) {
         return switch (form) {
             case TIME, MICRO_TIME ->
                 Schema.builder().type("string").format("date-time").build();

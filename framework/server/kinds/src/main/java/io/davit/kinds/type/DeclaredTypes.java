@@ -18,7 +18,7 @@ final class DeclaredTypes {
     private final GroupVersionKind kind;
     private final Map<String, String> fields;
     private final TypeReader types;
-    private final List<StructType> made = new ArrayList<>();
+    private final List<StructType> structs = new ArrayList<>();
 
     private DeclaredTypes(GroupVersionKind kind, Map<String, String> fields, TypeReader types) {
         this.kind = kind;
@@ -34,7 +34,7 @@ final class DeclaredTypes {
         List<Field> list = new ArrayList<>(declared.head("ListMeta"));
         list.add(field("items", new GoType.ListOf(object, "[]" + object.display()), 2));
         declared.kind(kind.kind() + "List", list);
-        return declared.made;
+        return declared.structs;
     }
 
     private List<Field> head(String metadata) {
@@ -63,23 +63,23 @@ final class DeclaredTypes {
     }
 
     private StructType kind(String name, List<Field> content) {
-        String facts = Json.text(Json.object()
+        String attributes = Json.text(Json.object()
                 .set(
                         "kind",
                         Json.object()
                                 .put("group", kind.group())
                                 .put("kind", name)
                                 .put("version", kind.version())));
-        return add(new StructType(fullName(name), kind.group(), kind.version(), content(content, facts)));
+        return add(new StructType(fullName(name), kind.group(), kind.version(), content(content, attributes)));
     }
 
     private StructType add(StructType type) {
-        made.add(type);
+        structs.add(type);
         return type;
     }
 
-    private static Supplier<TypeReader.Raw> content(List<Field> fields, String facts) {
-        TypeReader.Raw raw = new TypeReader.Raw(List.copyOf(fields), facts);
+    private static Supplier<TypeReader.Raw> content(List<Field> fields, String attributes) {
+        TypeReader.Raw raw = new TypeReader.Raw(List.copyOf(fields), attributes);
         return () -> raw;
     }
 

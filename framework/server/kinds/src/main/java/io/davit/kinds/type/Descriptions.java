@@ -53,13 +53,13 @@ public final class Descriptions {
         }
         try {
             DataInputStream in = at(bodyStart + offset);
-            String own = text(in);
+            String description = text(in);
             int count = in.readUnsignedShort();
             Map<String, String> fields = HashMap.newHashMap(count);
             for (int i = 0; i < count; i++) {
                 fields.put(in.readUTF(), text(in));
             }
-            return new Description(own, fields);
+            return new Description(description, fields);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -16,8 +16,8 @@ public final class Field {
     private final boolean alwaysWritten;
     private final boolean required;
     private final int number;
-    private final String factsText;
-    private volatile @Nullable JsonNode facts;
+    private final String attributesJson;
+    private volatile @Nullable JsonNode attributes;
 
     Field(
             String name,
@@ -26,7 +26,7 @@ public final class Field {
             boolean omitZero,
             boolean required,
             int number,
-            String factsText) {
+            String attributesJson) {
         this.name = name;
         this.type = type;
         this.omitEmpty = omitEmpty;
@@ -37,7 +37,7 @@ public final class Field {
         this.alwaysWritten = struct ? !omitZero : !omitEmpty;
         this.required = required;
         this.number = number;
-        this.factsText = factsText;
+        this.attributesJson = attributesJson;
     }
 
     /** Returns the JSON name, or {@code -} for an inlined struct. */
@@ -85,19 +85,19 @@ public final class Field {
      * Returns the field's OpenAPI attributes, such as {@code listType}, {@code format} and {@code enum}. {@code
      * default3} and {@code enum3} apply to OpenAPI v3.
      */
-    public JsonNode facts() {
-        JsonNode known = facts;
-        if (known == null) {
-            known = factsText.isEmpty() ? Json.object() : Json.parse(factsText);
-            facts = known;
+    public JsonNode attributes() {
+        JsonNode cached = attributes;
+        if (cached == null) {
+            cached = attributesJson.isEmpty() ? Json.object() : Json.parse(attributesJson);
+            attributes = cached;
         }
-        return known;
+        return cached;
     }
 
     /** Returns an attribute that is a list of strings; empty if it is absent. */
     public List<String> factTexts(String fact) {
         List<String> texts = new ArrayList<>();
-        facts().path(fact).forEach(element -> texts.add(element.asString()));
+        attributes().path(fact).forEach(element -> texts.add(element.asString()));
         return texts;
     }
 

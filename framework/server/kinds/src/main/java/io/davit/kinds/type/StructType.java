@@ -21,11 +21,11 @@ public final class StructType implements GoType {
 
     /** The loaded content of a struct, with inlined structs flattened. */
     record Body(
-            List<Field> own,
+            List<Field> declaredFields,
             List<Field> fields,
             List<List<String>> embeddings,
             Map<String, Integer> indexes,
-            String facts) {}
+            String attributes) {}
 
     /**
      * @param content loads the fields on first use
@@ -70,7 +70,7 @@ public final class StructType implements GoType {
 
     /** Returns the fields as declared and as protobuf encodes them: an inlined struct is one field, named {@code -}. */
     public List<Field> declaredFields() {
-        return body().own;
+        return body().declaredFields;
     }
 
     public @Nullable Field field(String jsonName) {
@@ -87,7 +87,7 @@ public final class StructType implements GoType {
      * Returns the names of the inlined structs that enclose a field of {@link #fields()}, outermost first, for Go's
      * error messages.
      */
-    public List<String> embedding(int index) {
+    public List<String> enclosingStructs(int index) {
         return body().embeddings.get(index);
     }
 
@@ -95,18 +95,18 @@ public final class StructType implements GoType {
      * Returns the definition's OpenAPI attributes: {@code mapType}, {@code type}, {@code format}, {@code kind} and
      * {@code unions}.
      */
-    public JsonNode facts() {
-        String text = body().facts;
+    public JsonNode attributes() {
+        String text = body().attributes;
         return text.isEmpty() ? Json.object() : Json.parse(text);
     }
 
     private Body body() {
-        Body known = body;
-        if (known == null) {
-            known = read();
-            body = known;
+        Body cached = body;
+        if (cached == null) {
+            cached = read();
+            body = cached;
         }
-        return known;
+        return cached;
     }
 
     private Body read() {
@@ -118,7 +118,7 @@ public final class StructType implements GoType {
                 all.addAll(inlined.fields());
                 for (int i = 0; i < inlined.fields().size(); i++) {
                     List<String> names = new ArrayList<>(List.of(inlined.simpleName()));
-                    names.addAll(inlined.embedding(i));
+                    names.addAll(inlined.enclosingStructs(i));
                     embeddings.add(List.copyOf(names));
                 }
             } else {
@@ -130,7 +130,7 @@ public final class StructType implements GoType {
         for (int i = 0; i < all.size(); i++) {
             indexes.putIfAbsent(all.get(i).name(), i);
         }
-        return new Body(raw.fields(), List.copyOf(all), List.copyOf(embeddings), indexes, raw.facts());
+        return new Body(raw.fields(), List.copyOf(all), List.copyOf(embeddings), indexes, raw.attributes());
     }
 
     @Override

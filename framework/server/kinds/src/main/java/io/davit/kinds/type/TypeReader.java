@@ -21,13 +21,13 @@ final class TypeReader {
     private static final int STRUCT = 2;
 
     /** A struct as it is stored in the table. */
-    record Raw(List<Field> fields, String facts) {}
+    record Raw(List<Field> fields, String attributes) {}
 
     private final byte[] bytes;
     private final String[] texts;
     private final int bodyStart;
     private final Map<String, StructType> structs = new ConcurrentHashMap<>();
-    private final Map<String, Integer> others = new HashMap<>();
+    private final Map<String, Integer> otherOffsets = new HashMap<>();
     private final Map<String, GoType> types = new ConcurrentHashMap<>();
 
     private TypeReader(byte[] bytes) throws IOException {
@@ -64,7 +64,7 @@ final class TypeReader {
         if (bytes[bodyStart + offset] == STRUCT) {
             structs.put(name, new StructType(name, group, version, () -> struct(offset)));
         } else {
-            others.put(name, offset);
+            otherOffsets.put(name, offset);
         }
     }
 
@@ -75,13 +75,13 @@ final class TypeReader {
     private Raw struct(int offset) {
         try {
             DataInputStream in = at(bodyStart + offset + 3);
-            String facts = text(in);
+            String attributes = text(in);
             int count = in.readUnsignedShort();
             List<Field> fields = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
                 fields.add(field(in));
             }
-            return new Raw(List.copyOf(fields), facts);
+            return new Raw(List.copyOf(fields), attributes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -100,12 +100,12 @@ final class TypeReader {
      * map[string][]io.k8s.api.core.v1.Container}.
      */
     GoType type(String expression) {
-        GoType known = types.get(expression);
-        if (known == null) {
-            known = parse(expression, "");
-            types.put(expression, known);
+        GoType cached = types.get(expression);
+        if (cached == null) {
+            cached = parse(expression, "");
+            types.put(expression, cached);
         }
-        return known;
+        return cached;
     }
 
     /**
@@ -137,16 +137,16 @@ final class TypeReader {
             case "int64" -> new GoType.Basic(GoType.Primitive.INT64, display);
             case "float64" -> new GoType.Basic(GoType.Primitive.FLOAT64, display);
             case "any" -> new GoType.Any();
-            default -> named(expression);
+            default -> resolveNamed(expression);
         };
     }
 
-    private GoType named(String name) {
+    private GoType resolveNamed(String name) {
         StructType struct = structs.get(name);
         if (struct != null) {
             return struct;
         }
-        Integer offset = others.get(name);
+        Integer offset = otherOffsets.get(name);
         if (offset == null) {
             throw new IllegalStateException("unknown type " + name);
         }

@@ -67,16 +67,16 @@ public final class TypeTable {
      * and version.
      */
     public @Nullable StructType kind(GroupVersionKind kind) {
-        StructType own = kinds.get(kind);
-        if (own != null) {
-            return own;
+        StructType struct = kinds.get(kind);
+        if (struct != null) {
+            return struct;
         }
         StructType meta = reader.struct(META + kind.kind());
         return meta != null && meta.isKind() ? meta : null;
     }
 
     /** Returns whether the group version has a built-in kind, other than those of {@code meta/v1}. */
-    public boolean knows(GroupVersion groupVersion) {
+    public boolean hasGroupVersion(GroupVersion groupVersion) {
         return kinds.keySet().stream().anyMatch(kind -> kind.groupVersion().equals(groupVersion));
     }
 

@@ -21,7 +21,7 @@ class KindCodecTest {
     private static final KindCodec DEPLOYMENTS = codec("apps/v1", "Deployment");
 
     @Test
-    void takesKindAndVersionFromWhatIsExpected() {
+    void defaultsKindAndVersion() {
         Decoded decoded = json(CONFIG_MAPS, "{'metadata':{'name':'a'},'data':{'k':'v'}}");
         assertThat(decoded.object())
                 .isEqualTo(tree("{'kind':'ConfigMap','apiVersion':'v1','metadata':{'name':'a'},'data':{'k':'v'}}"));
@@ -29,7 +29,7 @@ class KindCodecTest {
     }
 
     @Test
-    void leavesOutNullsAndEmptyValuesAndWritesWhatIsAlwaysWritten() {
+    void omitsEmptyValuesExceptRequiredOnes() {
         ObjectNode object = json(
                         DEPLOYMENTS,
                         "{'metadata':{'labels':null,'name':'d'},'spec':{'paused':false,'minReadySeconds':0,'selector':null,"
@@ -44,7 +44,7 @@ class KindCodecTest {
     }
 
     @Test
-    void emptyListsAndMapsAreThereUntilTheObjectIsStored() {
+    void keepsEmptyCollectionsUntilStorage() {
         ObjectNode object = json(DEPLOYMENTS, "{'spec':{'template':{'metadata':{'labels':{}}}}}")
                 .object();
         assertThat(object.at("/spec/template/metadata")).isEqualTo(tree("{'labels':{}}"));
@@ -53,7 +53,7 @@ class KindCodecTest {
     }
 
     @Test
-    void aWrongTypeIsToldWithTheStructsThatAreInlinedOnTheWay() {
+    void typeErrorsIncludeInlinedStructs() {
         KindCodec volumes = codec("v1", "PersistentVolume");
         assertThatThrownBy(() -> json(volumes, "{'spec':{'azureDisk':{'diskName':true}}}"))
                 .hasMessageEndingWith("json: cannot unmarshal bool into Go struct field"
@@ -61,7 +61,7 @@ class KindCodecTest {
     }
 
     @Test
-    void whatAStrategicMergePatchLeftIsToldInTheWordsOfACopy() {
+    void strategicMergeResultsUseConverterErrorMessages() {
         assertThat(DEPLOYMENTS.fit((ObjectNode) tree("{'spec':{'replicas':'5'}}")))
                 .isEqualTo("unrecognized type: int32");
         assertThat(DEPLOYMENTS.fit((ObjectNode) tree("{'spec':{'replicas':1.5}}")))
@@ -93,7 +93,7 @@ class KindCodecTest {
     }
 
     @Test
-    void storingMakesAnEmptyListThatIsAlwaysWrittenNull() {
+    void storesAnEmptyRequiredListAsNull() {
         KindCodec roles = codec("rbac.authorization.k8s.io/v1", "Role");
         ObjectNode role = json(roles, "{'rules':[],'metadata':{'managedFields':[],'labels':{}}}")
                 .object();
@@ -105,7 +105,7 @@ class KindCodecTest {
     }
 
     @Test
-    void nullsInMapsAndListsOfTextsAreEmptyTexts() {
+    void nullsInStringCollectionsBecomeEmptyStrings() {
         ObjectNode object = json(CONFIG_MAPS, "{'data':{'b':null,'a':'1'},'metadata':{'finalizers':[null]}}")
                 .object();
         assertThat(object.path("data")).isEqualTo(tree("{'a':'1','b':''}"));
@@ -155,14 +155,14 @@ class KindCodecTest {
             {'metadata':{'creationTimestamp':5}} | cannot unmarshal number into Go struct field ObjectMeta.metadata.creationTimestamp of type string
             {'spec':{'strategy':{'rollingUpdate':{'maxSurge':1.5}}}} | cannot unmarshal number 1.5 into Go struct field RollingUpdateDeployment.spec.strategy.rollingUpdate.maxSurge of type int32
             """)
-    void refusesValuesOfAnotherTypeInGosWords(String body, String message) {
-        refused(() -> json(DEPLOYMENTS, body))
+    void rejectsWrongTypesWithGoMessages(String body, String message) {
+        rejected(() -> json(DEPLOYMENTS, body))
                 .hasMessage("Deployment in version \"v1\" cannot be handled as a Deployment: json: " + message);
     }
 
     @Test
-    void theFirstWrongTypeCounts() {
-        refused(() -> json(CONFIG_MAPS, "{'data':{'a':1},'immutable':'x'}"))
+    void reportsTheFirstTypeError() {
+        rejected(() -> json(CONFIG_MAPS, "{'data':{'a':1},'immutable':'x'}"))
                 .hasMessageEndingWith("Go struct field ConfigMap.data of type string");
     }
 
@@ -188,8 +188,8 @@ class KindCodecTest {
             2024-02-30T10:00:00Z | parsing time "2024-02-30T10:00:00Z": day out of range
             2016-12-31T23:59:60Z | parsing time "2016-12-31T23:59:60Z": second out of range
             """)
-    void refusesTimesWithoutDateTimeOrZone(String given, String message) {
-        refused(() -> json(CONFIG_MAPS, "{'metadata':{'creationTimestamp':'" + given + "'}}"))
+    void rejectsTimesWithoutDateTimeOrZone(String given, String message) {
+        rejected(() -> json(CONFIG_MAPS, "{'metadata':{'creationTimestamp':'" + given + "'}}"))
                 .hasMessageEndingWith(": " + message);
     }
 
@@ -199,7 +199,7 @@ class KindCodecTest {
         ObjectNode lease = json(leases, "{'spec':{'renewTime':'2024-05-01T12:00:00.120000+02:00'}}")
                 .object();
         assertThat(lease.path("spec").path("renewTime").asString()).isEqualTo("2024-05-01T10:00:00.120000Z");
-        refused(() -> json(leases, "{'spec':{'renewTime':'2024-05-01T12:00:00Z'}}"))
+        rejected(() -> json(leases, "{'spec':{'renewTime':'2024-05-01T12:00:00Z'}}"))
                 .hasMessageContaining("cannot parse");
     }
 
@@ -216,14 +216,14 @@ class KindCodecTest {
 
     @ParameterizedTest
     @CsvSource({"%%%, 0", "YQ, 0", "AP8Q-_-_, 4", "YW Jj, 2"})
-    void refusesBytesThatAreNoBase64(String text, int at) {
-        refused(() -> json(codec("v1", "Secret"), "{'data':{'a':'" + text + "'}}"))
+    void rejectsInvalidBase64(String text, int at) {
+        rejected(() -> json(codec("v1", "Secret"), "{'data':{'a':'" + text + "'}}"))
                 .hasMessageEndingWith(": illegal base64 data at input byte " + at);
     }
 
     @Test
-    void quantitiesThatCannotBeReadAreRefused() {
-        refused(() -> json(codec("v1", "ResourceQuota"), "{'spec':{'hard':{'cpu':'one'}}}"))
+    void quantitiesThatCannotBeReadAreRejected() {
+        rejected(() -> json(codec("v1", "ResourceQuota"), "{'spec':{'hard':{'cpu':'one'}}}"))
                 .hasMessageContaining("quantities must match the regular expression");
     }
 
@@ -237,13 +237,13 @@ class KindCodecTest {
             {'a':1} x | the object provided is unrecognized (must be of type ConfigMap): couldn't get version/kind; json parse error: invalid character 'x' after top-level value ({"a":1} x)
             {'kind':'ConfigMap' | the object provided is unrecognized (must be of type ConfigMap): couldn't get version/kind; json parse error: unexpected end of JSON input ({"kind":"ConfigMap")
             """)
-    void refusesBodiesOfAnotherKindAndNoBodiesAtAll(String body, String message) {
-        refused(() -> json(CONFIG_MAPS, body)).hasMessage(message.replace("\\\\", "\\"));
+    void rejectsBodiesOfAnotherKindAndNoBodiesAtAll(String body, String message) {
+        rejected(() -> json(CONFIG_MAPS, body)).hasMessage(message.replace("\\\\", "\\"));
     }
 
     @Test
-    void refusesAnotherVersionOfTheSameKind() {
-        refused(() -> json(
+    void rejectsAnotherVersionOfTheSameKind() {
+        rejected(() -> json(
                         codec("autoscaling/v2", "HorizontalPodAutoscaler"),
                         "{'kind':'HorizontalPodAutoscaler','apiVersion':'autoscaling/v1'}"))
                 .hasMessage(
@@ -251,19 +251,19 @@ class KindCodecTest {
     }
 
     @Test
-    void anEmptyBodyIsNoJsonButNullIsAnEmptyObject() {
-        refused(() -> CONFIG_MAPS.decodeJson(new byte[0]))
+    void rejectsAnEmptyBodyButReadsNullAsEmpty() {
+        rejected(() -> CONFIG_MAPS.decodeJson(new byte[0]))
                 .hasMessageEndingWith("unexpected end of JSON input (<empty>)");
         assertThat(json(CONFIG_MAPS, "null").object())
                 .isEqualTo(tree("{'kind':'ConfigMap','apiVersion':'v1','metadata':{}}"));
     }
 
     @Test
-    void refusesByteOrderMarksAndEndlessNesting() {
+    void rejectsByteOrderMarksAndEndlessNesting() {
         byte[] marked = "\uFEFF{}".getBytes(StandardCharsets.UTF_8);
-        refused(() -> CONFIG_MAPS.decodeJson(marked)).hasMessageContaining("invalid character 'ï'");
+        rejected(() -> CONFIG_MAPS.decodeJson(marked)).hasMessageContaining("invalid character 'ï'");
         String deep = "{'x':" + "[".repeat(100_000);
-        refused(() -> json(CONFIG_MAPS, deep)).hasMessageContaining("json parse error");
+        rejected(() -> json(CONFIG_MAPS, deep)).hasMessageContaining("json parse error");
     }
 
     @Test
@@ -274,7 +274,7 @@ class KindCodecTest {
     }
 
     @Test
-    void completesAnObjectThatWasChanged() {
+    void normalizesAModifiedObject() {
         ObjectNode object = json(DEPLOYMENTS, "{'spec':{'replicas':1}}").object();
         ObjectNode before = object.deepCopy();
         DEPLOYMENTS.complete(object);
@@ -290,7 +290,7 @@ class KindCodecTest {
         Decoded decoded = DEPLOYMENTS.decode(tree("{'spec':{'replicas':3,'colour':'red'}}"));
         assertThat(decoded.problems()).containsExactly("unknown field \"spec.colour\"");
         assertThat(decoded.object().path("spec").path("replicas").intValue()).isEqualTo(3);
-        refused(() -> DEPLOYMENTS.decode(tree("{'spec':{'replicas':'x'}}"))).hasMessageContaining("of type int32");
+        rejected(() -> DEPLOYMENTS.decode(tree("{'spec':{'replicas':'x'}}"))).hasMessageContaining("of type int32");
     }
 
     @Test
@@ -314,13 +314,13 @@ class KindCodecTest {
         assertThat(decoded.object())
                 .isEqualTo(tree("{'kind':'ConfigMap','apiVersion':'v1','metadata':{'name':'anchors','labels':{'a':'b'},"
                         + "'annotations':{'a':'b'}},'data':{'a':'b','c':'yes'}}"));
-        refused(() -> yaml("metadata: {name: y}")).hasMessageContaining("cannot unmarshal bool into");
-        refused(() -> yaml("data: {a: 012}")).hasMessageContaining("cannot unmarshal number into");
+        rejected(() -> yaml("metadata: {name: y}")).hasMessageContaining("cannot unmarshal bool into");
+        rejected(() -> yaml("data: {a: 012}")).hasMessageContaining("cannot unmarshal number into");
         assertThat(yaml("").object().path("kind").asString()).isEqualTo("ConfigMap");
     }
 
     @Test
-    void namesKeysThatYamlSetsTwice() {
+    void reportsDuplicateYamlKeys() {
         Decoded decoded = yaml("""
                 metadata: {name: i}
                 unknown: 1
@@ -337,17 +337,17 @@ class KindCodecTest {
     }
 
     @Test
-    void refusesYamlThatGrowsWithoutEnd() {
+    void rejectsExcessiveYamlExpansion() {
         StringBuilder bomb = new StringBuilder("a0: &a0 [x,x,x,x,x,x,x,x,x,x]\n");
         for (int i = 1; i < 10; i++) {
             String alias = "*a" + (i - 1);
             bomb.append("a%d: &a%d [%s]\n".formatted(i, i, String.join(",", java.util.Collections.nCopies(10, alias))));
         }
-        refused(() -> yaml(bomb.toString())).hasMessageContaining("excessive aliasing");
-        refused(() -> yaml("[".repeat(5000))).hasMessageContaining("yaml: ");
+        rejected(() -> yaml(bomb.toString())).hasMessageContaining("excessive aliasing");
+        rejected(() -> yaml("[".repeat(5000))).hasMessageContaining("yaml: ");
     }
 
-    private static AbstractThrowableAssert<?, ? extends Throwable> refused(
+    private static AbstractThrowableAssert<?, ? extends Throwable> rejected(
             org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
         return assertThatThrownBy(call)
                 .isInstanceOfSatisfying(

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class MetadataCodecTest {
 
     @Test
-    void leavesOutWhatIsEmpty() {
+    void omitsEmptyFields() {
         MetadataCodec.Metadata read = MetadataCodec.decode(Json.parse("""
                 {"name":"a","namespace":"","labels":{},"annotations":{},"finalizers":[],"ownerReferences":[],
                  "managedFields":[],"deletionGracePeriodSeconds":0,"x":1}"""));
@@ -19,7 +19,7 @@ class MetadataCodecTest {
     }
 
     @Test
-    void readsNullAsNothing() {
+    void readsNullAsAbsent() {
         assertThat(MetadataCodec.decode(Json.parse("null")).metadata()).isEmpty();
     }
 

@@ -24,7 +24,7 @@ class StoredTimesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2026-02-29T00:00:00Z", "2026-01-01T24:00:00Z", "2026-01-01T+1:00:00Z", "yesterday"})
-    void refusesWhatIsNoTime(String time) {
+    void rejectsInvalidTimestamps(String time) {
         assertThatThrownBy(() -> StoredTimes.parse(time)).isInstanceOf(DateTimeException.class);
     }
 }

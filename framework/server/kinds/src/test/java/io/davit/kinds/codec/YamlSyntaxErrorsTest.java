@@ -21,10 +21,10 @@ class YamlSyntaxErrorsTest {
 
     @ParameterizedTest
     @MethodSource
-    void saysWhatIsWrongInTheWordsThatClientsKnow(String yaml, String complaint) {
+    void saysWhatIsWrongInTheWordsThatClientsKnow(String yaml, String error) {
         assertThatThrownBy(() -> YamlBody.read(yaml.getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(YamlBody.InvalidYamlException.class)
-                .hasMessage(complaint);
+                .hasMessage(error);
     }
 
     static Stream<Arguments> saysWhatIsWrongInTheWordsThatClientsKnow() {
@@ -103,9 +103,9 @@ class YamlSyntaxErrorsTest {
     /** Whatever nests, in a body of 3 MB. */
     @ParameterizedTest
     @ValueSource(strings = {"[", "{a: ", "- ", "? ", "[\n", "{a: [", "[&a ", "{[a]: b, c: ", "!!int x, [", "- [a, "})
-    void refusesNestingWithoutEndAtOnce(String unit) {
+    void rejectsExcessiveNestingQuickly(String unit) {
         String text = unit.repeat(3_000_000 / unit.length());
-        assertThat(seconds(() -> readOrRefuse(text.getBytes(StandardCharsets.UTF_8))))
+        assertThat(seconds(() -> readOrReject(text.getBytes(StandardCharsets.UTF_8))))
                 .isLessThan(20);
         assertThatThrownBy(() -> YamlBody.read(("[" + text).getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(YamlBody.InvalidYamlException.class);
@@ -113,7 +113,7 @@ class YamlSyntaxErrorsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {50, 999})
-    void refusesMoreListsInsideOthersThanItCanReadInTime(int depth) {
+    void rejectsTooManyNestedLists(int depth) {
         String one = "[".repeat(depth - 1) + "]".repeat(depth - 1) + ",";
         byte[] text = ("[" + one.repeat(3_000_000 / one.length()) + "]").getBytes(StandardCharsets.UTF_8);
         assertThat(seconds(() -> assertThatThrownBy(() -> YamlBody.read(text))
@@ -126,7 +126,7 @@ class YamlSyntaxErrorsTest {
         assertThat(YamlBody.read(("[".repeat(1000) + "]".repeat(1000)).getBytes(StandardCharsets.UTF_8))
                         .root())
                 .hasSize(1);
-        refused(
+        rejected(
                 ("[".repeat(1001) + "]".repeat(1001)).getBytes(StandardCharsets.UTF_8),
                 "yaml: exceeded max depth of 1000");
     }
@@ -156,8 +156,8 @@ class YamlSyntaxErrorsTest {
 
     /** Pieces of the grammar in any order: most are refused, none in any other way. */
     @Test
-    void readsOrRefusesWhateverItIsGiven() {
-        List<String> pieces = List.of(
+    void parsesOrRejectsAnyInput() {
+        List<String> parts = List.of(
                 "a",
                 "b: ",
                 "- ",
@@ -197,17 +197,17 @@ class YamlSyntaxErrorsTest {
         for (int i = 0; i < 20_000; i++) {
             StringBuilder text = new StringBuilder();
             for (int length = random.nextInt(24); length > 0; length--) {
-                text.append(pieces.get(random.nextInt(pieces.size())));
+                text.append(parts.get(random.nextInt(parts.size())));
             }
             byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
             if (bytes.length > 0 && random.nextInt(10) == 0) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             }
-            readOrRefuse(bytes);
+            readOrReject(bytes);
         }
     }
 
-    private static void readOrRefuse(byte[] bytes) {
+    private static void readOrReject(byte[] bytes) {
         try {
             YamlBody.read(bytes);
         } catch (YamlBody.InvalidYamlException e) {
@@ -216,13 +216,13 @@ class YamlSyntaxErrorsTest {
     }
 
     @Test
-    void refusesBytesThatAreNoText() {
-        refused(new byte[] {'a', ':', ' ', (byte) 0xe9, '}', 'x'}, "yaml: invalid trailing UTF-8 octet");
-        refused(new byte[] {'a', ':', ' ', (byte) 0xe9}, "yaml: incomplete UTF-8 octet sequence");
-        refused(new byte[] {(byte) 0x80}, "yaml: invalid leading UTF-8 octet");
-        refused(new byte[] {(byte) 0xc0, (byte) 0x80}, "yaml: invalid length of a UTF-8 sequence");
-        refused(new byte[] {(byte) 0xed, (byte) 0xa0, (byte) 0x80}, "yaml: invalid Unicode character");
-        refused(new byte[] {'a', ':', ' ', 0x7f}, "yaml: control characters are not allowed");
+    void rejectsBinaryInput() {
+        rejected(new byte[] {'a', ':', ' ', (byte) 0xe9, '}', 'x'}, "yaml: invalid trailing UTF-8 octet");
+        rejected(new byte[] {'a', ':', ' ', (byte) 0xe9}, "yaml: incomplete UTF-8 octet sequence");
+        rejected(new byte[] {(byte) 0x80}, "yaml: invalid leading UTF-8 octet");
+        rejected(new byte[] {(byte) 0xc0, (byte) 0x80}, "yaml: invalid length of a UTF-8 sequence");
+        rejected(new byte[] {(byte) 0xed, (byte) 0xa0, (byte) 0x80}, "yaml: invalid Unicode character");
+        rejected(new byte[] {'a', ':', ' ', 0x7f}, "yaml: control characters are not allowed");
     }
 
     @ParameterizedTest
@@ -235,13 +235,13 @@ class YamlSyntaxErrorsTest {
     }
 
     @Test
-    void refusesUtf16ThatIsNone() {
-        refused(utf16("a: \uD83C"), "yaml: incomplete UTF-16 surrogate pair");
-        refused(Arrays.copyOf(utf16("a: \uD83C\uDF89"), 11), "yaml: incomplete UTF-16 surrogate pair");
-        refused(Arrays.copyOf(utf16("a: b"), 9), "yaml: incomplete UTF-16 character");
-        refused(utf16("a: \uDF89"), "yaml: unexpected low surrogate area");
-        refused(utf16("a: \uD83Cbc"), "yaml: expected low surrogate area");
-        refused(utf16("a: \u0007"), "yaml: control characters are not allowed");
+    void rejectsMalformedUtf16() {
+        rejected(utf16("a: \uD83C"), "yaml: incomplete UTF-16 surrogate pair");
+        rejected(Arrays.copyOf(utf16("a: \uD83C\uDF89"), 11), "yaml: incomplete UTF-16 surrogate pair");
+        rejected(Arrays.copyOf(utf16("a: b"), 9), "yaml: incomplete UTF-16 character");
+        rejected(utf16("a: \uDF89"), "yaml: unexpected low surrogate area");
+        rejected(utf16("a: \uD83Cbc"), "yaml: expected low surrogate area");
+        rejected(utf16("a: \u0007"), "yaml: control characters are not allowed");
     }
 
     private static byte[] utf16(String text) {
@@ -251,7 +251,7 @@ class YamlSyntaxErrorsTest {
     }
 
     @Test
-    void whatIsTooBigForALongIsAFloat() throws YamlBody.InvalidYamlException {
+    void readsLongOverflowAsAFloat() throws YamlBody.InvalidYamlException {
         assertThat(YamlBody.read("[9223372036854775807, 12345678901234567890]".getBytes(StandardCharsets.UTF_8))
                         .root())
                 .hasToString("[9223372036854775807,12345678901234567000]");
@@ -259,13 +259,13 @@ class YamlSyntaxErrorsTest {
 
     /** Clients escape emojis in halves; what is half an emoji is none. */
     @Test
-    void readsEscapedHalvesOfPairs() throws YamlBody.InvalidYamlException {
+    void readsEscapedSurrogates() throws YamlBody.InvalidYamlException {
         assertThat(YamlBody.read("\"\\ud83d\": \"x\\ud83c\\udf89 \\ud83d!\"".getBytes(StandardCharsets.UTF_8))
                         .root())
                 .hasToString("{\"\uFFFD\":\"x\uD83C\uDF89 \uFFFD!\"}");
     }
 
-    private static void refused(byte[] bytes, String complaint) {
-        assertThatThrownBy(() -> YamlBody.read(bytes)).hasMessage(complaint);
+    private static void rejected(byte[] bytes, String error) {
+        assertThatThrownBy(() -> YamlBody.read(bytes)).hasMessage(error);
     }
 }

@@ -16,7 +16,7 @@ class ProtobufListTest {
     /** The longest list is more than is kept from measuring it. */
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 30_000})
-    void aListEncodedByItemsIsTheSameAsAWhole(int size) {
+    void itemWiseEncodingMatchesWholeListEncoding(int size) {
         ObjectNode list = Json.object().put("kind", "ConfigMapList").put("apiVersion", "v1");
         list.putObject("metadata").put("resourceVersion", "7");
         List<ObjectNode> items =

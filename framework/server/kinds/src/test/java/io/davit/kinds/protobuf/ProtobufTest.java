@@ -81,7 +81,7 @@ class ProtobufTest {
 
     @ParameterizedTest
     @MethodSource("kinds")
-    void everyFieldOfEveryKindSurvivesTheWayThereAndBack(StructType type) {
+    void everyFieldOfEveryKindRoundTrips(StructType type) {
         ObjectNode full = FullObjects.of(type);
         KindCodec codec = codec(type.kind());
         Decoded decoded = codec.decode(full);
@@ -120,14 +120,14 @@ class ProtobufTest {
         assertThat(event.field()).isEqualTo(1);
         assertThat(event.text()).isEqualTo("ADDED");
         assertThat(event.field()).isEqualTo(2);
-        WireReader raw = event.nested();
+        WireReader raw = event.readNested();
         assertThat(raw.field()).isEqualTo(1);
         assertThat(Protobuf.decode(raw.bytes(), CONFIG_MAPS).object()).isEqualTo(object);
         assertThat(event.done()).isTrue();
     }
 
     @Test
-    void refusesABodyWithoutThePrefix() {
+    void rejectsABodyWithoutThePrefix() {
         assertThatThrownBy(() -> Protobuf.decode("{\"kind\": 1}".getBytes(), CONFIG_MAPS))
                 .hasMessage(
                         "the object provided is unrecognized (must be of type ConfigMap): provided data does not appear to be"
@@ -135,23 +135,23 @@ class ProtobufTest {
     }
 
     @Test
-    void refusesABodyOfAnotherKind() {
+    void rejectsABodyOfAnotherKind() {
         byte[] secret = Protobuf.encode(Json.parse("{\"kind\":\"Secret\",\"apiVersion\":\"v1\",\"metadata\":{}}"));
         assertThatThrownBy(() -> Protobuf.decode(secret, CONFIG_MAPS)).hasMessageContaining("unknown conversion");
     }
 
     @Test
-    void everyBeginningOfABodyIsReadOrRefusedAsABadRequest() {
+    void everyTruncatedBodyParsesOrIsABadRequest() {
         StructType pod = Objects.requireNonNull(TypeTable.get().kind(new GroupVersionKind("", "v1", "Pod")));
         byte[] whole = Protobuf.encode(FullObjects.of(pod));
         KindCodec codec = codec(pod.kind());
         for (int length = 0; length < whole.length; length += 7) {
-            readOrRefuse(Arrays.copyOf(whole, length), codec);
+            readOrReject(Arrays.copyOf(whole, length), codec);
         }
     }
 
     @Test
-    void damagedBodiesAreReadOrRefusedAsBadRequests() {
+    void damagedBodiesAreReadOrRejectedAsBadRequests() {
         Random random = new Random(1);
         StructType pod = Objects.requireNonNull(TypeTable.get().kind(new GroupVersionKind("", "v1", "Pod")));
         byte[] whole = Protobuf.encode(FullObjects.of(pod));
@@ -161,18 +161,18 @@ class ProtobufTest {
             for (int j = 0; j < 5; j++) {
                 damaged[4 + random.nextInt(damaged.length - 4)] = (byte) random.nextInt();
             }
-            readOrRefuse(damaged, codec);
+            readOrReject(damaged, codec);
         }
     }
 
     @Test
-    void refusesLengthsThatAreNotThere() {
+    void rejectsLengthsBeyondTheInput() {
         byte[] huge = {'k', '8', 's', 0, 0x12, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0x07, 1};
         assertThatThrownBy(() -> Protobuf.decode(huge, CONFIG_MAPS)).hasMessageEndingWith(": unexpected EOF");
     }
 
     @Test
-    void refusesEndlessNesting() {
+    void rejectsEndlessNesting() {
         WireWriter out = new WireWriter();
         for (int i = 0; i < 100_000; i++) {
             // JSONSchemaProps.not is field 28, a schema in a schema
@@ -186,7 +186,7 @@ class ProtobufTest {
                 .hasMessage("proto: message is nested too deep");
     }
 
-    private static void readOrRefuse(byte[] body, KindCodec codec) {
+    private static void readOrReject(byte[] body, KindCodec codec) {
         try {
             assertThat(Protobuf.decode(body, codec).object().has("kind")).isTrue();
         } catch (ApiException e) {

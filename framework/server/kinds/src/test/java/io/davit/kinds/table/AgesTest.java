@@ -32,7 +32,7 @@ class AgesTest {
         "P2920D, 8y",
         "P3000D, 8y"
     })
-    void printsDurationsForPeople(Duration duration, String text) {
+    void printsHumanReadableDurations(Duration duration, String text) {
         assertThat(Ages.human(duration)).isEqualTo(text);
     }
 

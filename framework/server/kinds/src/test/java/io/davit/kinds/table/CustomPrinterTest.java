@@ -54,7 +54,7 @@ class CustomPrinterTest {
     }
 
     @Test
-    void leavesOutColumnsThatCannotBeRead() {
+    void omitsColumnsThatCannotBeRead() {
         TablePrinter printer = CustomPrinter.of(Stream.of(".a", ".a[0", ".b")
                 .map(path -> new PrinterColumn(path, "string", "", "", 0, path))
                 .toList());
@@ -73,7 +73,7 @@ class CustomPrinterTest {
     }
 
     @Test
-    void describesAColumnByItsPathUnlessItSaysMore() {
+    void aColumnDescriptionDefaultsToItsPath() {
         TablePrinter printer = CustomPrinter.of(List.of(
                 new PrinterColumn("A", "integer", "int32", "", 0, ".a"),
                 new PrinterColumn("B", "string", "", "the b", 1, ".b")));

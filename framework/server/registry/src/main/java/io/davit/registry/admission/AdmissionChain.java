@@ -25,10 +25,10 @@ public final class AdmissionChain {
             List<AdmissionPlugin> plugins, List<AdmissionPlugin> mutating, List<AdmissionPlugin> validating) {
 
         static Enabled of(List<AdmissionPlugin> plugins) {
-            return new Enabled(plugins, having(ADMIT, plugins), having(VALIDATE, plugins));
+            return new Enabled(plugins, implementing(ADMIT, plugins), implementing(VALIDATE, plugins));
         }
 
-        private static List<AdmissionPlugin> having(String step, List<AdmissionPlugin> plugins) {
+        private static List<AdmissionPlugin> implementing(String step, List<AdmissionPlugin> plugins) {
             return plugins.stream()
                     .filter(plugin -> Arrays.stream(plugin.getClass().getMethods())
                             .anyMatch(method -> method.getName().equals(step)
@@ -45,15 +45,15 @@ public final class AdmissionChain {
 
     /** Enables a plugin for all later requests. */
     public void enable(String name) {
-        turn(name, true);
+        setEnabled(name, true);
     }
 
     /** Disables a plugin. */
     public void disable(String name) {
-        turn(name, false);
+        setEnabled(name, false);
     }
 
-    private synchronized void turn(String name, boolean on) {
+    private synchronized void setEnabled(String name, boolean on) {
         if (all.stream().noneMatch(plugin -> plugin.name().equals(name) && plugin.isOptional())) {
             throw new UnknownPluginException(
                     name,
@@ -73,7 +73,7 @@ public final class AdmissionChain {
         List<AdmissionPlugin> mutating = enabled.mutating;
         time(attributes, ADMIT, "", () -> {
             run(attributes, ADMIT, mutating, AdmissionPlugin::admit);
-            if (attributes.reinvocation().begin()) {
+            if (attributes.reinvocation().beginReinvocation()) {
                 run(attributes, ADMIT, mutating, AdmissionPlugin::admit);
             }
         });
@@ -96,20 +96,20 @@ public final class AdmissionChain {
      * @param plugin empty for the whole phase
      */
     private static void time(Attributes attributes, String step, String plugin, Runnable work) {
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         String rejected = "true";
         try {
             work.run();
             rejected = "false";
         } finally {
-            long took = System.nanoTime() - began;
+            long elapsed = System.nanoTime() - startTime;
             String operation = attributes.operation().name();
             if (plugin.isEmpty()) {
-                Metrics.ADMISSION_STEP_DURATION.with(operation, rejected, step).add(took);
+                Metrics.ADMISSION_STEP_DURATION.with(operation, rejected, step).add(elapsed);
             } else {
                 Metrics.ADMISSION_PLUGIN_DURATION
                         .with(plugin, operation, rejected, step)
-                        .add(took);
+                        .add(elapsed);
             }
         }
     }

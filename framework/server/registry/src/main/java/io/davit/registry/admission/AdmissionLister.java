@@ -24,42 +24,42 @@ public record AdmissionLister(Catalog catalog) {
     /** An object; null when there is none. */
     @Nullable
     ObjectNode find(GroupVersionResource resource, String namespace, String name) {
-        CachedObject found = catalog.get(resource, namespace, name);
-        return found == null ? null : found.tree();
+        CachedObject cached = catalog.get(resource, namespace, name);
+        return cached == null ? null : cached.tree();
     }
 
     /** The labels of a cluster-scoped object; null when there is none. */
     @Nullable
     Map<String, String> labels(GroupVersionResource resource, String name) {
-        CachedObject found = catalog.get(resource, "", name);
-        return found == null ? null : found.labels();
+        CachedObject cached = catalog.get(resource, "", name);
+        return cached == null ? null : cached.labels();
     }
 
     List<ObjectNode> all(GroupVersionResource resource) {
-        ServedVersion served = catalog.find(resource);
-        return served == null
+        ServedVersion servedVersion = catalog.find(resource);
+        return servedVersion == null
                 ? List.of()
-                : served.stored().cache().list(served.stored().prefix()).objects().stream()
+                : servedVersion.stored().cache().list(servedVersion.stored().prefix()).objects().stream()
                         .map(CachedObject::tree)
                         .toList();
     }
 
     /** Returns the objects in a namespace. */
     List<ObjectNode> in(GroupVersionResource resource, String namespace) {
-        ServedVersion served = catalog.find(resource);
-        return served == null
+        ServedVersion servedVersion = catalog.find(resource);
+        return servedVersion == null
                 ? List.of()
-                : served.stored().cache().list(served.stored().under(namespace)).objects().stream()
+                : servedVersion.stored().cache().list(servedVersion.stored().keyPrefix(namespace)).objects().stream()
                         .map(CachedObject::tree)
                         .toList();
     }
 
     /** Returns the objects in a namespace, each parsed lazily. */
-    List<Supplier<ObjectNode>> later(GroupVersionResource resource, String namespace) {
-        ServedVersion served = catalog.find(resource);
-        return served == null
+    List<Supplier<ObjectNode>> listLazily(GroupVersionResource resource, String namespace) {
+        ServedVersion servedVersion = catalog.find(resource);
+        return servedVersion == null
                 ? List.of()
-                : served.stored().cache().list(served.stored().under(namespace)).objects().stream()
+                : servedVersion.stored().cache().list(servedVersion.stored().keyPrefix(namespace)).objects().stream()
                         .<Supplier<ObjectNode>>map(object -> object::tree)
                         .toList();
     }
@@ -78,7 +78,7 @@ public record AdmissionLister(Catalog catalog) {
     }
 
     /** Returns a predicate that tests whether an annotation is {@code true}. */
-    static Predicate<ObjectNode> annotated(String annotation) {
+    static Predicate<ObjectNode> hasTrueAnnotation(String annotation) {
         return object -> object.path("metadata")
                 .path("annotations")
                 .path(annotation)

@@ -59,8 +59,8 @@ public record Attributes(
 
     /** The kind of the object, as the request sent it. */
     public GroupVersionKind kind() {
-        Subresource subresource = target.served().definition().subresource(target.subresource());
-        return subresource == null ? target.served().definition().kind() : subresource.kind();
+        Subresource subresource = target.servedVersion().definition().subresource(target.subresource());
+        return subresource == null ? target.servedVersion().definition().kind() : subresource.kind();
     }
 
     /**
@@ -68,7 +68,7 @@ public record Attributes(
      * Scale or Eviction.
      */
     public boolean isOwnKind() {
-        return kind().equals(target.served().definition().kind());
+        return kind().equals(target.servedVersion().definition().kind());
     }
 
     /** Returns the request's namespace, which for a Namespace is its own name. */
@@ -79,8 +79,8 @@ public record Attributes(
     }
 
     /** Returns a Forbidden error for this request. */
-    public ApiException forbidden(String why) {
-        return ApiException.forbidden(target.groupResource(), shownName(), why);
+    public ApiException forbidden(String reason) {
+        return ApiException.forbidden(target.groupResource(), shownName(), reason);
     }
 
     private String shownName() {
@@ -91,7 +91,7 @@ public record Attributes(
             return "Unknown";
         }
         Meta meta = Meta.of(object);
-        String shown = meta.name().isEmpty() ? meta.generateName() : meta.name();
-        return shown.isEmpty() ? "Unknown" : shown;
+        String displayName = meta.name().isEmpty() ? meta.generateName() : meta.name();
+        return displayName.isEmpty() ? "Unknown" : displayName;
     }
 }

@@ -25,7 +25,7 @@ public final class CertificateRequester implements AdmissionPlugin {
                 || !attributes.isAbout("certificates.k8s.io", "certificatesigningrequests")) {
             return;
         }
-        ObjectNode spec = request.get("spec") instanceof ObjectNode present ? present : request.putObject("spec");
+        ObjectNode spec = request.get("spec") instanceof ObjectNode existing ? existing : request.putObject("spec");
         Caller caller = attributes.caller();
         spec.put("username", caller.name()).put("uid", caller.uid());
         ArrayNode groups = spec.putArray("groups");

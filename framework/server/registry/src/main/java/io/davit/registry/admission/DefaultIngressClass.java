@@ -39,7 +39,7 @@ public final class DefaultIngressClass implements AdmissionPlugin {
                 || spec.has("ingressClassName")) {
             return;
         }
-        ObjectNode found = admissionLister.newest(CLASSES, AdmissionLister.annotated(IS_DEFAULT));
+        ObjectNode found = admissionLister.newest(CLASSES, AdmissionLister.hasTrueAnnotation(IS_DEFAULT));
         if (found != null) {
             spec.put("ingressClassName", Meta.of(found).name());
         }

@@ -38,7 +38,7 @@ public final class DefaultStorageClass implements AdmissionPlugin {
                 || spec.has("storageClassName")) {
             return;
         }
-        ObjectNode found = admissionLister.newest(CLASSES, AdmissionLister.annotated(IS_DEFAULT));
+        ObjectNode found = admissionLister.newest(CLASSES, AdmissionLister.hasTrueAnnotation(IS_DEFAULT));
         if (found != null) {
             spec.put("storageClassName", Meta.of(found).name());
         }

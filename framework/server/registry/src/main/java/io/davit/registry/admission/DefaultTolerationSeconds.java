@@ -31,7 +31,7 @@ public final class DefaultTolerationSeconds implements AdmissionPlugin {
         for (String taint : TAINTS) {
             if (!tolerates(spec.path("tolerations"), taint)) {
                 ArrayNode tolerations =
-                        spec.get("tolerations") instanceof ArrayNode present ? present : spec.putArray("tolerations");
+                        spec.get("tolerations") instanceof ArrayNode existing ? existing : spec.putArray("tolerations");
                 tolerations
                         .addObject()
                         .put("key", taint)

@@ -57,7 +57,7 @@ public final class LimitRanger implements AdmissionPlugin {
     @Override
     public void validate(Attributes attributes) {
         ObjectNode object = attributes.object();
-        if (object == null || !concerns(attributes)) {
+        if (object == null || !appliesTo(attributes)) {
             return;
         }
         for (ObjectNode range : ranges(attributes)) {
@@ -72,7 +72,7 @@ public final class LimitRanger implements AdmissionPlugin {
         }
     }
 
-    private static boolean concerns(Attributes attributes) {
+    private static boolean appliesTo(Attributes attributes) {
         if (attributes.isAbout("", "persistentvolumeclaims")) {
             // Otherwise a PVC that violates newer limits could never have its finalizer removed.
             ObjectNode old = attributes.old();
@@ -105,34 +105,34 @@ public final class LimitRanger implements AdmissionPlugin {
             String word = field.equals("containers") ? "container " : "init container ";
             for (JsonNode container : pod.path("spec").path(field)) {
                 String name = word + container.path("name").asString("");
-                note(notes, set((ObjectNode) container, "requests", requests), " request for " + name);
-                note(notes, set((ObjectNode) container, "limits", limits), " limit for " + name);
+                addNote(notes, set((ObjectNode) container, "requests", requests), " request for " + name);
+                addNote(notes, set((ObjectNode) container, "limits", limits), " limit for " + name);
             }
         }
         return notes;
     }
 
-    private static void note(List<String> notes, Set<String> set, String what) {
+    private static void addNote(List<String> notes, Set<String> set, String description) {
         if (!set.isEmpty()) {
-            notes.add(String.join(", ", set) + what);
+            notes.add(String.join(", ", set) + description);
         }
     }
 
     /** Sets missing values and returns their names. */
     private static Set<String> set(ObjectNode container, String field, ObjectNode defaults) {
-        Set<String> made = new TreeSet<>();
+        Set<String> created = new TreeSet<>();
         defaults.properties().forEach(e -> {
             if (!container.path("resources").path(field).has(e.getKey())) {
-                ObjectNode resources = container.get("resources") instanceof ObjectNode present
-                        ? present
+                ObjectNode resources = container.get("resources") instanceof ObjectNode existing
+                        ? existing
                         : container.putObject("resources");
                 ObjectNode amounts =
-                        resources.get(field) instanceof ObjectNode present ? present : resources.putObject(field);
+                        resources.get(field) instanceof ObjectNode current ? current : resources.putObject(field);
                 amounts.set(e.getKey(), e.getValue());
-                made.add(e.getKey());
+                created.add(e.getKey());
             }
         });
-        return made;
+        return created;
     }
 
     // ------------------------------------------------------------------ bounds
@@ -213,14 +213,14 @@ public final class LimitRanger implements AdmissionPlugin {
             }
         }
 
-        private void ratio(String type, String resource, Quantity bound, ResourceList present) {
+        private void ratio(String type, String resource, Quantity bound, ResourceList existing) {
             String rule = resource + " max limit to request ratio per " + type + " is " + bound;
             if (requests.of(resource).isZero()) {
                 problems.add(rule + ", but no request is specified or request is 0");
-            } else if (present.of(resource).isZero()) {
+            } else if (existing.of(resource).isZero()) {
                 problems.add(rule + ", but no limit is specified or limit is 0");
             } else {
-                double ratio = present.of(resource).amount().doubleValue()
+                double ratio = existing.of(resource).amount().doubleValue()
                         / requests.of(resource).amount().doubleValue();
                 if (ratio > bound.amount().doubleValue()) {
                     problems.add(rule + ", but provided ratio is " + String.format(Locale.ROOT, "%f", ratio));

@@ -27,7 +27,7 @@ record MountableSecrets(String account, Set<String> secrets, Set<String> pullSec
                 .filter(each -> !secrets.contains(each.secret()))
                 .findFirst()
                 .ifPresent(each -> {
-                    throw attributes.forbidden(each.by() + " secret.secretName=\"" + each.secret()
+                    throw attributes.forbidden(each.source() + " secret.secretName=\"" + each.secret()
                             + "\" is not allowed because service account " + account
                             + " does not reference that secret");
                 });

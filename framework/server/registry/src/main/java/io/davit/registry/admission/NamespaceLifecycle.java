@@ -35,11 +35,11 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
     private final StoredResource namespaces;
 
     public NamespaceLifecycle(Catalog catalog) {
-        ServedVersion served = catalog.find(new GroupVersionResource("", "v1", "namespaces"));
-        if (served == null) {
+        ServedVersion servedVersion = catalog.find(new GroupVersionResource("", "v1", "namespaces"));
+        if (servedVersion == null) {
             throw new IllegalStateException("namespaces are not served");
         }
-        this.namespaces = served.stored();
+        this.namespaces = servedVersion.stored();
     }
 
     @Override
@@ -50,35 +50,35 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
     @Override
     public void admit(Attributes attributes) {
         if (attributes.operation() == Operation.DELETE && attributes.isAbout("", "namespaces")) {
-            refuseImmortal(attributes);
+            rejectImmortal(attributes);
             return;
         }
         String namespace = attributes.target().namespace();
         if (namespace.isEmpty()
-                || !attributes.target().served().definition().namespaced()
+                || !attributes.target().servedVersion().definition().namespaced()
                 || attributes.target().groupResource().equals(REVIEWS)) {
             return;
         }
-        CachedObject found = namespaces.cache().get(namespaces.key("", namespace));
-        if (found == null) {
+        CachedObject cached = namespaces.cache().get(namespaces.key("", namespace));
+        if (cached == null) {
             if (attributes.operation() == Operation.DELETE) {
                 return;
             }
             throw ApiException.notFound(NAMESPACES, namespace);
         }
         if (attributes.operation() == Operation.CREATE) {
-            refuseTerminating(attributes, namespace, found);
+            rejectTerminating(attributes, namespace, cached);
         }
     }
 
-    private static void refuseImmortal(Attributes attributes) {
+    private static void rejectImmortal(Attributes attributes) {
         if (IMMORTAL.contains(attributes.target().name())) {
             throw ApiException.forbidden(NAMESPACES, attributes.target().name(), "this namespace may not be deleted");
         }
     }
 
-    private static void refuseTerminating(Attributes attributes, String namespace, CachedObject found) {
-        if (!found.read(IS_TERMINATING)) {
+    private static void rejectTerminating(Attributes attributes, String namespace, CachedObject cached) {
+        if (!cached.read(IS_TERMINATING)) {
             return;
         }
         ApiException plain = attributes.forbidden(

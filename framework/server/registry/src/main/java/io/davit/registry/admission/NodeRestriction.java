@@ -24,7 +24,7 @@ public final class NodeRestriction implements AdmissionPlugin {
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
 
     /** The Kubernetes labels that a node may set on itself. */
-    private static final Set<String> OWN_LABELS = Set.of(
+    private static final Set<String> KUBELET_LABELS = Set.of(
             "kubernetes.io/hostname",
             "kubernetes.io/os",
             "kubernetes.io/arch",
@@ -38,7 +38,7 @@ public final class NodeRestriction implements AdmissionPlugin {
             "node.kubernetes.io/instance-type");
 
     /** The label prefixes that a node may set on itself. */
-    private static final List<String> OWN_PREFIXES = List.of("kubelet.kubernetes.io", "node.kubernetes.io");
+    private static final List<String> KUBELET_LABEL_PREFIXES = List.of("kubelet.kubernetes.io", "node.kubernetes.io");
 
     private final AdmissionLister admissionLister;
 
@@ -68,7 +68,7 @@ public final class NodeRestriction implements AdmissionPlugin {
             }
             case "coordination.k8s.io/leases" -> lease(attributes, node);
             case "storage.k8s.io/csinodes" -> {
-                if (!named(attributes).equals(node)) {
+                if (!objectName(attributes).equals(node)) {
                     throw attributes.forbidden("can only access CSINode with the same name as the requesting node");
                 }
             }
@@ -87,13 +87,13 @@ public final class NodeRestriction implements AdmissionPlugin {
                     throw attributes.forbidden(
                             "unexpected operation \"%s\", node \"%s\" can only create and delete mirror pods"
                                     .formatted(attributes.operation(), node));
-                } else if (!isOn(node, attributes.old())) {
+                } else if (!isBoundTo(node, attributes.old())) {
                     throw attributes.forbidden(
                             "node \"%s\" can only delete pods with spec.nodeName set to itself".formatted(node));
                 }
             }
             case "status" -> {
-                if (!isOn(node, attributes.old())) {
+                if (!isBoundTo(node, attributes.old())) {
                     throw attributes.forbidden(
                             "node \"%s\" can only update pod status for pods with spec.nodeName set to itself"
                                     .formatted(node));
@@ -103,7 +103,7 @@ public final class NodeRestriction implements AdmissionPlugin {
                 }
             }
             case "eviction" -> {
-                if (!isOn(node, admissionLister.find(PODS, attributes.namespace(), attributes.name()))) {
+                if (!isBoundTo(node, admissionLister.find(PODS, attributes.namespace(), attributes.name()))) {
                     throw attributes.forbidden(
                             "node %s can only evict pods with spec.nodeName set to itself".formatted(node));
                 }
@@ -115,31 +115,31 @@ public final class NodeRestriction implements AdmissionPlugin {
     }
 
     private static void create(Attributes attributes, String node) {
-        JsonNode pod = some(attributes.object());
+        JsonNode pod = orMissing(attributes.object());
         if (!pod.path("metadata").path("annotations").has(MIRROR)) {
             throw attributes.forbidden("pod does not have \"%s\" annotation, node \"%s\" can only create mirror pods"
                     .formatted(MIRROR, node));
         }
-        if (!isOn(node, attributes.object())) {
+        if (!isBoundTo(node, attributes.object())) {
             throw attributes.forbidden(
                     "node \"%s\" can only create pods with spec.nodeName set to itself".formatted(node));
         }
     }
 
-    private static boolean isOn(String node, @Nullable ObjectNode pod) {
-        return some(pod).path("spec").path("nodeName").asString("").equals(node);
+    private static boolean isBoundTo(String node, @Nullable ObjectNode pod) {
+        return orMissing(pod).path("spec").path("nodeName").asString("").equals(node);
     }
 
     private static void node(Attributes attributes, String node) {
-        String named = named(attributes);
-        if (!named.equals(node)) {
-            throw attributes.forbidden("node \"%s\" is not allowed to modify node \"%s\"".formatted(node, named));
+        String objectName = objectName(attributes);
+        if (!objectName.equals(node)) {
+            throw attributes.forbidden("node \"%s\" is not allowed to modify node \"%s\"".formatted(node, objectName));
         }
         if (attributes.object() == null) {
             return;
         }
         Set<String> forbidden = changedLabels(attributes);
-        forbidden.removeIf(NodeRestriction::isOwn);
+        forbidden.removeIf(NodeRestriction::isAllowedLabel);
         if (!forbidden.isEmpty()) {
             throw attributes.forbidden("node \"%s\" is not allowed to %s labels: %s"
                     .formatted(
@@ -164,11 +164,11 @@ public final class NodeRestriction implements AdmissionPlugin {
     }
 
     /** Labels outside the Kubernetes domains are unrestricted. */
-    private static boolean isOwn(String label) {
+    private static boolean isAllowedLabel(String label) {
         int slash = label.indexOf('/');
         String domain = slash < 0 ? "" : label.substring(0, slash);
-        return OWN_LABELS.contains(label)
-                || OWN_PREFIXES.stream().anyMatch(own -> domain.equals(own) || domain.endsWith("." + own))
+        return KUBELET_LABELS.contains(label)
+                || KUBELET_LABEL_PREFIXES.stream().anyMatch(own -> domain.equals(own) || domain.endsWith("." + own))
                 || !List.of("kubernetes.io", "k8s.io").stream()
                         .anyMatch(theirs -> domain.equals(theirs) || domain.endsWith("." + theirs));
     }
@@ -177,26 +177,26 @@ public final class NodeRestriction implements AdmissionPlugin {
         if (!attributes.namespace().equals(LEASES)) {
             throw attributes.forbidden("can only access leases in the \"%s\" system namespace".formatted(LEASES));
         }
-        if (!named(attributes).equals(node)) {
+        if (!objectName(attributes).equals(node)) {
             throw attributes.forbidden("can only access node lease with the same name as the requesting node");
         }
     }
 
-    private static String named(Attributes attributes) {
+    private static String objectName(Attributes attributes) {
         return attributes.name().isEmpty()
-                ? some(attributes.object()).path("metadata").path("name").asString("")
+                ? orMissing(attributes.object()).path("metadata").path("name").asString("")
                 : attributes.name();
     }
 
     private static JsonNode labels(@Nullable ObjectNode object) {
-        return some(object).path("metadata").path("labels");
+        return orMissing(object).path("metadata").path("labels");
     }
 
     private static List<JsonNode> taints(@Nullable ObjectNode node) {
-        return some(node).path("spec").path("taints").valueStream().toList();
+        return orMissing(node).path("spec").path("taints").valueStream().toList();
     }
 
-    private static JsonNode some(@Nullable ObjectNode object) {
+    private static JsonNode orMissing(@Nullable ObjectNode object) {
         return Objects.requireNonNullElse(object, MissingNode.getInstance());
     }
 }

@@ -36,13 +36,13 @@ public final class PersistentVolumeClaimResize implements AdmissionPlugin {
             return;
         }
         if (!old.path("status").path("phase").asString("").equals("Bound")) {
-            throw refuse(attributes, "Only bound persistent volume claims can be expanded");
+            throw reject(attributes, "Only bound persistent volume claims can be expanded");
         }
         String className = claim.path("spec").path("storageClassName").asString("");
         ObjectNode storageClass =
                 className.isEmpty() ? null : admissionLister.find(DefaultStorageClass.CLASSES, className);
         if (storageClass == null || !storageClass.path("allowVolumeExpansion").asBoolean(false)) {
-            throw refuse(
+            throw reject(
                     attributes,
                     "only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must"
                             + " support resize");
@@ -59,7 +59,7 @@ public final class PersistentVolumeClaimResize implements AdmissionPlugin {
         return claim.path("spec").path("resources").path("requests").path("storage");
     }
 
-    private static ApiException refuse(Attributes attributes, String why) {
-        return attributes.forbidden(why);
+    private static ApiException reject(Attributes attributes, String reason) {
+        return attributes.forbidden(reason);
     }
 }

@@ -13,36 +13,36 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public class PluginReinvocationState<C> {
 
-    private final Set<C> made = new HashSet<>();
-    private final Set<C> wanted = new HashSet<>();
+    private final Set<C> invoked = new HashSet<>();
+    private final Set<C> toReinvoke = new HashSet<>();
     private @Nullable ObjectNode left;
 
     /** Begins a pass. Changes by other plugins since the first pass count as changes by this one. */
-    public void begin(Attributes attributes) {
+    public void beginPass(Attributes attributes) {
         if (attributes.reinvocation().isReinvocation() && !Objects.equals(left, attributes.object())) {
-            changed();
+            markChanged();
         }
     }
 
     /** Ends a pass. */
-    public void end(Attributes attributes) {
+    public void endPass(Attributes attributes) {
         ObjectNode object = attributes.object();
         left = object == null ? null : object.deepCopy();
     }
 
     /** Returns whether the second pass must repeat this call. */
-    public boolean wants(C call) {
-        return wanted.contains(call);
+    public boolean shouldReinvoke(C call) {
+        return toReinvoke.contains(call);
     }
 
     /** Registers a call for reinvocation if the object changes later. */
-    public void made(C call) {
-        made.add(call);
+    public void recordInvocation(C call) {
+        invoked.add(call);
     }
 
     /** Records that the object changed, which marks the registered calls for reinvocation. */
-    public void changed() {
-        wanted.addAll(made);
-        made.clear();
+    public void markChanged() {
+        toReinvoke.addAll(invoked);
+        invoked.clear();
     }
 }

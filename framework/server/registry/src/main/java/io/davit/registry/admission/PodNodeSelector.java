@@ -63,16 +63,16 @@ public final class PodNodeSelector implements AdmissionPlugin {
         if (pod == null || !(pod.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        Map<String, String> together = new TreeMap<>(ofNamespace(attributes));
-        asked(spec).forEach((label, value) -> {
-            String before = together.put(label, value);
+        Map<String, String> merged = new TreeMap<>(ofNamespace(attributes));
+        podSelector(spec).forEach((label, value) -> {
+            String before = merged.put(label, value);
             if (before != null && !before.equals(value)) {
                 throw attributes.forbidden("pod node label selector conflicts with its namespace node label selector");
             }
         });
-        if (!together.isEmpty()) {
+        if (!merged.isEmpty()) {
             ObjectNode selector = Json.object();
-            together.forEach(selector::put);
+            merged.forEach(selector::put);
             spec.set(SELECTOR, selector);
         }
     }
@@ -84,7 +84,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
                 settings.allowed().getOrDefault(attributes.target().namespace(), Map.of());
         if (pod != null
                 && !allowed.isEmpty()
-                && !allowed.entrySet().containsAll(asked(pod.path("spec")).entrySet())) {
+                && !allowed.entrySet().containsAll(podSelector(pod.path("spec")).entrySet())) {
             throw attributes.forbidden("pod node label selector labels conflict with its namespace whitelist");
         }
     }
@@ -95,7 +95,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
                 : null;
     }
 
-    private static Map<String, String> asked(JsonNode spec) {
+    private static Map<String, String> podSelector(JsonNode spec) {
         Map<String, String> labels = new TreeMap<>();
         spec.path(SELECTOR)
                 .properties()
@@ -106,13 +106,14 @@ public final class PodNodeSelector implements AdmissionPlugin {
     private Map<String, String> ofNamespace(Attributes attributes) {
         ObjectNode namespace =
                 admissionLister.find(NAMESPACES, attributes.target().namespace());
-        String own = namespace == null ? null : Meta.of(namespace).annotations().get(ANNOTATION);
-        if (own == null) {
+        String annotation =
+                namespace == null ? null : Meta.of(namespace).annotations().get(ANNOTATION);
+        if (annotation == null) {
             return settings.usual();
         }
-        Map<String, String> labels = labels(own);
+        Map<String, String> labels = labels(annotation);
         if (labels == null) {
-            throw attributes.forbidden("the annotation " + ANNOTATION + " of its namespace is " + Json.quote(own)
+            throw attributes.forbidden("the annotation " + ANNOTATION + " of its namespace is " + Json.quote(annotation)
                     + ": it must have the form a=b,c=d");
         }
         return labels;

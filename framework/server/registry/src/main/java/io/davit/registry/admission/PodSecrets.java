@@ -8,9 +8,9 @@ import tools.jackson.databind.JsonNode;
 /**
  * A Secret that a pod references in a volume or environment variable.
  *
- * @param by the source of the reference, as named in error messages
+ * @param source the source of the reference, as named in error messages
  */
-record PodSecrets(String by, String secret) {
+record PodSecrets(String source, String secret) {
 
     private static final Map<String, String> CONTAINERS = Map.of(
             "initContainers", "init container",

@@ -62,32 +62,34 @@ public final class PodSecurity implements AdmissionPlugin {
         String subresource = attributes.target().subresource();
         if (resource.equals(PODS)) {
             if (!HARMLESS_SUBRESOURCES.contains(subresource)) {
-                judgePod(attributes, object);
+                validatePod(attributes, object);
             }
         } else if (subresource.isEmpty() && resource.equals(NAMESPACES)) {
-            judgeLabels(attributes, object);
+            validateLabels(attributes, object);
         } else if (subresource.isEmpty() && PodTemplates.has(resource)) {
-            judgeTemplate(attributes, object);
+            validateTemplate(attributes, object);
         }
     }
 
-    private void judgePod(Attributes attributes, ObjectNode object) {
+    private void validatePod(Attributes attributes, ObjectNode object) {
         if (isExempt(attributes)) {
             return;
         }
         NamespacePolicy policy = policy(attributes);
-        if (policy.allowsEverything()) {
-            tell(attributes, PodSecurityResult.ALLOWED);
+        if (policy.isFullyPrivileged()) {
+            report(attributes, PodSecurityResult.ALLOWED);
             return;
         }
         EvaluatedPod pod = EvaluatedPod.of(object);
         ObjectNode old = attributes.old();
-        if (attributes.operation() == Operation.CREATE || old == null || PodUpdate.matters(pod, EvaluatedPod.of(old))) {
-            judge(attributes, pod, () -> PodSecurityResult.ofPod(policy, pod));
+        if (attributes.operation() == Operation.CREATE
+                || old == null
+                || PodUpdate.isSignificant(pod, EvaluatedPod.of(old))) {
+            evaluate(attributes, pod, () -> PodSecurityResult.ofPod(policy, pod));
         }
     }
 
-    private void judgeTemplate(Attributes attributes, ObjectNode object) {
+    private void validateTemplate(Attributes attributes, ObjectNode object) {
         if (isExempt(attributes)) {
             return;
         }
@@ -97,24 +99,24 @@ public final class PodSecurity implements AdmissionPlugin {
         }
         EvaluatedPod template = PodTemplates.find(attributes.target().groupResource(), object);
         if (template != null) {
-            judge(attributes, template, () -> PodSecurityResult.ofTemplate(policy, template));
+            evaluate(attributes, template, () -> PodSecurityResult.ofTemplate(policy, template));
         }
     }
 
     private boolean isExempt(Attributes attributes) {
-        String why = settings.exemption(
+        String reason = settings.exemption(
                 attributes.target().namespace(), attributes.caller().name());
-        if (!why.isEmpty()) {
-            attributes.annotate().accept(EXEMPT, why);
+        if (!reason.isEmpty()) {
+            attributes.annotate().accept(EXEMPT, reason);
         }
-        return !why.isEmpty();
+        return !reason.isEmpty();
     }
 
-    private void judge(Attributes attributes, EvaluatedPod pod, Supplier<PodSecurityResult> judgement) {
+    private void evaluate(Attributes attributes, EvaluatedPod pod, Supplier<PodSecurityResult> judgement) {
         if (settings.exempts(pod)) {
             attributes.annotate().accept(EXEMPT, "runtimeClass");
         } else {
-            tell(attributes, judgement.get());
+            report(attributes, judgement.get());
         }
     }
 
@@ -127,17 +129,17 @@ public final class PodSecurity implements AdmissionPlugin {
         return settings.policy(labels);
     }
 
-    private static void tell(Attributes attributes, PodSecurityResult result) {
+    private static void report(Attributes attributes, PodSecurityResult result) {
         result.notes().forEach((key, text) -> attributes.annotate().accept(NamespacePolicy.PREFIX + key, text));
-        if (!result.refusal().isEmpty()) {
-            throw ApiException.forbidden(PODS, attributes.target().name(), result.refusal());
+        if (!result.rejection().isEmpty()) {
+            throw ApiException.forbidden(PODS, attributes.target().name(), result.rejection());
         }
         if (!result.warning().isEmpty()) {
             attributes.warn().accept(result.warning());
         }
     }
 
-    private void judgeLabels(Attributes attributes, ObjectNode namespace) {
+    private void validateLabels(Attributes attributes, ObjectNode namespace) {
         NamespacePolicy policy = settings.policy(Meta.of(namespace).labels());
         ObjectNode old = attributes.old();
         LabelChange change = attributes.operation() == Operation.CREATE || old == null
@@ -145,7 +147,7 @@ public final class PodSecurity implements AdmissionPlugin {
                 : LabelChange.of(policy, settings.policy(Meta.of(old).labels()));
         String name = attributes.target().name();
         switch (change) {
-            case LabelChange.Fine() -> {
+            case LabelChange.NoAction() -> {
                 // Nothing to report.
             }
             case LabelChange.Refused(var causes) -> throw ApiException.invalid("", "Namespace", name, causes);
@@ -157,7 +159,7 @@ public final class PodSecurity implements AdmissionPlugin {
     private List<String> warnings(String namespace, LevelVersion enforce) {
         return settings.exemption(namespace, "").isEmpty()
                 ? ExistingPodsCheck.warnings(
-                        namespace, enforce, settings, admissionLister.later(PODS_V1, namespace), System::nanoTime)
+                        namespace, enforce, settings, admissionLister.listLazily(PODS_V1, namespace), System::nanoTime)
                 : List.of();
     }
 }

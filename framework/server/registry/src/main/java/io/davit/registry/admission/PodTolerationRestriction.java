@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class PodTolerationRestriction implements AdmissionPlugin {
 
     private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
-    private static final String USUAL = "scheduler.alpha.kubernetes.io/defaultTolerations";
+    private static final String DEFAULT_TOLERATIONS = "scheduler.alpha.kubernetes.io/defaultTolerations";
     private static final String ALLOWED = "scheduler.alpha.kubernetes.io/tolerationsWhitelist";
     private static final String TOLERATIONS = "tolerations";
 
@@ -66,11 +66,12 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         }
         JsonNode tolerations = spec.path(TOLERATIONS);
         if (attributes.operation() == Operation.CREATE) {
-            ArrayNode own = ofNamespace(attributes, USUAL);
-            tolerations = Tolerations.together(tolerations, own == null ? settings.usual() : own);
+            ArrayNode namespaceTolerations = ofNamespace(attributes, DEFAULT_TOLERATIONS);
+            tolerations = Tolerations.merge(
+                    tolerations, namespaceTolerations == null ? settings.usual() : namespaceTolerations);
         }
         if (!QosClass.of(Field.of(spec)).equals("BestEffort")) {
-            tolerations = Tolerations.together(tolerations, MEMORY_PRESSURE);
+            tolerations = Tolerations.merge(tolerations, MEMORY_PRESSURE);
         }
         if (!tolerations.isEmpty()) {
             spec.set(TOLERATIONS, tolerations.deepCopy());
@@ -83,13 +84,13 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         if (pod == null || !attributes.isAbout("", "pods")) {
             return;
         }
-        ArrayNode own = ofNamespace(attributes, ALLOWED);
-        ArrayNode allowed = own == null ? settings.allowed() : own;
+        ArrayNode namespaceTolerations = ofNamespace(attributes, ALLOWED);
+        ArrayNode allowed = namespaceTolerations == null ? settings.allowed() : namespaceTolerations;
         for (JsonNode each : pod.path("spec").path(TOLERATIONS)) {
             if (!allowed.isEmpty() && !Tolerations.covers(allowed, each)) {
                 throw attributes.forbidden(
                         "pod tolerations (possibly merged with namespace default tolerations) conflict with its "
-                                + (own == null ? "cluster" : "namespace") + " whitelist");
+                                + (namespaceTolerations == null ? "cluster" : "namespace") + " whitelist");
             }
         }
     }

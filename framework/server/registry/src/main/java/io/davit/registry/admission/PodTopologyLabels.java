@@ -36,12 +36,12 @@ public final class PodTopologyLabels implements AdmissionPlugin {
             return;
         }
         String node = node(attributes, object);
-        @Nullable Map<String, String> present = node.isEmpty() ? null : admissionLister.labels(NODES, node);
-        if (present == null) {
+        @Nullable Map<String, String> existing = node.isEmpty() ? null : admissionLister.labels(NODES, node);
+        if (existing == null) {
             return;
         }
         for (String label : LABELS) {
-            String value = present.get(label);
+            String value = existing.get(label);
             if (value != null) {
                 Meta.of(object).label(label, value);
             }

@@ -47,13 +47,13 @@ public final class Priority implements AdmissionPlugin {
                 && pod != null
                 && pod.get("spec") instanceof ObjectNode spec
                 && attributes.old() instanceof ObjectNode old) {
-            keep("priority", spec, old.path("spec"));
-            keep("preemptionPolicy", spec, old.path("spec"));
+            preserveField("priority", spec, old.path("spec"));
+            preserveField("preemptionPolicy", spec, old.path("spec"));
         }
     }
 
     /** Keeps a value that was set on creation if an update omits it. */
-    private static void keep(String field, ObjectNode spec, JsonNode old) {
+    private static void preserveField(String field, ObjectNode spec, JsonNode old) {
         if (!spec.hasNonNull(field) && old.hasNonNull(field)) {
             spec.set(field, old.path(field));
         }
@@ -64,7 +64,7 @@ public final class Priority implements AdmissionPlugin {
         if (attributes.operation() == Operation.DELETE
                 && attributes.isAbout("scheduling.k8s.io", "priorityclasses")
                 && SYSTEM.contains(attributes.name())) {
-            throw refuse(attributes, "this is a system priority class and cannot be deleted");
+            throw reject(attributes, "this is a system priority class and cannot be deleted");
         }
         ObjectNode object = attributes.object();
         if (object == null
@@ -75,7 +75,7 @@ public final class Priority implements AdmissionPlugin {
         String name = Meta.of(object).name();
         for (ObjectNode other : defaults()) {
             if (!Meta.of(other).name().equals(name)) {
-                throw refuse(
+                throw reject(
                         attributes,
                         "PriorityClass " + Meta.of(other).name()
                                 + " is already marked as default. Only one default can exist");
@@ -87,7 +87,7 @@ public final class Priority implements AdmissionPlugin {
         String className = spec.path("priorityClassName").asString("");
         ObjectNode priorityClass = className.isEmpty() ? lowestDefault() : admissionLister.find(CLASSES, className);
         if (priorityClass == null && !className.isEmpty()) {
-            throw refuse(attributes, "no PriorityClass with name " + className + " was found");
+            throw reject(attributes, "no PriorityClass with name " + className + " was found");
         }
         int priority = priorityClass == null ? 0 : priorityClass.path("value").asInt(0);
         String policy = priorityClass == null
@@ -98,7 +98,7 @@ public final class Priority implements AdmissionPlugin {
         }
         JsonNode sent = spec.path("priority");
         if (sent.isNumber() && sent.asInt(0) != priority) {
-            throw refuse(
+            throw reject(
                     attributes,
                     "the integer value of priority (" + sent.asInt(0) + ") must not be provided in pod spec;"
                             + " priority admission controller computed " + priority
@@ -107,7 +107,7 @@ public final class Priority implements AdmissionPlugin {
         spec.put("priority", priority);
         String sentPolicy = spec.path("preemptionPolicy").asString("");
         if (spec.hasNonNull("preemptionPolicy") && !sentPolicy.equals(policy)) {
-            throw refuse(
+            throw reject(
                     attributes,
                     "the string value of PreemptionPolicy (" + sentPolicy + ") must not be provided in pod spec;"
                             + " priority admission controller computed " + policy
@@ -133,7 +133,7 @@ public final class Priority implements AdmissionPlugin {
                 .toList();
     }
 
-    private static ApiException refuse(Attributes attributes, String why) {
-        return attributes.forbidden(why);
+    private static ApiException reject(Attributes attributes, String reason) {
+        return attributes.forbidden(reason);
     }
 }

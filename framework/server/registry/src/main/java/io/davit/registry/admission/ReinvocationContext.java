@@ -14,28 +14,28 @@ import java.util.function.Supplier;
 public final class ReinvocationContext {
 
     private final Map<Class<?>, Object> memories = new HashMap<>();
-    private boolean asked;
-    private boolean again;
+    private boolean requested;
+    private boolean reinvoking;
 
     /** Requests a second pass of all mutating plugins. */
     public void requestReinvocation() {
-        asked = true;
+        requested = true;
     }
 
     /** Returns whether this is the second pass. */
     public boolean isReinvocation() {
-        return again;
+        return reinvoking;
     }
 
     /** Returns the state that a plugin keeps between passes, creating it on first use. */
-    public <T> T memory(Class<T> type, Supplier<T> fresh) {
+    public <T> T pluginState(Class<T> type, Supplier<T> fresh) {
         return type.cast(memories.computeIfAbsent(type, missing -> fresh.get()));
     }
 
     /** Starts the second pass if it was requested and has not run yet. */
-    boolean begin() {
-        boolean begins = asked && !again;
-        again = again || begins;
+    boolean beginReinvocation() {
+        boolean begins = requested && !reinvoking;
+        reinvoking = reinvoking || begins;
         return begins;
     }
 }

@@ -42,12 +42,12 @@ public final class RuntimeClass implements AdmissionPlugin {
         if (runtime.path("overhead").path("podFixed") instanceof ObjectNode cost) {
             JsonNode sent = spec.get("overhead");
             if (sent != null && !sent.equals(cost)) {
-                throw refuse(attributes, "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
+                throw reject(attributes, "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
             }
             spec.set("overhead", cost.deepCopy());
         }
         if (runtime.path("scheduling") instanceof ObjectNode scheduling) {
-            place(attributes, spec, scheduling);
+            applyScheduling(attributes, spec, scheduling);
         }
     }
 
@@ -59,7 +59,7 @@ public final class RuntimeClass implements AdmissionPlugin {
         }
         ObjectNode runtime = runtimeClass(attributes, spec);
         if (runtime == null || !runtime.path("overhead").has("podFixed")) {
-            throw refuse(
+            throw reject(
                     attributes, "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead");
         }
     }
@@ -81,30 +81,30 @@ public final class RuntimeClass implements AdmissionPlugin {
         }
         ObjectNode found = admissionLister.find(CLASSES, name);
         if (found == null) {
-            throw refuse(attributes, "pod rejected: RuntimeClass \"" + name + "\" not found");
+            throw reject(attributes, "pod rejected: RuntimeClass \"" + name + "\" not found");
         }
         return found;
     }
 
-    private static void place(Attributes attributes, ObjectNode spec, ObjectNode scheduling) {
-        if (scheduling.path("nodeSelector") instanceof ObjectNode wanted) {
+    private static void applyScheduling(Attributes attributes, ObjectNode spec, ObjectNode scheduling) {
+        if (scheduling.path("nodeSelector") instanceof ObjectNode desired) {
             ObjectNode selector =
-                    spec.get("nodeSelector") instanceof ObjectNode present ? present : spec.putObject("nodeSelector");
-            wanted.properties().forEach(label -> {
-                JsonNode own = selector.get(label.getKey());
-                if (own != null && !own.equals(label.getValue())) {
-                    throw refuse(
+                    spec.get("nodeSelector") instanceof ObjectNode existing ? existing : spec.putObject("nodeSelector");
+            desired.properties().forEach(label -> {
+                JsonNode podValue = selector.get(label.getKey());
+                if (podValue != null && !podValue.equals(label.getValue())) {
+                    throw reject(
                             attributes,
                             "conflict: runtimeClass.scheduling.nodeSelector[" + label.getKey() + "] = "
                                     + label.getValue().asString("") + "; pod.spec.nodeSelector[" + label.getKey()
-                                    + "] = " + own.asString(""));
+                                    + "] = " + podValue.asString(""));
                 }
                 selector.set(label.getKey(), label.getValue());
             });
         }
         if (scheduling.path("tolerations") instanceof ArrayNode wanted) {
             ArrayNode tolerations =
-                    spec.get("tolerations") instanceof ArrayNode present ? present : spec.putArray("tolerations");
+                    spec.get("tolerations") instanceof ArrayNode existing ? existing : spec.putArray("tolerations");
             Set<JsonNode> there = new HashSet<>(tolerations.values());
             wanted.forEach(toleration -> {
                 if (there.add(toleration)) {
@@ -114,7 +114,7 @@ public final class RuntimeClass implements AdmissionPlugin {
         }
     }
 
-    private static ApiException refuse(Attributes attributes, String why) {
-        return attributes.forbidden(why);
+    private static ApiException reject(Attributes attributes, String reason) {
+        return attributes.forbidden(reason);
     }
 }

@@ -30,13 +30,13 @@ public final class ServiceAccount implements AdmissionPlugin {
 
     private static final String MOUNT_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
     private static final String VOLUME = "kube-api-access-";
-    private static final int MODE = 0644;
+    private static final int DEFAULT_MODE = 0644;
     private static final int TOKEN_SECONDS = 3607;
 
     /** How long to wait for the default service account of a new namespace. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
     private final AdmissionLister admissionLister;
 
@@ -57,7 +57,7 @@ public final class ServiceAccount implements AdmissionPlugin {
     @Override
     public void admit(Attributes attributes) {
         ObjectNode pod = attributes.object();
-        if (!concerns(attributes) || pod == null || !(pod.get("spec") instanceof ObjectNode spec) || isMirror(pod)) {
+        if (!appliesTo(attributes) || pod == null || !(pod.get("spec") instanceof ObjectNode spec) || isMirror(pod)) {
             return;
         }
         if (spec.path("serviceAccountName").asString("").isEmpty()) {
@@ -76,7 +76,7 @@ public final class ServiceAccount implements AdmissionPlugin {
     @Override
     public void validate(Attributes attributes) {
         ObjectNode pod = attributes.object();
-        if (!concerns(attributes) || pod == null) {
+        if (!appliesTo(attributes) || pod == null) {
             return;
         }
         JsonNode spec = pod.path("spec");
@@ -94,7 +94,7 @@ public final class ServiceAccount implements AdmissionPlugin {
         }
     }
 
-    private static boolean concerns(Attributes attributes) {
+    private static boolean appliesTo(Attributes attributes) {
         return attributes.operation() == Operation.CREATE && attributes.isAbout("", "pods");
     }
 
@@ -105,10 +105,10 @@ public final class ServiceAccount implements AdmissionPlugin {
     private ObjectNode account(Attributes attributes, JsonNode spec) {
         String name = spec.path("serviceAccountName").asString("");
         ObjectNode found = admissionLister.find(ACCOUNTS, attributes.namespace(), name);
-        for (long left = name.equals(DEFAULT) ? PATIENCE.toMillis() : 0;
+        for (long left = name.equals(DEFAULT) ? TIMEOUT.toMillis() : 0;
                 found == null && left > 0;
-                left -= PAUSE.toMillis()) {
-            pause();
+                left -= RETRY_DELAY.toMillis()) {
+            backoff();
             found = admissionLister.find(ACCOUNTS, attributes.namespace(), name);
         }
         if (found == null) {
@@ -118,9 +118,9 @@ public final class ServiceAccount implements AdmissionPlugin {
         return found;
     }
 
-    private static void pause() {
+    private static void backoff() {
         try {
-            Thread.sleep(PAUSE);
+            Thread.sleep(RETRY_DELAY);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for a service account", e);
@@ -136,12 +136,12 @@ public final class ServiceAccount implements AdmissionPlugin {
     }
 
     private static void mountToken(ObjectNode spec) {
-        Optional<String> own = spec.path("volumes")
+        Optional<String> existingVolume = spec.path("volumes")
                 .valueStream()
                 .map(volume -> volume.path("name").asString(""))
                 .filter(name -> name.startsWith(VOLUME))
                 .findFirst();
-        String volume = own.orElseGet(() -> GeneratedName.from(VOLUME));
+        String volume = existingVolume.orElseGet(() -> GeneratedName.from(VOLUME));
         List<ObjectNode> without = Stream.of("initContainers", "containers")
                 .flatMap(field -> spec.path(field).valueStream())
                 .filter(ServiceAccount::hasPathFree)
@@ -154,7 +154,7 @@ public final class ServiceAccount implements AdmissionPlugin {
                     .put("readOnly", true)
                     .put("mountPath", MOUNT_PATH);
         }
-        if (own.isEmpty() && !without.isEmpty()) {
+        if (existingVolume.isEmpty() && !without.isEmpty()) {
             list(spec, "volumes").add(volume(volume));
         }
     }
@@ -168,7 +168,7 @@ public final class ServiceAccount implements AdmissionPlugin {
     }
 
     private static ArrayNode list(ObjectNode parent, String field) {
-        return parent.get(field) instanceof ArrayNode present ? present : parent.putArray(field);
+        return parent.get(field) instanceof ArrayNode existing ? existing : parent.putArray(field);
     }
 
     private static ObjectNode volume(String name) {
@@ -179,15 +179,15 @@ public final class ServiceAccount implements AdmissionPlugin {
                 .putObject("serviceAccountToken")
                 .put("expirationSeconds", TOKEN_SECONDS)
                 .put("path", "token");
-        ObjectNode authority = sources.addObject().putObject("configMap").put("name", "kube-root-ca.crt");
-        authority.putArray("items").addObject().put("key", "ca.crt").put("path", "ca.crt");
+        ObjectNode rootCa = sources.addObject().putObject("configMap").put("name", "kube-root-ca.crt");
+        rootCa.putArray("items").addObject().put("key", "ca.crt").put("path", "ca.crt");
         ObjectNode namespace = sources.addObject()
                 .putObject("downwardAPI")
                 .putArray("items")
                 .addObject()
                 .put("path", "namespace");
         namespace.putObject("fieldRef").put("apiVersion", "v1").put("fieldPath", "metadata.namespace");
-        projected.put("defaultMode", MODE);
+        projected.put("defaultMode", DEFAULT_MODE);
         return volume;
     }
 }

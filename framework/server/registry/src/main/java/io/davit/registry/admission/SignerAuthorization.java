@@ -56,13 +56,13 @@ public final class SignerAuthorization implements AdmissionPlugin {
             return;
         }
         String signer = old.path("spec").path("signerName").asString("");
-        if (!may(attributes, signer) && !may(attributes, signer.split("/", 2)[0] + "/*")) {
+        if (!isAuthorized(attributes, signer) && !isAuthorized(attributes, signer.split("/", 2)[0] + "/*")) {
             throw attributes.forbidden(
                     "user not permitted to " + verb + " requests with signerName " + Json.quote(signer));
         }
     }
 
-    private boolean may(Attributes attributes, String signer) {
+    private boolean isAuthorized(Attributes attributes, String signer) {
         return authorizer
                 .decide(attributes.caller(), new Action.OnResource(verb, GROUP, "signers", "", "", signer))
                 .allowed();

@@ -26,14 +26,14 @@ public final class TaintNodesByCondition implements AdmissionPlugin {
         if (attributes.operation() != Operation.CREATE || node == null || !attributes.isAbout("", "nodes")) {
             return;
         }
-        ObjectNode spec = node.get("spec") instanceof ObjectNode present ? present : node.putObject("spec");
+        ObjectNode spec = node.get("spec") instanceof ObjectNode existing ? existing : node.putObject("spec");
         for (JsonNode taint : spec.path("taints")) {
             if (taint.path("key").asString("").equals(NOT_READY)
                     && taint.path("effect").asString("").equals(EFFECT)) {
                 return;
             }
         }
-        ArrayNode taints = spec.get("taints") instanceof ArrayNode present ? present : spec.putArray("taints");
+        ArrayNode taints = spec.get("taints") instanceof ArrayNode current ? current : spec.putArray("taints");
         taints.addObject().put("key", NOT_READY).put("effect", EFFECT);
     }
 }

@@ -17,21 +17,21 @@ final class Tolerations {
     private Tolerations() {}
 
     /** Merges two lists, dropping tolerations that another one covers. */
-    static ArrayNode together(JsonNode some, JsonNode others) {
+    static ArrayNode merge(JsonNode first, JsonNode others) {
         List<JsonNode> all = new ArrayList<>();
-        some.forEach(all::add);
+        first.forEach(all::add);
         others.forEach(all::add);
-        ArrayNode kept = Json.array();
+        ArrayNode retained = Json.array();
         for (int i = 0; i < all.size(); i++) {
             JsonNode each = all.get(i);
-            boolean needless = covers(kept, each)
+            boolean redundant = covers(retained, each)
                     || all.subList(i + 1, all.size()).stream()
                             .anyMatch(later -> !later.equals(each) && covers(later, each));
-            if (!needless) {
-                kept.add(each);
+            if (!redundant) {
+                retained.add(each);
             }
         }
-        return kept;
+        return retained;
     }
 
     /** Returns whether one of these tolerations is a superset of the other. */
@@ -56,9 +56,9 @@ final class Tolerations {
 
     /** A toleration without {@code tolerationSeconds} lasts forever. */
     private static boolean lastsAsLong(JsonNode wide, JsonNode narrow) {
-        JsonNode most = wide.path("tolerationSeconds");
-        JsonNode wanted = narrow.path("tolerationSeconds");
-        return !most.isNumber() || wanted.isNumber() && wanted.asLong() <= most.asLong();
+        JsonNode max = wide.path("tolerationSeconds");
+        JsonNode desired = narrow.path("tolerationSeconds");
+        return !max.isNumber() || desired.isNumber() && desired.asLong() <= max.asLong();
     }
 
     private static String text(JsonNode toleration, String field) {

@@ -65,9 +65,9 @@ public final class Bootstrap {
             new GroupVersionResource("networking.k8s.io", "v1", "ipaddresses");
 
     /** How many attempts to allow while another starting server creates the same object. */
-    private static final int TRIES = 50;
+    private static final int MAX_ATTEMPTS = 50;
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
     private final Catalog catalog;
     private final Writer writer;
@@ -82,9 +82,9 @@ public final class Bootstrap {
     /** @param serviceRange the range of the default ServiceCIDR, unless that exists */
     public void run(Cidr serviceRange) {
         NAMESPACES.forEach(this::namespace);
-        PRIORITY_CLASSES.forEach(this::priorityClass);
-        serviceRange(serviceRange);
-        warnIfRejected(() -> kubernetesService(
+        PRIORITY_CLASSES.forEach(this::ensurePriorityClass);
+        ensureServiceRange(serviceRange);
+        warnIfRejected(() -> ensureKubernetesService(
                 storedRange().orElse(serviceRange).addressAt(1).toString()));
         startObjects();
     }
@@ -109,10 +109,10 @@ public final class Bootstrap {
     /** Creates the objects concurrently, because a durable store commits concurrent writes together. */
     private void startObjects() {
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<? extends Future<?>> made = BootstrapObjects.all().stream()
+            List<? extends Future<?>> created = BootstrapObjects.all().stream()
                     .map(each -> writers.submit(() -> warnIfRejected(() -> startObject(each))))
                     .toList();
-            for (Future<?> each : made) {
+            for (Future<?> each : created) {
                 each.get();
             }
         } catch (InterruptedException e) {
@@ -128,38 +128,38 @@ public final class Bootstrap {
         String plural = object.path("kind").asString().toLowerCase(Locale.ROOT) + "s";
         Meta meta = Meta.of(object);
         GroupVersionResource resource = groupVersion.resource(plural);
-        boolean made = ensure(resource, meta.namespace(), meta.name(), object);
-        if (object.has("status") && (made || lacksStatus(resource, meta.name()))) {
+        boolean created = ensure(resource, meta.namespace(), meta.name(), object);
+        if (object.has("status") && (created || hasNoStatus(resource, meta.name()))) {
             writeStatus(resource, meta.name(), object.get("status"));
         }
-        if (!made && RbacReconciliation.include(object)) {
+        if (!created && RbacReconciliation.include(object)) {
             complete(ResourceTarget.of(catalog.require(resource), meta.namespace(), meta.name()), object);
         }
     }
 
     private void complete(ResourceTarget target, ObjectNode expected) {
-        CachedObject found = target.served().stored().cache().get(target.key());
-        if (found == null || Json.same(RbacReconciliation.completed(found.tree(), expected), found.tree())) {
+        CachedObject cached = target.servedVersion().stored().cache().get(target.key());
+        if (cached == null || Json.same(RbacReconciliation.completed(cached.tree(), expected), cached.tree())) {
             return;
         }
         writer.update(
                 target,
-                present -> Decoded.clean(RbacReconciliation.completed(present, expected)),
+                existing -> Decoded.clean(RbacReconciliation.completed(existing, expected)),
                 Precondition.NONE,
                 false,
                 WriteOptions.system());
     }
 
     private void writeStatus(GroupVersionResource resource, String name, JsonNode status) {
-        ObjectUpdater now = present -> {
-            if (hasConditions(present)) {
-                return Decoded.clean(present);
+        ObjectUpdater now = existing -> {
+            if (hasConditions(existing)) {
+                return Decoded.clean(existing);
             }
-            present.set("status", status.deepCopy());
-            for (JsonNode condition : present.path("status").path("conditions")) {
+            existing.set("status", status.deepCopy());
+            for (JsonNode condition : existing.path("status").path("conditions")) {
                 ((ObjectNode) condition).put("lastTransitionTime", now());
             }
-            return Decoded.clean(present);
+            return Decoded.clean(existing);
         };
         writer.update(
                 new ResourceTarget(catalog.require(resource), "", name, "status"),
@@ -170,9 +170,9 @@ public final class Bootstrap {
     }
 
     /** The server that created the object may have stopped before writing its status. */
-    private boolean lacksStatus(GroupVersionResource resource, String name) {
-        CachedObject present = catalog.get(resource, "", name);
-        return present != null && !hasConditions(present.tree());
+    private boolean hasNoStatus(GroupVersionResource resource, String name) {
+        CachedObject existing = catalog.get(resource, "", name);
+        return existing != null && !hasConditions(existing.tree());
     }
 
     private static boolean hasConditions(ObjectNode object) {
@@ -183,7 +183,7 @@ public final class Bootstrap {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    private void priorityClass(PriorityClass priority) {
+    private void ensurePriorityClass(PriorityClass priority) {
         ObjectNode object = object("scheduling.k8s.io/v1", "PriorityClass", priority.name())
                 .put("value", priority.value())
                 .put("description", priority.description())
@@ -192,12 +192,12 @@ public final class Bootstrap {
     }
 
     /** Creates the default ServiceCIDR and marks it ready, which no controller does. */
-    private void serviceRange(Cidr cidr) {
+    private void ensureServiceRange(Cidr cidr) {
         ObjectNode range = object("networking.k8s.io/v1", "ServiceCIDR", "kubernetes");
         range.putObject("spec").putArray("cidrs").add(cidr.toString());
-        if (ensure(RANGES, "", "kubernetes", range) || lacksStatus(RANGES, "kubernetes")) {
-            ServedVersion served = catalog.require(RANGES);
-            ResourceTarget status = new ResourceTarget(served, "", "kubernetes", "status");
+        if (ensure(RANGES, "", "kubernetes", range) || hasNoStatus(RANGES, "kubernetes")) {
+            ServedVersion servedVersion = catalog.require(RANGES);
+            ResourceTarget status = new ResourceTarget(servedVersion, "", "kubernetes", "status");
             writer.update(status, this::ready, Precondition.NONE, false, WriteOptions.system());
         }
     }
@@ -217,7 +217,7 @@ public final class Bootstrap {
         return Decoded.clean(range);
     }
 
-    private void kubernetesService(String address) {
+    private void ensureKubernetesService(String address) {
         ObjectNode service = object("v1", "Service", "kubernetes");
         Meta.of(service).label("component", "apiserver");
         Meta.of(service).label("provider", "kubernetes");
@@ -229,7 +229,7 @@ public final class Bootstrap {
                 .put("port", 443)
                 .put("targetPort", 6443);
         boolean shared = catalog.require(SERVICES).stored().store().isShared();
-        for (int left = shared ? TRIES : 0; true; left--) {
+        for (int left = shared ? MAX_ATTEMPTS : 0; true; left--) {
             try {
                 ensure(SERVICES, "default", "kubernetes", service);
                 return;
@@ -249,7 +249,7 @@ public final class Bootstrap {
     /** Waits for another server that has allocated the address and is about to create the Service. */
     private static void awaitOtherServer() {
         try {
-            Thread.sleep(PAUSE);
+            Thread.sleep(RETRY_DELAY);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(
@@ -263,9 +263,10 @@ public final class Bootstrap {
      */
     private void freeAddress(String address) {
         StoredResource addresses = catalog.require(ADDRESSES).stored();
-        CachedObject taken = addresses.cache().get(addresses.key("", address));
-        if (taken != null && isOfKubernetesService(taken.tree().path("spec").path("parentRef"))) {
-            addresses.store().compareAndSet(taken.key(), taken.revision(), null);
+        CachedObject existing = addresses.cache().get(addresses.key("", address));
+        if (existing != null
+                && isOfKubernetesService(existing.tree().path("spec").path("parentRef"))) {
+            addresses.store().compareAndSet(existing.key(), existing.revision(), null);
         }
     }
 
@@ -289,12 +290,12 @@ public final class Bootstrap {
 
     /** Creates the object unless it exists. Returns whether it was created. */
     private boolean ensure(GroupVersionResource resource, String namespace, String name, ObjectNode object) {
-        ServedVersion served = catalog.require(resource);
-        if (served.stored().cache().get(served.stored().key(namespace, name)) != null) {
+        ServedVersion servedVersion = catalog.require(resource);
+        if (servedVersion.stored().cache().get(servedVersion.stored().key(namespace, name)) != null) {
             return false;
         }
         try {
-            writer.create(ResourceTarget.of(served, namespace, name), Body.of(object), WriteOptions.system());
+            writer.create(ResourceTarget.of(servedVersion, namespace, name), Body.of(object), WriteOptions.system());
             return true;
         } catch (ApiException e) {
             if (e.reason() != Reason.ALREADY_EXISTS) {
@@ -302,7 +303,7 @@ public final class Bootstrap {
             }
             return false;
         } finally {
-            awaitTold(served.stored(), served.stored().key(namespace, name));
+            awaitCached(servedVersion.stored(), servedVersion.stored().key(namespace, name));
         }
     }
 
@@ -310,8 +311,8 @@ public final class Bootstrap {
      * Waits until the object is in the cache. A busy etcd acknowledges a write before it delivers the watch event, and
      * later steps need the object.
      */
-    private static void awaitTold(StoredResource stored, String key) {
-        for (int left = TRIES; stored.cache().get(key) == null && left > 0; left--) {
+    private static void awaitCached(StoredResource stored, String key) {
+        for (int left = MAX_ATTEMPTS; stored.cache().get(key) == null && left > 0; left--) {
             try {
                 stored.store().catchUp();
                 return;

@@ -29,9 +29,9 @@ final class RbacReconciliation {
     }
 
     /** Returns the existing object with any missing parts added. */
-    static ObjectNode completed(ObjectNode present, ObjectNode expected) {
-        ObjectNode next = present.deepCopy();
-        if (present.path("metadata")
+    static ObjectNode completed(ObjectNode existing, ObjectNode expected) {
+        ObjectNode next = existing.deepCopy();
+        if (existing.path("metadata")
                 .path("annotations")
                 .path(AUTOUPDATE)
                 .asString("")
@@ -46,16 +46,16 @@ final class RbacReconciliation {
                 }
             });
         }
-        if (!present.path("rules").equals(expected.path("rules"))) {
-            Rights rights = new Rights(Rule.all(present.path("rules")), "");
+        if (!existing.path("rules").equals(expected.path("rules"))) {
+            Rights permissions = new Rights(Rule.all(existing.path("rules")), "");
             for (JsonNode rule : expected.path("rules")) {
-                if (!rights.include(Rule.of(rule))) {
+                if (!permissions.include(Rule.of(rule))) {
                     list(next, "rules").add(rule);
                 }
             }
         }
-        String namespace = present.path("metadata").path("namespace").asString("");
-        List<Subject> subjects = Binding.of(present).subjects();
+        String namespace = existing.path("metadata").path("namespace").asString("");
+        List<Subject> subjects = Binding.of(existing).subjects();
         for (JsonNode subject : expected.path("subjects")) {
             if (!subjects.contains(Subject.of(subject, namespace))) {
                 list(next, "subjects").add(subject);
@@ -66,6 +66,6 @@ final class RbacReconciliation {
 
     /** Returns the array in a field, which may be absent or null. */
     private static ArrayNode list(ObjectNode object, String field) {
-        return object.get(field) instanceof ArrayNode present ? present : object.putArray(field);
+        return object.get(field) instanceof ArrayNode existing ? existing : object.putArray(field);
     }
 }

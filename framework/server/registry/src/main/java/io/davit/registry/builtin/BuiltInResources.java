@@ -24,9 +24,10 @@ public final class BuiltInResources {
     private BuiltInResources() {}
 
     /**
-     * @param own strategies that override those of the kinds
+     * @param strategies strategies that override those of the kinds
      */
-    public static void register(BuiltInKinds kinds, Map<GroupResource, Strategy> own, Store store, Catalog catalog) {
+    public static void register(
+            BuiltInKinds kinds, Map<GroupResource, Strategy> strategies, Store store, Catalog catalog) {
         Map<String, StoredResource> storedResources = new HashMap<>();
         catalog.change(all -> {
             for (BuiltInKind kind : kinds.all()) {
@@ -35,9 +36,9 @@ public final class BuiltInResources {
                         definition.plural(),
                         plural -> new StoredResource(
                                 store, definition.groupResource(), ROOT + plural + "/", definition.namespaced()));
-                Strategy strategy = own.getOrDefault(definition.groupResource(), kind.strategy());
-                BuiltInVersionCodec codec =
-                        new BuiltInVersionCodec(kind, stored(kind, kinds), others(kind, kinds), strategy);
+                Strategy strategy = strategies.getOrDefault(definition.groupResource(), kind.strategy());
+                BuiltInVersionCodec codec = new BuiltInVersionCodec(
+                        kind, storageVersion(kind, kinds), otherVersions(kind, kinds), strategy);
                 all.put(definition.resource(), new ServedVersion(storedResource, definition, codec));
             }
             return all;
@@ -45,12 +46,12 @@ public final class BuiltInResources {
     }
 
     /** Returns the storage version of a resource. */
-    private static ResourceDefinition stored(BuiltInKind kind, BuiltInKinds kinds) {
+    private static ResourceDefinition storageVersion(BuiltInKind kind, BuiltInKinds kinds) {
         ResourceDefinition stored = kinds.resource(kind.stored());
         return stored == null ? kind.definition() : stored;
     }
 
-    private static List<BuiltInKind> others(BuiltInKind kind, BuiltInKinds kinds) {
+    private static List<BuiltInKind> otherVersions(BuiltInKind kind, BuiltInKinds kinds) {
         GroupResource resource = kind.definition().groupResource();
         return kinds.all().stream()
                 .filter(other ->

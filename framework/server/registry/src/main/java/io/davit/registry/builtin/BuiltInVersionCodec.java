@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class BuiltInVersionCodec implements VersionCodec {
 
     private final ResourceDefinition definition;
-    private final List<BuiltInKind> others;
+    private final List<BuiltInKind> otherVersions;
     private final Converter converter;
     private final Strategy strategy;
     private final KindCodec codec;
@@ -34,26 +34,27 @@ final class BuiltInVersionCodec implements VersionCodec {
 
     /**
      * @param stored the version in which the kind is stored
-     * @param others the other versions of the resource
+     * @param otherVersions the other versions of the resource
      */
-    BuiltInVersionCodec(BuiltInKind kind, ResourceDefinition stored, List<BuiltInKind> others, Strategy strategy) {
+    BuiltInVersionCodec(
+            BuiltInKind kind, ResourceDefinition stored, List<BuiltInKind> otherVersions, Strategy strategy) {
         this.definition = kind.definition();
-        this.others = others;
+        this.otherVersions = otherVersions;
         this.codec = codec(definition);
         this.storedCodec = codec(stored);
         this.converter = kind.converter();
         this.strategy = strategy;
         this.view = converter != Converter.IDENTITY
                 ? this::converted
-                : strategy instanceof HiddenFields ? this::shown : ObjectView.AS_STORED;
+                : strategy instanceof HiddenFields ? this::render : ObjectView.AS_STORED;
     }
 
     @Override
     public Decoded decode(Body sent) {
-        Decoded read = decoded(sent.read(codec));
+        Decoded read = toDecoded(sent.read(codec));
         String problem = strategy instanceof DecodingCheck body ? body.unreadable(read.object()) : "";
         if (!problem.isEmpty()) {
-            throw codec.refused(problem);
+            throw codec.rejected(problem);
         }
         return read;
     }
@@ -62,33 +63,33 @@ final class BuiltInVersionCodec implements VersionCodec {
     @Override
     public Decoded decode(ObjectNode tree) {
         String apiVersion = tree.path("apiVersion").asString("");
-        for (BuiltInKind other : others) {
+        for (BuiltInKind other : otherVersions) {
             if (other.definition().kind().apiVersion().equals(apiVersion)) {
-                Decoded read = decoded(codec(other.definition()).decode(tree));
+                Decoded read = toDecoded(codec(other.definition()).decode(tree));
                 ObjectNode stored = other.converter().toStored(read.object());
                 return new Decoded(workingToServed(stored), read.warnings(), read.strictError());
             }
         }
-        return decoded(codec.decode(tree));
+        return toDecoded(codec.decode(tree));
     }
 
-    private static Decoded decoded(io.davit.kinds.codec.Decoded read) {
+    private static Decoded toDecoded(io.davit.kinds.codec.Decoded read) {
         return new Decoded(read.object(), read.warnings(), read.strictError());
     }
 
     @Override
     public ObjectNode empty() {
-        ObjectNode known = empty;
-        if (known == null) {
-            known = codec.decode(Json.object()).object();
-            empty = known;
+        ObjectNode cached = empty;
+        if (cached == null) {
+            cached = codec.decode(Json.object()).object();
+            empty = cached;
         }
-        return known.deepCopy();
+        return cached.deepCopy();
     }
 
     @Override
-    public ObjectNode written(ObjectNode served) {
-        return codec.ordered(served);
+    public ObjectNode inApiOrder(ObjectNode served) {
+        return codec.inFieldOrder(served);
     }
 
     @Override
@@ -109,7 +110,7 @@ final class BuiltInVersionCodec implements VersionCodec {
     }
 
     @Override
-    public ObjectNode answer(ObjectNode working, byte[] stored) {
+    public ObjectNode toResponse(ObjectNode working, byte[] stored) {
         ObjectNode served = workingToServed(working.deepCopy());
         codec.complete(served);
         if (strategy instanceof HiddenFields hidden) {
@@ -166,7 +167,7 @@ final class BuiltInVersionCodec implements VersionCodec {
         return Json.bytes(workingToServed(object.tree()));
     }
 
-    private byte[] shown(CachedObject object) {
+    private byte[] render(CachedObject object) {
         ObjectNode tree = object.tree();
         return strategy instanceof HiddenFields hidden && hidden.hide(tree) ? Json.bytes(tree) : object.json();
     }

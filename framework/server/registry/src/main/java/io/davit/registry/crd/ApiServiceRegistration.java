@@ -49,41 +49,44 @@ final class ApiServiceRegistration {
 
     private static final Function<ObjectNode, ObjectNode> SPEC = object -> object.withObject("spec");
 
-    private final ServedVersion served;
+    private final ServedVersion servedVersion;
     private final Writer writer;
     private final Deleter deleter;
     private final ChangeSignal changes;
 
     /** {@code changed} is called when an APIService changes. */
     ApiServiceRegistration(Catalog catalog, Writer writer, Deleter deleter, Runnable changed) {
-        ServedVersion found = catalog.find(API_SERVICES);
-        if (found == null) {
+        ServedVersion version = catalog.find(API_SERVICES);
+        if (version == null) {
             throw new IllegalStateException("APIServices are not served");
         }
-        this.served = found;
+        this.servedVersion = version;
         this.writer = writer;
         this.deleter = deleter;
-        this.changes = new ChangeSignal(found.stored().cache(), changed);
+        this.changes = new ChangeSignal(version.stored().cache(), changed);
     }
 
     /** Creates, updates and deletes APIServices to match the given versions. Returns true if a retry is needed. */
-    boolean keep(Set<GroupVersion> versions) {
-        changes.seen();
+    boolean sync(Set<GroupVersion> versions) {
+        changes.acknowledge();
         Map<String, GroupVersion> missing = new HashMap<>();
         versions.forEach(version -> missing.put(name(version), version));
         boolean left = false;
-        for (CachedObject present :
-                served.stored().cache().list(served.stored().prefix()).objects()) {
-            GroupVersion wanted = missing.remove(present.name());
-            if ("true".equals(present.labels().get(LABEL))) {
-                left |= wanted == null
-                        ? isLeft(present.name(), () -> delete(present))
-                        : !Json.same(present.read(SPEC), spec(wanted))
-                                && isLeft(present.name(), () -> correct(present, wanted));
+        for (CachedObject existing : servedVersion
+                .stored()
+                .cache()
+                .list(servedVersion.stored().prefix())
+                .objects()) {
+            GroupVersion desired = missing.remove(existing.name());
+            if ("true".equals(existing.labels().get(LABEL))) {
+                left |= desired == null
+                        ? needsRetry(existing.name(), () -> delete(existing))
+                        : !Json.same(existing.read(SPEC), spec(desired))
+                                && needsRetry(existing.name(), () -> correct(existing, desired));
             }
         }
         for (GroupVersion version : missing.values()) {
-            left |= isLeft(name(version), () -> create(version));
+            left |= needsRetry(name(version), () -> create(version));
         }
         return left;
     }
@@ -95,7 +98,7 @@ final class ApiServiceRegistration {
     /**
      * Returns whether a write must be retried. A conflict need not be, because the winning write triggers another sync.
      */
-    private static boolean isLeft(String name, Runnable write) {
+    private static boolean needsRetry(String name, Runnable write) {
         try {
             write.run();
             return false;
@@ -120,10 +123,10 @@ final class ApiServiceRegistration {
         writer.create(target(name(version)), Body.of(object), OPTIONS);
     }
 
-    private void correct(CachedObject present, GroupVersion version) {
-        Precondition same = new Precondition(Meta.of(present.tree()).uid(), "");
+    private void correct(CachedObject existing, GroupVersion version) {
+        Precondition same = new Precondition(Meta.of(existing.tree()).uid(), "");
         writer.update(
-                target(present.name()),
+                target(existing.name()),
                 object -> {
                     object.set("spec", spec(version));
                     return Decoded.clean(object);
@@ -133,13 +136,13 @@ final class ApiServiceRegistration {
                 OPTIONS);
     }
 
-    private void delete(CachedObject present) {
-        Precondition same = new Precondition(Meta.of(present.tree()).uid(), "");
-        deleter.delete(target(present.name()), new DeleteRequest(null, null, same), OPTIONS);
+    private void delete(CachedObject existing) {
+        Precondition same = new Precondition(Meta.of(existing.tree()).uid(), "");
+        deleter.delete(target(existing.name()), new DeleteRequest(null, null, same), OPTIONS);
     }
 
     private ResourceTarget target(String name) {
-        return ResourceTarget.of(served, "", name);
+        return ResourceTarget.of(servedVersion, "", name);
     }
 
     private static String name(GroupVersion version) {

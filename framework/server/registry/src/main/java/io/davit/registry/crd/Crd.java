@@ -116,7 +116,7 @@ final class Crd {
                 .verbs(broken ? Set.of() : VERBS)
                 .custom(true)
                 .schema(() -> schema)
-                .describedSchema(described(state, version.name()))
+                .describedSchema(describe(state, version.name()))
                 .selectableFields(selectable(version))
                 .table(() -> TablePrinters.custom(columns))
                 .needsVersion(true)
@@ -136,7 +136,7 @@ final class Crd {
     }
 
     /** Returns a supplier that parses the schema from the stored bytes on each call and caches nothing. */
-    private static Supplier<Schema> described(CachedObject state, String version) {
+    private static Supplier<Schema> describe(CachedObject state, String version) {
         return () -> Schema.read(new Crd(state)
                 .versions().stream()
                         .filter(each -> each.name().equals(version))
@@ -150,12 +150,12 @@ final class Crd {
         Map<String, Schema> byVersion = new HashMap<>();
         versions().forEach(version -> byVersion.put(apiVersion(version.name()), schema(version)));
         JsonNode conversion = crd.path("spec").path("conversion");
-        boolean asks = conversion.path("strategy").asString("").equals("Webhook");
+        boolean usesWebhook = conversion.path("strategy").asString("").equals("Webhook");
         return new VersionConverter(
                 Map.copyOf(byVersion),
                 apiVersion(storageVersion()),
                 !preservesUnknownFields(),
-                asks ? new WebhookConversion(client, conversion.path("webhook")) : Conversion.SAME_CONTENT);
+                usesWebhook ? new WebhookConversion(client, conversion.path("webhook")) : Conversion.SAME_CONTENT);
     }
 
     /** Returns a version that serves objects as stored, without conversion, pruning or defaulting. */
@@ -233,9 +233,9 @@ final class Crd {
         if (!isDeprecated(version)) {
             return "";
         }
-        JsonNode own = version.json().path("deprecationWarning");
-        if (own.isString()) {
-            return own.stringValue();
+        JsonNode custom = version.json().path("deprecationWarning");
+        if (custom.isString()) {
+            return custom.stringValue();
         }
         String plain = kind.apiVersion() + " " + kind.kind() + " is deprecated";
         return versions().stream()

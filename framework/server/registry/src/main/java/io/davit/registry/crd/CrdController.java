@@ -8,7 +8,7 @@ import io.davit.patch.fields.FieldSet;
 import io.davit.patch.managed.ManagedFields;
 import io.davit.patch.managed.Manager;
 import io.davit.patch.managed.SingleVersion;
-import io.davit.registry.crd.ServedCrds.Known;
+import io.davit.registry.crd.ServedCrds.ServedCrd;
 import io.davit.registry.meta.Conditions;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.ServedVersion;
@@ -53,8 +53,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class CrdController implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(CrdController.class.getName());
-    private static final Duration SHORTEST_WAIT = Duration.ofMillis(100);
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    private static final Duration MIN_BACKOFF = Duration.ofMillis(100);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
     static final String CLEANUP = "customresourcecleanup.apiextensions.k8s.io";
     static final GroupVersionResource DEFINITIONS =
             new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
@@ -65,9 +65,9 @@ public final class CrdController implements AutoCloseable {
 
     private final Clock clock;
     private final StoredResource definitions;
-    private final ServedCrds served;
+    private final ServedCrds servedCrds;
     private final CrdFinalizer instances;
-    private final RetryLoop loop = new RetryLoop("crd-life", this::step, SHORTEST_WAIT, LONGEST_WAIT);
+    private final RetryLoop loop = new RetryLoop("crd-life", this::step, MIN_BACKOFF, MAX_BACKOFF);
     private final SingleVersion written;
 
     /** The revision at which each CRD was last synced. Confined to the controller thread. */
@@ -78,38 +78,39 @@ public final class CrdController implements AutoCloseable {
 
     public CrdController(
             Store store, Catalog catalog, Writer writer, Deleter deleter, WebhookClient webhooks, Clock clock) {
-        ServedVersion own = catalog.find(DEFINITIONS);
-        if (own == null) {
+        ServedVersion crdVersion = catalog.find(DEFINITIONS);
+        if (crdVersion == null) {
             throw new IllegalStateException("CustomResourceDefinitions are not served");
         }
         this.clock = clock;
-        this.definitions = own.stored();
-        this.served = new ServedCrds(store, catalog, definitions, webhooks);
-        this.instances = new CrdFinalizer(deleter, served, loop::wake);
-        this.changes = new ChangeSignal(definitions.cache(), loop::wake);
-        this.apiServices = new ApiServiceRegistration(catalog, writer, deleter, loop::wake);
-        this.written = new SingleVersion(MANAGER.apiVersion(), own.codec().type(), FieldSet.ofFields("spec"));
+        this.definitions = crdVersion.stored();
+        this.servedCrds = new ServedCrds(store, catalog, definitions, webhooks);
+        this.instances = new CrdFinalizer(deleter, servedCrds, loop::trigger);
+        this.changes = new ChangeSignal(definitions.cache(), loop::trigger);
+        this.apiServices = new ApiServiceRegistration(catalog, writer, deleter, loop::trigger);
+        this.written =
+                new SingleVersion(MANAGER.apiVersion(), crdVersion.codec().type(), FieldSet.ofFields("spec"));
     }
 
     /** Returns the hook that updates the served resources before a CRD update is acknowledged. */
     public WriteHook hook() {
         return new WriteHook() {
             @Override
-            public void updated(ObjectNode object, ObjectNode old) {
-                served.refresh();
+            public void afterUpdate(ObjectNode object, ObjectNode old) {
+                servedCrds.refresh();
             }
         };
     }
 
     /** Serves the CRDs that other servers have established, without waiting for the next sync. */
     public void catchUp() {
-        served.refreshIfChanged();
+        servedCrds.refreshIfChanged();
     }
 
     /** Serves the established CRDs and starts watching for changes. */
     public void start() {
-        served.refresh();
-        loop.wake();
+        servedCrds.refresh();
+        loop.trigger();
     }
 
     @Override
@@ -117,41 +118,41 @@ public final class CrdController implements AutoCloseable {
         loop.close();
         changes.close();
         apiServices.close();
-        served.close();
+        servedCrds.close();
     }
 
     private boolean step() {
         instances.stopWaiting();
-        changes.seen();
-        served.refresh();
-        boolean again = advanceAll();
-        served.refresh();
-        return again | keepApiServices();
+        changes.acknowledge();
+        servedCrds.refresh();
+        boolean requeue = advanceAll();
+        servedCrds.refresh();
+        return requeue | keepApiServices();
     }
 
     private boolean keepApiServices() {
         Set<GroupVersion> versions = new HashSet<>();
-        served.all().values().forEach(each -> versions.addAll(each.outline().served()));
-        return apiServices.keep(versions);
+        servedCrds.all().values().forEach(each -> versions.addAll(each.outline().servedVersions()));
+        return apiServices.sync(versions);
     }
 
     private boolean advanceAll() {
-        Map<String, Known> all = served.all();
-        boolean again = false;
-        for (Map.Entry<String, Known> each : all.entrySet()) {
+        Map<String, ServedCrd> all = servedCrds.all();
+        boolean requeue = false;
+        for (Map.Entry<String, ServedCrd> each : all.entrySet()) {
             CrdSummary crdSummary = each.getValue().outline();
             long revision = crdSummary.state().revision();
             if (!crdSummary.isSettled() || done.getOrDefault(each.getKey(), 0L) != revision) {
-                again |= tryToAdvance(each.getKey(), each.getValue(), all.values());
+                requeue |= tryToAdvance(each.getKey(), each.getValue(), all.values());
                 done.put(each.getKey(), revision);
             }
         }
         done.keySet().retainAll(all.keySet());
-        return again;
+        return requeue;
     }
 
     /** A failure for one CRD does not block the others. */
-    private boolean tryToAdvance(String name, Known one, Collection<Known> all) {
+    private boolean tryToAdvance(String name, ServedCrd one, Collection<ServedCrd> all) {
         try {
             return advance(one, all);
         } catch (RuntimeException e) {
@@ -161,14 +162,14 @@ public final class CrdController implements AutoCloseable {
     }
 
     /** Syncs one CRD. Returns true if it needs another sync. */
-    private boolean advance(Known one, Collection<Known> all) {
+    private boolean advance(ServedCrd one, Collection<ServedCrd> all) {
         CrdSummary crdSummary = one.outline();
         ObjectNode crd = crdSummary.crd();
         if (crdSummary.isTerminating()) {
             return Meta.of(crd).finalizers().contains(CLEANUP) && cleanUp(one);
         }
         List<ObjectNode> sameGroup = all.stream()
-                .map(Known::outline)
+                .map(ServedCrd::outline)
                 .filter(crdSummary::inGroupOf)
                 .map(CrdSummary::crd)
                 .toList();
@@ -177,24 +178,24 @@ public final class CrdController implements AutoCloseable {
         status(next).set("acceptedNames", names.acceptedNames());
         set(next, names.namesAccepted());
         if (!Conditions.isTrue(crd, "Established")) {
-            set(next, establishing(crd, names.established()));
+            set(next, establishedCondition(crd, names.established()));
         }
         ApprovalPolicy.condition(crd).ifPresent(condition -> set(next, condition));
         if (!next.equals(crd)) {
-            ObjectNode whole = crdSummary.state().tree();
-            whole.set("status", next.get("status"));
-            write(crdSummary.state(), whole);
+            ObjectNode tree = crdSummary.state().tree();
+            tree.set("status", next.get("status"));
+            write(crdSummary.state(), tree);
         }
         return false;
     }
 
     /** A CRD is established one sync after its names are accepted. */
-    private static Condition establishing(ObjectNode crd, Condition wanted) {
+    private static Condition establishedCondition(ObjectNode crd, Condition desired) {
         boolean installing =
                 Conditions.find(crd, "Established").path("reason").asString("").equals("Installing");
-        return installing || !wanted.status().equals("True")
-                ? wanted
-                : new Condition(wanted.type(), "False", "Installing", wanted.message());
+        return installing || !desired.status().equals("True")
+                ? desired
+                : new Condition(desired.type(), "False", "Installing", desired.message());
     }
 
     private void set(ObjectNode crd, Condition condition) {
@@ -203,7 +204,7 @@ public final class CrdController implements AutoCloseable {
     }
 
     /** Deletes the custom resources of a terminating CRD, and removes its finalizer when none remain. */
-    private boolean cleanUp(Known one) {
+    private boolean cleanUp(ServedCrd one) {
         CachedObject state = one.outline().state();
         ObjectNode crd = state.tree();
         if (Conditions.find(crd, "Terminating").path("reason").asString("").equals("InstanceDeletionPending")) {
@@ -251,11 +252,11 @@ public final class CrdController implements AutoCloseable {
     /** A conflict is resolved by the next sync, which the winning write triggers. */
     private void write(CachedObject state, ObjectNode next) {
         ManagedFields.update(state.tree(), next, written, MANAGER, now());
-        definitions.store().compareAndSet(state.key(), state.revision(), Json.bytes(StoredJson.ordered(next)));
+        definitions.store().compareAndSet(state.key(), state.revision(), Json.bytes(StoredJson.inStorageOrder(next)));
     }
 
     private static ObjectNode status(ObjectNode crd) {
-        return crd.get("status") instanceof ObjectNode present ? present : crd.putObject("status");
+        return crd.get("status") instanceof ObjectNode existing ? existing : crd.putObject("status");
     }
 
     private String now() {

@@ -2,7 +2,7 @@ package io.davit.registry.crd;
 
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
-import io.davit.registry.crd.ServedCrds.Known;
+import io.davit.registry.crd.ServedCrds.ServedCrd;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.resource.StoredResource;
@@ -22,16 +22,16 @@ final class CrdFinalizer {
 
     private final Deleter deleter;
     private final ServedCrds definitions;
-    private final Runnable wake;
+    private final Runnable requeue;
     private final List<CacheWatcher> watchers = new ArrayList<>();
 
     /**
-     * @param wake called when a custom resource changes or is deleted
+     * @param requeue called when a custom resource changes or is deleted
      */
-    CrdFinalizer(Deleter deleter, ServedCrds definitions, Runnable wake) {
+    CrdFinalizer(Deleter deleter, ServedCrds definitions, Runnable requeue) {
         this.deleter = deleter;
         this.definitions = definitions;
-        this.wake = wake;
+        this.requeue = requeue;
     }
 
     /** Stops the watch that {@link #deleteAll} started. */
@@ -44,9 +44,9 @@ final class CrdFinalizer {
      * Deletes all objects in their stored version, so that a broken conversion webhook cannot prevent it. Returns the errors as text; empty
      * when there were none.
      */
-    String deleteAll(Known one, StoredResource storedResource) {
+    String deleteAll(ServedCrd one, StoredResource storedResource) {
         WatchCache cache = storedResource.cache();
-        watchers.add(cache.watch(cache.revision(), wake));
+        watchers.add(cache.watch(cache.revision(), requeue));
         ServedVersion stored = definitions.asStored(one, storedResource);
         Set<String> problems = new LinkedHashSet<>();
         for (CachedObject object : cache.list(storedResource.prefix()).objects()) {

@@ -45,7 +45,7 @@ public final class CrdStrategy implements Strategy, DeletionRules {
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         object.set("status", old.path("status").deepCopy());
         CrdRules.recordStorageVersion(object);
-        if (!SemanticEquality.same(object.get("spec"), old.get("spec"))) {
+        if (!SemanticEquality.equal(object.get("spec"), old.get("spec"))) {
             Meta.of(object).generation(Meta.of(old).generation() + 1);
         }
     }
@@ -62,9 +62,9 @@ public final class CrdStrategy implements Strategy, DeletionRules {
 
     @Override
     public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        List<String> known = old == null ? List.of() : CrdRules.warnings(old);
+        List<String> previous = old == null ? List.of() : CrdRules.warnings(old);
         CrdRules.warnings(object).stream()
-                .filter(warning -> !known.contains(warning))
+                .filter(warning -> !previous.contains(warning))
                 .forEach(warn);
     }
 

@@ -34,9 +34,9 @@ record CrdSummary(CachedObject state, ObjectNode crd) {
         }
         ArrayNode versions = spec.putArray("versions");
         whole.path("spec").path("versions").forEach(version -> {
-            ObjectNode named = versions.addObject();
-            named.set("name", version.path("name"));
-            named.set("served", version.path("served"));
+            ObjectNode entry = versions.addObject();
+            entry.set("name", version.path("name"));
+            entry.set("served", version.path("served"));
         });
         if (whole.get("status") instanceof ObjectNode status) {
             crd.set("status", status.deepCopy());
@@ -53,7 +53,7 @@ record CrdSummary(CachedObject state, ObjectNode crd) {
     }
 
     /** Returns the group versions that the CRD serves or will serve. */
-    Set<GroupVersion> served() {
+    Set<GroupVersion> servedVersions() {
         Set<GroupVersion> served = new LinkedHashSet<>();
         for (JsonNode version : crd.path("spec").path("versions")) {
             if (version.path("served").asBoolean(false)) {
@@ -73,7 +73,7 @@ record CrdSummary(CachedObject state, ObjectNode crd) {
     }
 
     /** Returns whether another revision of the CRD is served identically. */
-    boolean servesAs(CrdSummary other) {
+    boolean isServedLike(CrdSummary other) {
         return Meta.of(crd).generation() == Meta.of(other.crd).generation()
                 && acceptedNames().equals(other.acceptedNames())
                 && Conditions.isTrue(crd, "NamesAccepted") == Conditions.isTrue(other.crd, "NamesAccepted")

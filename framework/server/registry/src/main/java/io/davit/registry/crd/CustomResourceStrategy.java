@@ -67,7 +67,7 @@ final class CustomResourceStrategy implements Strategy {
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         if (status) {
-            Defaulting.keep("status", object, old);
+            Defaulting.copyField("status", object, old);
         }
         if (!content(object).equals(content(old))) {
             Meta.of(object).generation(Meta.of(old).generation() + 1);
@@ -79,9 +79,9 @@ final class CustomResourceStrategy implements Strategy {
         checkType(object);
         errors.addAll(Validator.validate(object, schema));
         scaleValidation.validate(object, errors);
-        Rules known = rules.get();
-        if (known != null && !isBlocked(errors)) {
-            known.check(FieldPath.root(), object, Budget.perObject(), errors);
+        Rules compiled = rules.get();
+        if (compiled != null && !isBlocked(errors)) {
+            compiled.check(FieldPath.root(), object, Budget.perObject(), errors);
         }
     }
 
@@ -95,9 +95,9 @@ final class CustomResourceStrategy implements Strategy {
     }
 
     private void checkRules(ObjectNode object, ObjectNode old, Correlation change, FieldErrors errors) {
-        Rules known = rules.get();
-        if (known != null && !isBlocked(errors)) {
-            known.checkUpdate(FieldPath.root(), object, old, change, Budget.perObject(), errors, errors::warn);
+        Rules compiled = rules.get();
+        if (compiled != null && !isBlocked(errors)) {
+            compiled.checkUpdate(FieldPath.root(), object, old, change, Budget.perObject(), errors, errors::warn);
         }
     }
 
@@ -121,17 +121,17 @@ final class CustomResourceStrategy implements Strategy {
     /** Rejects an object of another kind or version under the kind that it declares, without reporting other errors. */
     private void checkType(ObjectNode object) {
         String apiVersion = object.path("apiVersion").asString("");
-        String said = object.path("kind").asString("");
+        String declaredKind = object.path("kind").asString("");
         FieldErrors errors = new FieldErrors();
-        if (!said.equals(kind.kind())) {
-            errors.invalid(FieldPath.of("kind"), said, "must be " + kind.kind());
+        if (!declaredKind.equals(kind.kind())) {
+            errors.invalid(FieldPath.of("kind"), declaredKind, "must be " + kind.kind());
         }
         if (!apiVersion.equals(kind.apiVersion())) {
             errors.invalid(FieldPath.of("apiVersion"), apiVersion, "must be " + kind.apiVersion());
         }
         if (!errors.isEmpty()) {
             String group = apiVersion.contains("/") ? apiVersion.substring(0, apiVersion.indexOf('/')) : "";
-            throw ApiException.invalid(group, said, Meta.of(object).name(), errors.causes());
+            throw ApiException.invalid(group, declaredKind, Meta.of(object).name(), errors.causes());
         }
     }
 
@@ -176,12 +176,12 @@ final class CustomResourceStrategy implements Strategy {
             List<String> names = new ArrayList<>(object.propertyNames());
             for (String name : names) {
                 if (!name.equals("status") && !name.equals("metadata")) {
-                    Defaulting.keep(name, object, old);
+                    Defaulting.copyField(name, object, old);
                 }
             }
             old.propertyNames().forEach(name -> {
                 if (!name.equals("status") && !name.equals("metadata")) {
-                    Defaulting.keep(name, object, old);
+                    Defaulting.copyField(name, object, old);
                 }
             });
             ObjectNode managed = Meta.of(object).node();

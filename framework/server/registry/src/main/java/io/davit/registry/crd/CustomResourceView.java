@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class CustomResourceView implements ObjectView {
 
     /** How many objects are parsed and converted at a time. */
-    private static final int AT_ONCE = 100;
+    private static final int BATCH_SIZE = 100;
 
     private final VersionConverter converter;
     private final String apiVersion;
@@ -48,16 +48,16 @@ final class CustomResourceView implements ObjectView {
         for (int i = 0; i < objects.size(); i++) {
             CachedObject object = objects.get(i);
             if (!object.isShownAsStored(this)) {
-                byte[] known = renderCache.get(object, this);
-                if (known == null) {
+                byte[] cached = renderCache.get(object, this);
+                if (cached == null) {
                     missing.add(i);
                 } else {
-                    all.replace(i, known);
+                    all.replace(i, cached);
                 }
             }
         }
         // A conversion webhook is called once for a list.
-        int step = waits() ? missing.size() : AT_ONCE;
+        int step = waits() ? missing.size() : BATCH_SIZE;
         for (int from = 0; from < missing.size(); from += step) {
             convert(objects, missing.subList(from, Math.min(from + step, missing.size())), all);
         }
@@ -67,10 +67,10 @@ final class CustomResourceView implements ObjectView {
     private void convert(List<CachedObject> objects, List<Integer> indexes, ServedObjects into) {
         List<ObjectNode> trees =
                 indexes.stream().map(index -> objects.get(index).tree()).toList();
-        List<ObjectNode> shown = converter.fromStored(trees, apiVersion);
+        List<ObjectNode> converted = converter.fromStored(trees, apiVersion);
         for (int i = 0; i < indexes.size(); i++) {
             CachedObject object = objects.get(indexes.get(i));
-            byte[] rendered = Json.bytes(shown.get(i));
+            byte[] rendered = Json.bytes(converted.get(i));
             if (Arrays.equals(rendered, object.json())) {
                 object.setShownAsStored(this);
             } else {

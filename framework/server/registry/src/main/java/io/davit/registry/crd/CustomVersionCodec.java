@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The codec for one version of a custom resource. Its working form is the served version. */
 final class CustomVersionCodec implements VersionCodec {
 
-    private static final Schema NOTHING = Schema.read(Json.object());
+    private static final Schema EMPTY = Schema.read(Json.object());
 
     private static final Schema OBJECT_META = objectMeta();
 
@@ -94,12 +94,12 @@ final class CustomVersionCodec implements VersionCodec {
         return decoded(
                 object,
                 List.of(),
-                apiVersion.equals(definition.kind().apiVersion()) ? schema : NOTHING,
+                apiVersion.equals(definition.kind().apiVersion()) ? schema : EMPTY,
                 definition.kind());
     }
 
     @Override
-    public boolean knowsNothingWithoutVersion() {
+    public boolean requiresApiVersion() {
         return false;
     }
 
@@ -123,13 +123,13 @@ final class CustomVersionCodec implements VersionCodec {
     }
 
     private Decoded decode(JsonNode root, List<String> problems, byte[] body) {
-        GroupVersionKind said = KindCodec.declaredKind(definition.kind(), root, body);
-        if (!(root instanceof ObjectNode object) || said.kind().isEmpty()) {
+        GroupVersionKind kind = KindCodec.declaredKind(definition.kind(), root, body);
+        if (!(root instanceof ObjectNode object) || kind.kind().isEmpty()) {
             throw missing("Kind", body);
         }
         Decoded decoded =
-                decoded(object, problems, said.kind().equals(definition.kind().kind()) ? schema : null, said);
-        if (!said.groupVersion().equals(definition.kind().groupVersion())) {
+                decoded(object, problems, kind.kind().equals(definition.kind().kind()) ? schema : null, kind);
+        if (!kind.groupVersion().equals(definition.kind().groupVersion())) {
             throw ApiException.badRequest(
                     "the API version in the data (" + object.path("apiVersion").asString("")
                             + ") does not match the expected API version ("
@@ -138,31 +138,33 @@ final class CustomVersionCodec implements VersionCodec {
         return decoded;
     }
 
-    private ApiException missing(String what, byte[] body) {
+    private ApiException missing(String description, byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8);
-        return KindCodec.unrecognized(definition.kind(), "Object '" + what + "' is missing in '" + text + "'", body);
+        return KindCodec.unrecognized(
+                definition.kind(), "Object '" + description + "' is missing in '" + text + "'", body);
     }
 
     /**
-     * @param known the schema for pruning; null for an object of another kind, which validation rejects
+     * @param pruningSchema the schema for pruning; null for an object of another kind, which validation rejects
      */
-    private Decoded decoded(ObjectNode object, List<String> earlier, @Nullable Schema known, GroupVersionKind said) {
-        List<String> all = new ArrayList<>(earlier);
-        metadata(object, all, said);
-        if (converter.prunes() && known != null) {
+    private Decoded decoded(
+            ObjectNode object, List<String> previous, @Nullable Schema pruningSchema, GroupVersionKind kind) {
+        List<String> all = new ArrayList<>(previous);
+        metadata(object, all, kind);
+        if (converter.prunes() && pruningSchema != null) {
             try {
-                Pruner.prune(object, known).forEach(path -> all.add("unknown field \"" + path + "\""));
+                Pruner.prune(object, pruningSchema).forEach(path -> all.add("unknown field \"" + path + "\""));
             } catch (ApiException e) {
-                throw KindCodec.refused(definition.kind(), e.message());
+                throw KindCodec.rejected(definition.kind(), e.message());
             }
-            Defaulter.dropNulls(object, known);
+            Defaulter.dropNulls(object, pruningSchema);
         }
         io.davit.kinds.codec.Decoded words = new io.davit.kinds.codec.Decoded(object, definition.kind(), all);
         return new Decoded(object, words.warnings(), words.strictError());
     }
 
     /** Decodes the metadata like that of a built-in kind, since it is the same for all kinds. */
-    private void metadata(ObjectNode object, List<String> problems, GroupVersionKind said) {
+    private void metadata(ObjectNode object, List<String> problems, GroupVersionKind kind) {
         JsonNode sent = object.get("metadata");
         if (sent == null) {
             return;
@@ -172,7 +174,7 @@ final class CustomVersionCodec implements VersionCodec {
             problems.addAll(read.problems());
             object.set("metadata", read.metadata());
         } catch (ApiException e) {
-            throw KindCodec.refused(said, definition.kind(), e.message());
+            throw KindCodec.rejected(kind, definition.kind(), e.message());
         }
     }
 
@@ -195,7 +197,7 @@ final class CustomVersionCodec implements VersionCodec {
 
     /** Round-trips the object through its stored form, so that a write returns the same result as a read. */
     @Override
-    public ObjectNode answer(ObjectNode working, byte[] stored) {
+    public ObjectNode toResponse(ObjectNode working, byte[] stored) {
         return storedToWorking(Json.parseObject(stored));
     }
 
@@ -225,7 +227,7 @@ final class CustomVersionCodec implements VersionCodec {
     @Override
     public ObjectNode convert(ObjectNode served, VersionCodec other) {
         String apiVersion = other.empty().path("apiVersion").asString("");
-        return converter.inVersion(served, apiVersion);
+        return converter.toVersion(served, apiVersion);
     }
 
     @Override

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class FinalizerNames {
 
     private static final List<String> STANDARD = List.of("orphan", "foregroundDeletion", "kubernetes");
-    private static final String OTHERWISE = " to avoid accidental conflicts with other finalizer writers";
+    private static final String CONFLICT_HINT = " to avoid accidental conflicts with other finalizer writers";
 
     private FinalizerNames() {}
 
@@ -24,11 +24,11 @@ final class FinalizerNames {
             Meta.of(old).finalizers().forEach(added::remove);
         }
         for (String name : added) {
-            String shown = "metadata.finalizers: " + Json.quote(name) + ": ";
-            Labels.key(name).forEach(problem -> warn.accept(shown + problem));
+            String prefix = "metadata.finalizers: " + Json.quote(name) + ": ";
+            Labels.key(name).forEach(problem -> warn.accept(prefix + problem));
             if (!name.contains("/") && !STANDARD.contains(name)) {
-                warn.accept(shown + "prefer a domain-qualified finalizer name"
-                        + (name.contains(".") ? " including a path (/)" : "") + OTHERWISE);
+                warn.accept(prefix + "prefer a domain-qualified finalizer name"
+                        + (name.contains(".") ? " including a path (/)" : "") + CONFLICT_HINT);
             }
         }
     }

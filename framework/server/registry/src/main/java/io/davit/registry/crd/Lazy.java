@@ -6,26 +6,26 @@ import org.jspecify.annotations.Nullable;
 /** A lazily initialized value. */
 final class Lazy<T extends @Nullable Object> {
 
-    private final Supplier<T> maker;
-    private volatile @Nullable Made<T> made;
+    private final Supplier<T> supplier;
+    private volatile @Nullable Holder<T> holder;
 
-    Lazy(Supplier<T> maker) {
-        this.maker = maker;
+    Lazy(Supplier<T> supplier) {
+        this.supplier = supplier;
     }
 
     T get() {
-        Made<T> known = made;
-        return known == null ? make() : known.value;
+        Holder<T> current = holder;
+        return current == null ? initialize() : current.value;
     }
 
-    private synchronized T make() {
-        Made<T> known = made;
-        if (known == null) {
-            known = new Made<>(maker.get());
-            made = known;
+    private synchronized T initialize() {
+        Holder<T> current = holder;
+        if (current == null) {
+            current = new Holder<>(supplier.get());
+            holder = current;
         }
-        return known.value;
+        return current.value;
     }
 
-    private record Made<T extends @Nullable Object>(T value) {}
+    private record Holder<T extends @Nullable Object>(T value) {}
 }

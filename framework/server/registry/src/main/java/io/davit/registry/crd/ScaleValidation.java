@@ -77,19 +77,19 @@ final class ScaleValidation {
 
     /** Returns upstream's error message. */
     private static String wrongType(List<String> path, JsonNode value, String expected) {
-        return "." + String.join(".", path) + " accessor error: " + shown(value) + " is of the type " + GoType.of(value)
-                + ", expected " + expected;
+        return "." + String.join(".", path) + " accessor error: " + format(value) + " is of the type "
+                + GoType.of(value) + ", expected " + expected;
     }
 
     /** A value as Go prints it. */
-    private static String shown(JsonNode value) {
+    private static String format(JsonNode value) {
         return switch (value.getNodeType()) {
             case OBJECT ->
                 value.propertyStream()
                         .sorted(Map.Entry.comparingByKey())
-                        .map(member -> member.getKey() + ":" + shown(member.getValue()))
+                        .map(member -> member.getKey() + ":" + format(member.getValue()))
                         .collect(Collectors.joining(" ", "map[", "]"));
-            case ARRAY -> value.valueStream().map(ScaleValidation::shown).collect(Collectors.joining(" ", "[", "]"));
+            case ARRAY -> value.valueStream().map(ScaleValidation::format).collect(Collectors.joining(" ", "[", "]"));
             case STRING -> value.stringValue();
             case NUMBER -> GoNumber.text(value);
             case NULL -> "<nil>";

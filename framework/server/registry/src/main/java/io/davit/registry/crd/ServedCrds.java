@@ -28,7 +28,7 @@ final class ServedCrds {
     private final StoredResource definitions;
     private final WebhookClient webhooks;
     private final RenderCache renderCache = RenderCache.create();
-    private volatile Map<String, Known> known = Map.of();
+    private volatile Map<String, ServedCrd> entries = Map.of();
 
     /** The cache's change count at the last refresh. */
     private volatile long changesSeen = -1;
@@ -41,8 +41,8 @@ final class ServedCrds {
     }
 
     /** Returns the CRDs by name, as of the last {@link #refresh}. */
-    Map<String, Known> all() {
-        return known;
+    Map<String, ServedCrd> all() {
+        return entries;
     }
 
     /** Updates the catalog if a CRD has changed since the last refresh. */
@@ -55,61 +55,61 @@ final class ServedCrds {
     /** Updates the catalog from the stored CRDs. */
     synchronized void refresh() {
         long changes = definitions.cache().changes();
-        Map<String, Known> now = new HashMap<>();
+        Map<String, ServedCrd> now = new HashMap<>();
         WatchCache.Snapshot stored = definitions.cache().list(definitions.prefix());
         for (CachedObject state : stored.objects()) {
-            Known before = known.get(state.name());
+            ServedCrd before = entries.get(state.name());
             boolean unread = before == null || before.outline.state().revision() != state.revision();
             now.put(state.name(), unread ? read(state, before) : before);
         }
-        Set<ServedVersion> gone = served(known);
-        Set<ServedVersion> come = served(now);
-        Set<StoredResource> left = storedResources(known);
-        gone.removeAll(served(now));
-        come.removeAll(served(known));
+        Set<ServedVersion> removed = servedVersions(entries);
+        Set<ServedVersion> added = servedVersions(now);
+        Set<StoredResource> left = storedResources(entries);
+        removed.removeAll(servedVersions(now));
+        added.removeAll(servedVersions(entries));
         left.removeAll(storedResources(now));
-        known = Map.copyOf(now);
-        come.forEach(each -> each.stored().serve(each));
-        if (!gone.isEmpty() || !come.isEmpty()) {
+        entries = Map.copyOf(now);
+        added.forEach(each -> each.stored().serve(each));
+        if (!removed.isEmpty() || !added.isEmpty()) {
             catalog.change(all -> {
-                all.values().removeIf(gone::contains);
-                come.forEach(each -> all.put(each.definition().resource(), each));
+                all.values().removeIf(removed::contains);
+                added.forEach(each -> all.put(each.definition().resource(), each));
                 return all;
             });
         }
         changesSeen = changes;
         left.forEach(storedResource -> storedResource.closeAfter(stored.revision()));
         // watches of a terminating CRD stay open to see its objects being deleted
-        known.values().stream()
+        entries.values().stream()
                 .filter(each -> !each.outline.isTerminating())
-                .filter(each -> each.served.stream().anyMatch(come::contains)
+                .filter(each -> each.versions.stream().anyMatch(added::contains)
                         || each.storedResource != null
-                                && gone.stream().anyMatch(old -> old.stored() == each.storedResource))
-                .forEach(Known::restart);
+                                && removed.stream().anyMatch(old -> old.stored() == each.storedResource))
+                .forEach(ServedCrd::restart);
     }
 
     /** Parses a new or changed CRD. The served versions are reused if the change does not affect them. */
-    private Known read(CachedObject state, @Nullable Known before) {
+    private ServedCrd read(CachedObject state, @Nullable ServedCrd before) {
         CrdSummary crdSummary = CrdSummary.of(state, state.tree());
         if (before == null || !before.outline.uid().equals(crdSummary.uid())) {
             return serve(crdSummary, new Crd(state), null);
         }
-        return before.outline.servesAs(crdSummary)
-                ? new Known(crdSummary, before.storedResource, before.served)
+        return before.outline.isServedLike(crdSummary)
+                ? new ServedCrd(crdSummary, before.storedResource, before.versions)
                 : serve(crdSummary, new Crd(state), before.storedResource);
     }
 
-    private Known serve(CrdSummary crdSummary, Crd crd, @Nullable StoredResource present) {
+    private ServedCrd serve(CrdSummary crdSummary, Crd crd, @Nullable StoredResource existing) {
         boolean broken = crd.isBroken();
         if (!crd.isServed() && !broken) {
-            return new Known(crdSummary, present, List.of());
+            return new ServedCrd(crdSummary, existing, List.of());
         }
-        StoredResource storedResource = present == null ? storedResource(crd) : present;
-        return new Known(crdSummary, storedResource, served(crd, storedResource, broken));
+        StoredResource storedResource = existing == null ? storedResource(crd) : existing;
+        return new ServedCrd(crdSummary, storedResource, servedVersions(crd, storedResource, broken));
     }
 
     /** A broken CRD has routes, but they allow no verbs. */
-    private List<ServedVersion> served(Crd crd, StoredResource storedResource, boolean broken) {
+    private List<ServedVersion> servedVersions(Crd crd, StoredResource storedResource, boolean broken) {
         VersionConverter converter = crd.conversions(webhooks);
         List<ServedVersion> all = new ArrayList<>();
         for (Crd.Version version : crd.versions()) {
@@ -122,16 +122,16 @@ final class ServedCrds {
         return all;
     }
 
-    private static Set<ServedVersion> served(Map<String, Known> known) {
+    private static Set<ServedVersion> servedVersions(Map<String, ServedCrd> entries) {
         Set<ServedVersion> all = Collections.newSetFromMap(new IdentityHashMap<>());
-        known.values().forEach(each -> all.addAll(each.served));
+        entries.values().forEach(each -> all.addAll(each.versions));
         return all;
     }
 
-    private static Set<StoredResource> storedResources(Map<String, Known> known) {
+    private static Set<StoredResource> storedResources(Map<String, ServedCrd> entries) {
         Set<StoredResource> all = Collections.newSetFromMap(new IdentityHashMap<>());
-        known.values().stream()
-                .map(Known::storedResource)
+        entries.values().stream()
+                .map(ServedCrd::storedResource)
                 .filter(Objects::nonNull)
                 .forEach(all::add);
         return all;
@@ -143,21 +143,21 @@ final class ServedCrds {
     }
 
     /** Returns the storage version of a CRD's current revision. */
-    ServedVersion asStored(Known one, StoredResource storedResource) {
+    ServedVersion asStored(ServedCrd one, StoredResource storedResource) {
         return new Crd(one.outline.state()).asStored(storedResource, renderCache);
     }
 
     void close() {
-        storedResources(known).forEach(StoredResource::close);
+        storedResources(entries).forEach(StoredResource::close);
     }
 
     /**
      * A CRD as of the last refresh.
      *
      * @param storedResource the storage of its objects; null if it was never served
-     * @param served the versions that are served
+     * @param versions the versions that are served
      */
-    record Known(CrdSummary outline, @Nullable StoredResource storedResource, List<ServedVersion> served) {
+    record ServedCrd(CrdSummary outline, @Nullable StoredResource storedResource, List<ServedVersion> versions) {
 
         /** Forces watchers to relist, because their objects lack the new schema's defaults. */
         void restart() {

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class SharedSchemas {
 
     /** Keyed by source JSON, to which each schema holds a strong reference. */
-    private static final Map<JsonNode, WeakReference<Schema>> KNOWN = new WeakHashMap<>();
+    private static final Map<JsonNode, WeakReference<Schema>> CACHE = new WeakHashMap<>();
 
     private SharedSchemas() {}
 
@@ -49,14 +49,14 @@ final class SharedSchemas {
     }
 
     private static synchronized Schema shared(ObjectNode json, Map<JsonNode, Schema> parts) {
-        WeakReference<Schema> reference = KNOWN.get(json);
-        Schema known = reference == null ? null : reference.get();
-        if (known != null) {
-            return known;
+        WeakReference<Schema> reference = CACHE.get(json);
+        Schema cached = reference == null ? null : reference.get();
+        if (cached != null) {
+            return cached;
         }
         Schema schema = Schema.read(json, part -> Objects.requireNonNull(parts.get(part)));
-        KNOWN.remove(json); // put alone would keep the old key, which is about to be garbage-collected
-        KNOWN.put(json, new WeakReference<>(schema));
+        CACHE.remove(json); // put alone would keep the old key, which is about to be garbage-collected
+        CACHE.put(json, new WeakReference<>(schema));
         return schema;
     }
 }

@@ -26,11 +26,11 @@ public final class TerminatingCrdAdmission implements AdmissionPlugin {
     private final Map<CachedObject, Boolean> terminating = Collections.synchronizedMap(new WeakHashMap<>());
 
     public TerminatingCrdAdmission(Catalog catalog) {
-        ServedVersion served = catalog.find(DEFINITIONS);
-        if (served == null) {
+        ServedVersion servedVersion = catalog.find(DEFINITIONS);
+        if (servedVersion == null) {
             throw new IllegalStateException("CustomResourceDefinitions are not served");
         }
-        this.definitions = served.stored();
+        this.definitions = servedVersion.stored();
     }
 
     @Override
@@ -45,16 +45,17 @@ public final class TerminatingCrdAdmission implements AdmissionPlugin {
 
     @Override
     public void admit(Attributes attributes) {
-        ServedVersion served = attributes.target().served();
-        if (attributes.operation() != Operation.CREATE || !served.definition().custom()) {
+        ServedVersion servedVersion = attributes.target().servedVersion();
+        if (attributes.operation() != Operation.CREATE
+                || !servedVersion.definition().custom()) {
             return;
         }
         CachedObject crd = definitions
                 .cache()
-                .get(definitions.key("", served.groupResource().toString()));
+                .get(definitions.key("", servedVersion.groupResource().toString()));
         if (crd != null && terminating.computeIfAbsent(crd, TerminatingCrdAdmission::isTerminating)) {
             throw ApiException.forbidden(
-                    served.groupResource(),
+                    servedVersion.groupResource(),
                     attributes.target().name(),
                     "create not allowed while custom resource definition is terminating");
         }

@@ -19,10 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record VersionConverter(Map<String, Schema> schemas, String stored, boolean prunes, Conversion conversion) {
 
-    private static final Schema NOTHING = Schema.read(Json.object());
+    private static final Schema EMPTY = Schema.read(Json.object());
 
     Schema schema(String apiVersion) {
-        return schemas.getOrDefault(apiVersion, NOTHING);
+        return schemas.getOrDefault(apiVersion, EMPTY);
     }
 
     /**
@@ -31,10 +31,10 @@ record VersionConverter(Map<String, Schema> schemas, String stored, boolean prun
      */
     List<ObjectNode> fromStored(List<ObjectNode> objects, String apiVersion) {
         for (ObjectNode object : objects) {
-            Schema known = schemas.get(apiVersion(object));
-            if (known != null) {
-                prune(object, known);
-                Defaulter.apply(object, known);
+            Schema schema = schemas.get(apiVersion(object));
+            if (schema != null) {
+                prune(object, schema);
+                Defaulter.apply(object, schema);
             }
         }
         return convert(objects, apiVersion);
@@ -45,7 +45,7 @@ record VersionConverter(Map<String, Schema> schemas, String stored, boolean prun
     }
 
     /** Converts an object to another version, without pruning or defaulting. */
-    ObjectNode inVersion(ObjectNode object, String apiVersion) {
+    ObjectNode toVersion(ObjectNode object, String apiVersion) {
         return apiVersion(object).equals(apiVersion)
                 ? object
                 : conversion.convert(List.of(object), apiVersion).getFirst();
@@ -53,27 +53,27 @@ record VersionConverter(Map<String, Schema> schemas, String stored, boolean prun
 
     private List<ObjectNode> convert(List<ObjectNode> objects, String apiVersion) {
         List<ObjectNode> all = new ArrayList<>(objects);
-        List<Integer> places = new ArrayList<>();
+        List<Integer> indexes = new ArrayList<>();
         List<ObjectNode> others = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             if (!apiVersion(all.get(i)).equals(apiVersion)) {
-                places.add(i);
+                indexes.add(i);
                 others.add(all.get(i));
             }
         }
         if (!others.isEmpty()) {
             List<ObjectNode> converted = conversion.convert(others, apiVersion);
-            for (int i = 0; i < places.size(); i++) {
+            for (int i = 0; i < indexes.size(); i++) {
                 prune(converted.get(i), schema(apiVersion));
-                all.set(places.get(i), converted.get(i));
+                all.set(indexes.get(i), converted.get(i));
             }
         }
         return all;
     }
 
-    private void prune(ObjectNode object, Schema known) {
+    private void prune(ObjectNode object, Schema schema) {
         if (prunes) {
-            Pruner.prune(object, known);
+            Pruner.prune(object, schema);
         }
     }
 

@@ -34,8 +34,8 @@ final class WebhookConversion implements Conversion {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String GROUP = "apiextensions.k8s.io";
-    private static final List<String> KNOWN = List.of("v1", "v1beta1");
-    private static final int BATCH = 500;
+    private static final List<String> SUPPORTED_VERSIONS = List.of("v1", "v1beta1");
+    private static final int BATCH_SIZE = 500;
 
     private final WebhookClient client;
     private final WebhookEndpoint endpoint;
@@ -46,7 +46,7 @@ final class WebhookConversion implements Conversion {
         this.endpoint = WebhookEndpoint.read(webhook.path("clientConfig"));
         this.reviewVersions = webhook.path("conversionReviewVersions").values().stream()
                 .map(version -> version.asString(""))
-                .filter(KNOWN::contains)
+                .filter(SUPPORTED_VERSIONS::contains)
                 .toList();
     }
 
@@ -58,26 +58,27 @@ final class WebhookConversion implements Conversion {
     @Override
     public List<ObjectNode> convert(List<ObjectNode> objects, String apiVersion) {
         List<ObjectNode> converted = new ArrayList<>(objects.size());
-        for (int from = 0; from < objects.size(); from += BATCH) {
-            converted.addAll(ask(objects.subList(from, Math.min(objects.size(), from + BATCH)), apiVersion));
+        for (int from = 0; from < objects.size(); from += BATCH_SIZE) {
+            converted.addAll(
+                    callWebhook(objects.subList(from, Math.min(objects.size(), from + BATCH_SIZE)), apiVersion));
         }
         return converted;
     }
 
-    private List<ObjectNode> ask(List<ObjectNode> objects, String apiVersion) {
+    private List<ObjectNode> callWebhook(List<ObjectNode> objects, String apiVersion) {
         Call call = new Call(objects, apiVersion);
         String version = reviewVersions.isEmpty() ? "" : reviewVersions.getFirst();
         if (version.isEmpty()) {
             throw failure("no supported conversion review versions");
         }
         String uid = UUID.randomUUID().toString();
-        ObjectNode answer;
+        ObjectNode response;
         try {
-            answer = client.call(endpoint, call.review(version, uid), TIMEOUT);
+            response = client.call(endpoint, call.review(version, uid), TIMEOUT);
         } catch (WebhookCallException e) {
-            throw call.failed(e.message());
+            throw call.conversionFailure(e.message());
         }
-        return call.read(call.converted(answer, version, uid));
+        return call.read(call.convert(response, version, uid));
     }
 
     private static ApiException failure(String message) {
@@ -98,27 +99,28 @@ final class WebhookConversion implements Conversion {
         }
 
         /** Returns the objects of a successful response. The envelope is not validated for v1beta1. */
-        JsonNode converted(ObjectNode answer, String version, String uid) {
+        JsonNode convert(ObjectNode answer, String version, String uid) {
             JsonNode response = answer.path("response");
             if (version.equals("v1")) {
-                String wanted = GROUP + "/v1, Kind=ConversionReview";
-                String got = kind(answer);
-                if (!got.equals(wanted)) {
-                    throw failed("expected webhook response of " + wanted + ", got " + got);
+                String expected = GROUP + "/v1, Kind=ConversionReview";
+                String actual = kind(answer);
+                if (!actual.equals(expected)) {
+                    throw conversionFailure("expected webhook response of " + expected + ", got " + actual);
                 }
             }
             if (!response.isObject()) {
-                throw failed("no response provided");
+                throw conversionFailure("no response provided");
             }
-            String answered = response.path("uid").asString("");
-            if (version.equals("v1") && !answered.equals(uid)) {
-                throw failed("expected response.uid=" + Json.quote(uid) + ", got " + Json.quote(answered));
+            String responseUid = response.path("uid").asString("");
+            if (version.equals("v1") && !responseUid.equals(uid)) {
+                throw conversionFailure(
+                        "expected response.uid=" + Json.quote(uid) + ", got " + Json.quote(responseUid));
             }
             JsonNode result = response.path("result");
             String status = result.path("status").asString("");
             if (!status.equals("Success")) {
                 String message = result.path("message").asString("");
-                throw failed(
+                throw conversionFailure(
                         message.isEmpty() ? "response.result.status was '" + status + "', not 'Success'" : message);
             }
             return response.path("convertedObjects");
@@ -126,7 +128,7 @@ final class WebhookConversion implements Conversion {
 
         List<ObjectNode> read(JsonNode converted) {
             if (converted.size() != objects.size()) {
-                throw failure("conversion webhook for " + what() + " returned " + converted.size()
+                throw failure("conversion webhook for " + describeKind() + " returned " + converted.size()
                         + " objects, expected " + objects.size());
             }
             List<ObjectNode> all = new ArrayList<>(objects.size());
@@ -147,20 +149,21 @@ final class WebhookConversion implements Conversion {
             if (!version.equals(apiVersion)) {
                 throw failure(at + "invalid groupVersion (expected " + apiVersion + ", received " + version + ")");
             }
-            String wanted = original.path("kind").asString("");
-            String got = object.path("kind").asString("");
-            if (!got.equals(wanted)) {
-                throw failure(at + "invalid kind (expected " + wanted + ", received " + got + ")");
+            String expected = original.path("kind").asString("");
+            String actual = object.path("kind").asString("");
+            if (!actual.equals(expected)) {
+                throw failure(at + "invalid kind (expected " + expected + ", received " + actual + ")");
             }
             Meta before = Meta.of(original);
             JsonNode metadata = object.path("metadata");
-            same(original, "name", before.name(), metadata.path("name").asString(""));
-            same(
+            requireUnchanged(
+                    original, "name", before.name(), metadata.path("name").asString(""));
+            requireUnchanged(
                     original,
                     "namespace",
                     before.namespace(),
                     metadata.path("namespace").asString(""));
-            same(original, "UID", before.uid(), metadata.path("uid").asString(""));
+            requireUnchanged(original, "UID", before.uid(), metadata.path("uid").asString(""));
             String problem = restoreMetadata(original, object);
             if (problem != null) {
                 throw failure("conversion webhook for " + kind(original) + " returned invalid metadata: " + problem);
@@ -168,18 +171,18 @@ final class WebhookConversion implements Conversion {
             return object;
         }
 
-        private static void same(ObjectNode original, String field, String wanted, String got) {
-            if (!wanted.equals(got)) {
+        private static void requireUnchanged(ObjectNode original, String field, String expected, String actual) {
+            if (!expected.equals(actual)) {
                 throw failure("conversion webhook for " + kind(original)
-                        + " returned invalid object: must have the same " + field + ": " + wanted + " != " + got);
+                        + " returned invalid object: must have the same " + field + ": " + expected + " != " + actual);
             }
         }
 
-        ApiException failed(String why) {
-            return failure("conversion webhook for " + what() + " failed: " + why);
+        ApiException conversionFailure(String reason) {
+            return failure("conversion webhook for " + describeKind() + " failed: " + reason);
         }
 
-        private String what() {
+        private String describeKind() {
             return kind(objects.getFirst());
         }
     }
@@ -187,20 +190,21 @@ final class WebhookConversion implements Conversion {
     /** A kind as upstream's messages write it, such as {@code example.com/v1, Kind=Thing}. */
     private static String kind(ObjectNode object) {
         String apiVersion = object.path("apiVersion").asString("");
-        String named = apiVersion.contains("/") || apiVersion.isEmpty() ? apiVersion : "/" + apiVersion;
-        return (named.isEmpty() ? "/" : named) + ", Kind=" + object.path("kind").asString("");
+        String groupVersion = apiVersion.contains("/") || apiVersion.isEmpty() ? apiVersion : "/" + apiVersion;
+        return (groupVersion.isEmpty() ? "/" : groupVersion) + ", Kind="
+                + object.path("kind").asString("");
     }
 
     /**
      * Restores the original metadata, keeping the converted labels and annotations. Returns their validation errors.
      */
     private static @Nullable String restoreMetadata(ObjectNode original, ObjectNode converted) {
-        JsonNode answered = converted.get("metadata");
-        if (answered == null) {
+        JsonNode convertedMetadata = converted.get("metadata");
+        if (convertedMetadata == null) {
             return "missing metadata in converted object";
         }
-        if (!(answered instanceof ObjectNode sent)) {
-            return "invalid metadata of type " + GoType.of(answered) + " in converted object";
+        if (!(convertedMetadata instanceof ObjectNode sent)) {
+            return "invalid metadata of type " + GoType.of(convertedMetadata) + " in converted object";
         }
         ObjectNode metadata = Meta.of(original).node().deepCopy();
         for (String field : List.of("labels", "annotations")) {

@@ -32,43 +32,46 @@ public final class EventExpiry implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(EventExpiry.class.getName());
     private static final GroupVersionResource EVENTS = new GroupVersionResource("", "v1", "events");
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    private static final Duration MAX_SWEEP_INTERVAL = Duration.ofMinutes(1);
 
     /** Delays the first sweep, to keep it out of startup. */
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
+    private static final Duration INITIAL_DELAY = Duration.ofSeconds(5);
 
     private final StoredResource events;
-    private final Duration keep;
+    private final Duration ttl;
     private final Clock clock;
     private final ExpiryStart first;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("event-expiry").daemon().factory());
 
     /** The Events seen in the previous sweep, by key. Used by one sweep at a time. */
-    private Map<String, Seen> seen = new HashMap<>();
+    private Map<String, Seen> observed = new HashMap<>();
 
     private boolean swept;
 
     /** A revision of an Event, and the latest time at which it can have been written. */
-    private record Seen(long revision, Instant written) {}
+    private record Seen(long revision, Instant writeTime) {}
 
-    private EventExpiry(Store store, Catalog catalog, Duration keep, Clock clock) {
-        ServedVersion served = catalog.require(EVENTS);
-        this.events = served.stored();
-        this.keep = keep;
+    private EventExpiry(Store store, Catalog catalog, Duration ttl, Clock clock) {
+        ServedVersion servedVersion = catalog.require(EVENTS);
+        this.events = servedVersion.stored();
+        this.ttl = ttl;
         this.clock = clock;
         this.first = ExpiryStart.of(store, clock.instant());
     }
 
     /**
-     * @param keep the TTL after an Event's last write; zero disables expiry
+     * @param ttl the TTL after an Event's last write; zero disables expiry
      */
-    public static EventExpiry start(Store store, Catalog catalog, Duration keep, Clock clock) {
-        EventExpiry expiry = new EventExpiry(store, catalog, keep, clock);
-        if (!keep.isZero()) {
-            long pause = Math.clamp(keep.toMillis() / 10, 1, LONGEST_PAUSE.toMillis());
+    public static EventExpiry start(Store store, Catalog catalog, Duration ttl, Clock clock) {
+        EventExpiry expiry = new EventExpiry(store, catalog, ttl, clock);
+        if (!ttl.isZero()) {
+            long intervalMillis = Math.clamp(ttl.toMillis() / 10, 1, MAX_SWEEP_INTERVAL.toMillis());
             expiry.thread.scheduleWithFixedDelay(
-                    expiry::tryToSweep, Math.min(pause, FIRST_PAUSE.toMillis()), pause, TimeUnit.MILLISECONDS);
+                    expiry::tryToSweep,
+                    Math.min(intervalMillis, INITIAL_DELAY.toMillis()),
+                    intervalMillis,
+                    TimeUnit.MILLISECONDS);
         }
         return expiry;
     }
@@ -90,25 +93,25 @@ public final class EventExpiry implements AutoCloseable {
 
     synchronized void sweep() {
         Instant now = clock.instant();
-        Map<String, Seen> present = new HashMap<>();
+        Map<String, Seen> existing = new HashMap<>();
         for (CachedObject event : events.cache().list(events.prefix()).objects()) {
-            Seen before = seen.get(event.key());
+            Seen before = observed.get(event.key());
             Seen state = before != null && before.revision == event.revision()
                     ? before
-                    : new Seen(event.revision(), swept ? now : written(event, now));
-            if (state.written.plus(keep).isAfter(now)) {
-                present.put(event.key(), state);
+                    : new Seen(event.revision(), swept ? now : estimateWriteTime(event, now));
+            if (state.writeTime.plus(ttl).isAfter(now)) {
+                existing.put(event.key(), state);
             } else {
                 // an Event that was updated concurrently is kept
                 events.store().compareAndSet(event.key(), event.revision(), null);
             }
         }
-        seen = present;
+        observed = existing;
         swept = true;
     }
 
     /** Estimates the write time of an Event that predates this process from its timestamps. */
-    private Instant written(CachedObject event, Instant now) {
-        return event.revision() <= first.revision() ? first.time() : EventTimes.last(event.tree(), now);
+    private Instant estimateWriteTime(CachedObject event, Instant now) {
+        return event.revision() <= first.revision() ? first.time() : EventTimes.lastTimestamp(event.tree(), now);
     }
 }

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads the timestamps of an Event. */
 final class EventTimes {
 
-    private static final List<String> PLACES = List.of(
+    private static final List<String> TIMESTAMP_PATHS = List.of(
             "/metadata/creationTimestamp",
             "/firstTimestamp",
             "/lastTimestamp",
@@ -24,18 +24,18 @@ final class EventTimes {
     /**
      * Returns the latest timestamp that is not in the future, so that postdating an Event cannot prevent its expiry.
      */
-    static Instant last(ObjectNode event, Instant now) {
+    static Instant lastTimestamp(ObjectNode event, Instant now) {
         Instant last = Instant.EPOCH;
-        for (String place : PLACES) {
-            last = later(last, event.at(place), now);
+        for (String path : TIMESTAMP_PATHS) {
+            last = latest(last, event.at(path), now);
         }
         for (JsonNode manager : event.path("metadata").path("managedFields")) {
-            last = later(last, manager.path("time"), now);
+            last = latest(last, manager.path("time"), now);
         }
         return last;
     }
 
-    private static Instant later(Instant last, JsonNode text, Instant now) {
+    private static Instant latest(Instant last, JsonNode text, Instant now) {
         if (!text.isString()) {
             return last;
         }

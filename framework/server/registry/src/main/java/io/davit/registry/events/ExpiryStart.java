@@ -20,8 +20,8 @@ record ExpiryStart(Instant time, long revision) {
         if (store.get(KEY).isEmpty()) {
             store.compareAndSet(KEY, 0, Json.bytes(Json.object().put("since", now.toString())));
         }
-        Entry note = store.get(KEY).orElseThrow();
-        ObjectNode since = Json.parseObject(note.value());
-        return new ExpiryStart(Instant.parse(since.path("since").asString()), note.createRevision());
+        Entry entry = store.get(KEY).orElseThrow();
+        ObjectNode since = Json.parseObject(entry.value());
+        return new ExpiryStart(Instant.parse(since.path("since").asString()), entry.createRevision());
     }
 }

@@ -39,7 +39,7 @@ public final class AddedStep implements AdmissionPlugin {
     @Override
     public void admit(Attributes attributes) {
         AdmissionRequest request = request(attributes);
-        if (attributes.object() != null && isAsked(attributes, request)) {
+        if (attributes.object() != null && appliesTo(attributes, request)) {
             step.mutate(request);
             request.keepChanges();
         }
@@ -48,7 +48,7 @@ public final class AddedStep implements AdmissionPlugin {
     @Override
     public void validate(Attributes attributes) {
         AdmissionRequest request = request(attributes);
-        if (isAsked(attributes, request)) {
+        if (appliesTo(attributes, request)) {
             step.validate(request);
         }
     }
@@ -58,7 +58,7 @@ public final class AddedStep implements AdmissionPlugin {
     }
 
     /** The server's own writes are exempt, because rejecting them would prevent startup. */
-    private boolean isAsked(Attributes attributes, AdmissionRequest request) {
+    private boolean appliesTo(Attributes attributes, AdmissionRequest request) {
         return !attributes.isInternal() && step.concerns(request);
     }
 }

@@ -15,14 +15,14 @@ import tools.jackson.databind.node.ObjectNode;
 public final class AdmissionRequest {
 
     private final Attributes attributes;
-    private final AdmittedRequest seen;
+    private final AdmittedRequest admitted;
     private final MatchedVersion version;
-    private @Nullable ObjectNode asItCame;
+    private @Nullable ObjectNode original;
 
-    AdmissionRequest(Attributes attributes, AdmittedRequest seen) {
+    AdmissionRequest(Attributes attributes, AdmittedRequest admitted) {
         this.attributes = attributes;
-        this.seen = seen;
-        this.version = seen.itself();
+        this.admitted = admitted;
+        this.version = admitted.requestVersion();
     }
 
     public Operation operation() {
@@ -43,17 +43,17 @@ public final class AdmissionRequest {
 
     /** Returns the subresource, such as {@code scale}; empty for the main resource. */
     public String subresource() {
-        return seen.subresource();
+        return admitted.subresource();
     }
 
     /** Returns the namespace; empty for cluster-scoped objects. */
     public String namespace() {
-        return seen.namespace();
+        return admitted.namespace();
     }
 
     /** Returns the name; empty if it has not been generated yet, and for a deletecollection. */
     public String name() {
-        return seen.name();
+        return admitted.name();
     }
 
     /** Returns the requesting user. */
@@ -63,25 +63,25 @@ public final class AdmissionRequest {
 
     /** Returns whether this is a dry run, in which case a step must have no side effects. */
     public boolean dryRun() {
-        return seen.dryRun();
+        return admitted.dryRun();
     }
 
     /** Returns the new object, or for a delete the existing one. */
     public ObjectNode object() {
-        ObjectNode object = seen.object(version);
+        ObjectNode object = admitted.object(version);
         if (object == null) {
             ObjectNode old = oldObject();
             return old == null ? Json.object() : old;
         }
-        if (asItCame == null) {
-            asItCame = object.deepCopy();
+        if (original == null) {
+            original = object.deepCopy();
         }
         return object;
     }
 
     /** Returns the existing object, or null for a create. */
     public @Nullable ObjectNode oldObject() {
-        return seen.oldObject(version);
+        return admitted.oldObject(version);
     }
 
     /** Sends a warning to the client, which kubectl prints. */
@@ -102,9 +102,9 @@ public final class AdmissionRequest {
 
     /** Makes this step's changes visible to later steps. */
     void keepChanges() {
-        ObjectNode object = asItCame == null ? null : seen.object(version);
-        if (object != null && !object.equals(asItCame)) {
-            seen.replace(version, seen.decoded(version, object).object());
+        ObjectNode object = original == null ? null : admitted.object(version);
+        if (object != null && !object.equals(original)) {
+            admitted.replace(version, admitted.decode(version, object).object());
         }
     }
 }

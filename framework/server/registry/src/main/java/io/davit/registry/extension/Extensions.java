@@ -21,7 +21,7 @@ public record Extensions(
         PluginSettings settings) {
 
     public static final Extensions NONE =
-            new Extensions(usual -> usual, List.of(), ImagePolicy.MISSING, PluginSettings.NONE);
+            new Extensions(delegate -> delegate, List.of(), ImagePolicy.MISSING, PluginSettings.NONE);
 
     public Extensions {
         steps = List.copyOf(steps);

@@ -25,9 +25,9 @@ public final class Conditions {
 
     /** Sets a condition. Its transition time changes only if its status does. */
     public static void set(ObjectNode object, String type, boolean value, String reason, String message, String now) {
-        ObjectNode status = object.get("status") instanceof ObjectNode present ? present : object.putObject("status");
+        ObjectNode status = object.get("status") instanceof ObjectNode existing ? existing : object.putObject("status");
         ArrayNode conditions =
-                status.get("conditions") instanceof ArrayNode present ? present : status.putArray("conditions");
+                status.get("conditions") instanceof ArrayNode current ? current : status.putArray("conditions");
         String word = value ? "True" : "False";
         for (JsonNode each : conditions) {
             if (each instanceof ObjectNode condition

@@ -191,16 +191,16 @@ public final class ObjectMetaValidation {
         for (JsonNode owner : owners) {
             validateOwner(owner, path, errors);
             if (owner.path("controller").asBoolean(false)) {
-                String present = owner.path("kind").asString("") + "/"
+                String existing = owner.path("kind").asString("") + "/"
                         + owner.path("name").asString("");
                 if (controller.isEmpty()) {
-                    controller = present;
+                    controller = existing;
                 } else {
                     errors.invalid(
                             path,
                             owners,
                             "Only one reference can have Controller set to true. Found \"true\" in references for "
-                                    + controller + " and " + present);
+                                    + controller + " and " + existing);
                 }
             }
         }

@@ -58,10 +58,10 @@ public final class FlowMetrics {
             "Nominal concurrency limit of a priority level, in seats.",
             LEVEL);
 
-    public static final Gauge LEAST_SEATS = new Gauge(
+    public static final Gauge MIN_SEATS = new Gauge(
             "apiserver_flowcontrol_lower_limit_seats", "Lower bound on a priority level's seats after lending.", LEVEL);
 
-    public static final Gauge MOST_SEATS = new Gauge(
+    public static final Gauge MAX_SEATS = new Gauge(
             "apiserver_flowcontrol_upper_limit_seats",
             "Upper bound on a priority level's seats after borrowing.",
             LEVEL);
@@ -80,8 +80,8 @@ public final class FlowMetrics {
             WAITED,
             EXECUTED,
             NOMINAL_SEATS,
-            LEAST_SEATS,
-            MOST_SEATS,
+            MIN_SEATS,
+            MAX_SEATS,
             SEATS);
 
     private FlowMetrics() {}

@@ -11,13 +11,13 @@ public final class Histogram extends Metric<Distribution> {
 
     private final double unit;
     private final double[] bounds;
-    private final long[] wholeBounds;
+    private final long[] integerBounds;
 
     private Histogram(double unit, double[] bounds, String name, String help, String... labels) {
         super(name, help, labels);
         this.unit = unit;
         this.bounds = bounds;
-        this.wholeBounds = Arrays.stream(bounds)
+        this.integerBounds = Arrays.stream(bounds)
                 .mapToLong(bound -> Math.round(bound * unit))
                 .toArray();
     }
@@ -44,6 +44,6 @@ public final class Histogram extends Metric<Distribution> {
 
     @Override
     Distribution empty() {
-        return new Distribution(wholeBounds);
+        return new Distribution(integerBounds);
     }
 }

@@ -8,12 +8,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * A metric family with one cell (time series) per combination of label values, kept for the life of the process.
  *
- * <p>Hot paths should keep a reference to their cell. Cardinality is capped at {@link #MOST} cells; further
+ * <p>Hot paths should keep a reference to their cell. Cardinality is capped at {@link #MAX_SERIES} cells; further
  * combinations share one cell whose labels are all {@code other}.
  */
 public abstract sealed class Metric<C> permits Counter, Gauge, Histogram {
 
-    private static final int MOST = 10_000;
+    private static final int MAX_SERIES = 10_000;
 
     private final String name;
     private final String help;
@@ -51,15 +51,15 @@ public abstract sealed class Metric<C> permits Counter, Gauge, Histogram {
      */
     public final C with(String... values) {
         List<String> key = List.of(values);
-        C known = cells.get(key);
-        if (known != null) {
-            return known;
+        C existing = cells.get(key);
+        if (existing != null) {
+            return existing;
         }
         if (key.size() != labels.size()) {
             throw new IllegalArgumentException(name + " has the labels " + labels + ", not " + key.size());
         }
         return cells.computeIfAbsent(
-                cells.size() < MOST ? key : Collections.nCopies(labels.size(), "other"), any -> empty());
+                cells.size() < MAX_SERIES ? key : Collections.nCopies(labels.size(), "other"), any -> empty());
     }
 
     abstract C empty();

@@ -19,7 +19,7 @@ public final class Metrics {
     private static final double[] ADMISSION_LATENCIES = {0.005, 0.025, 0.1, 0.5, 1, 2.5};
     private static final double[] WEBHOOK_LATENCIES = {0.005, 0.025, 0.1, 0.5, 1, 2.5, 10, 25};
     /** From half an hour to a year. */
-    private static final double[] REMAINING_LIVES = {
+    private static final double[] EXPIRATION_BUCKETS = {
         0,
         1_800,
         3_600,
@@ -100,7 +100,7 @@ public final class Metrics {
             "result");
 
     public static final Histogram CLIENT_CERTIFICATE_EXPIRATION = Histogram.ofNumbers(
-            REMAINING_LIVES,
+            EXPIRATION_BUCKETS,
             "apiserver_client_certificate_expiration_seconds",
             "Remaining lifetime of the client certificates that authenticate requests.");
 

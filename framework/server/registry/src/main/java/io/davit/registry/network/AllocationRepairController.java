@@ -32,7 +32,7 @@ public final class AllocationRepairController implements AutoCloseable {
     private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
 
     /** The interval and the number of rounds, as in kube-apiserver. */
-    private static final Duration PAUSE = Duration.ofMinutes(3);
+    private static final Duration INTERVAL = Duration.ofMinutes(3);
 
     private static final int ROUNDS = 3;
 
@@ -43,11 +43,11 @@ public final class AllocationRepairController implements AutoCloseable {
     private final LeakDetector<String> idleAddresses = new LeakDetector<>(ROUNDS);
     private final LeakDetector<Integer> idlePorts = new LeakDetector<>(ROUNDS);
 
-    private final BooleanSupplier chosen;
+    private final BooleanSupplier selected;
     private final Thread thread = Thread.ofVirtual().name("unused-allocations").unstarted(this::run);
 
-    AllocationRepairController(Catalog catalog, Writer writer, Deleter deleter, Store store, BooleanSupplier chosen) {
-        this.chosen = chosen;
+    AllocationRepairController(Catalog catalog, Writer writer, Deleter deleter, Store store, BooleanSupplier selected) {
+        this.selected = selected;
         RandomGenerator random = new SecureRandom();
         this.store = store;
         this.services = catalog.require(SERVICES).stored();
@@ -58,11 +58,11 @@ public final class AllocationRepairController implements AutoCloseable {
     /**
      * Checks for leaks every few minutes, until closed.
      *
-     * @param chosen whether this server is the one that runs the check, among all that share the store
+     * @param selected whether this server is the one that runs the check, among all that share the store
      */
     public static AllocationRepairController free(
-            Catalog catalog, Writer writer, Deleter deleter, Store store, BooleanSupplier chosen) {
-        AllocationRepairController unused = new AllocationRepairController(catalog, writer, deleter, store, chosen);
+            Catalog catalog, Writer writer, Deleter deleter, Store store, BooleanSupplier selected) {
+        AllocationRepairController unused = new AllocationRepairController(catalog, writer, deleter, store, selected);
         unused.thread.start();
         return unused;
     }
@@ -70,9 +70,9 @@ public final class AllocationRepairController implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                Thread.sleep(PAUSE);
-                if (chosen.getAsBoolean()) {
-                    tryToLook();
+                Thread.sleep(INTERVAL);
+                if (selected.getAsBoolean()) {
+                    tryRunOnce();
                 }
             }
         } catch (InterruptedException e) {
@@ -80,9 +80,9 @@ public final class AllocationRepairController implements AutoCloseable {
         }
     }
 
-    private void tryToLook() {
+    private void tryRunOnce() {
         try {
-            look();
+            runOnce();
         } catch (ApiException | StoreException e) {
             LOG.log(
                     Level.WARNING,
@@ -91,10 +91,10 @@ public final class AllocationRepairController implements AutoCloseable {
     }
 
     /** Runs one round. */
-    void look() {
+    void runOnce() {
         // Allocation precedes the write of a Service, so read the allocations before the Services.
-        Map<String, Long> takenAddresses = addresses.taken();
-        Map<Integer, Long> takenPorts = ports.taken();
+        Map<String, Long> allocatedAddresses = addresses.allocated();
+        Map<Integer, Long> allocatedPorts = ports.allocated();
         store.catchUp();
         Set<String> usedAddresses = new HashSet<>();
         Set<Integer> usedPorts = new HashSet<>();
@@ -103,11 +103,11 @@ public final class AllocationRepairController implements AutoCloseable {
             usedAddresses.addAll(holdings.addresses());
             usedPorts.addAll(holdings.ports());
         }
-        idleAddresses.find(takenAddresses, usedAddresses).forEach((address, revision) -> {
+        idleAddresses.find(allocatedAddresses, usedAddresses).forEach((address, revision) -> {
             LOG.log(Level.INFO, "releasing a leaked cluster IP address={0}", address);
             addresses.release(address, revision);
         });
-        idlePorts.find(takenPorts, usedPorts).forEach((port, revision) -> {
+        idlePorts.find(allocatedPorts, usedPorts).forEach((port, revision) -> {
             LOG.log(Level.INFO, "releasing a leaked node port port={0}", port.toString());
             ports.release(port, revision);
         });

@@ -38,7 +38,7 @@ final class ClusterIpAllocator {
             new GroupVersionResource("networking.k8s.io", "v1", "servicecidrs");
     private static final String MANAGED_BY = "ipaddress.kubernetes.io/managed-by";
     private static final String ALLOCATOR = "ipallocator.k8s.io";
-    private static final int RANDOM_TRIES = 32;
+    private static final int RANDOM_ATTEMPTS = 32;
 
     private final Catalog catalog;
     private final Writer writer;
@@ -55,9 +55,12 @@ final class ClusterIpAllocator {
     /** Returns the ranges that are ready for allocation. */
     List<AddressRange> ranges() {
         List<AddressRange> ranges = new ArrayList<>();
-        ServedVersion served = catalog.require(RANGES);
-        for (CachedObject object :
-                served.stored().cache().list(served.stored().prefix()).objects()) {
+        ServedVersion servedVersion = catalog.require(RANGES);
+        for (CachedObject object : servedVersion
+                .stored()
+                .cache()
+                .list(servedVersion.stored().prefix())
+                .objects()) {
             ObjectNode range = object.tree();
             if (isReady(range) && !Meta.of(range).isTerminating()) {
                 for (JsonNode cidr : range.path("spec").path("cidrs")) {
@@ -70,8 +73,8 @@ final class ClusterIpAllocator {
         return ranges;
     }
 
-    boolean take(String address, String namespace, String service) {
-        ServedVersion served = catalog.require(ADDRESSES);
+    boolean allocate(String address, String namespace, String service) {
+        ServedVersion servedVersion = catalog.require(ADDRESSES);
         ObjectNode object =
                 Json.object().put("apiVersion", "networking.k8s.io/v1").put("kind", "IPAddress");
         ObjectNode metadata = object.putObject("metadata").put("name", address);
@@ -85,7 +88,7 @@ final class ClusterIpAllocator {
                 .put("namespace", namespace)
                 .put("name", service);
         try {
-            writer.create(ResourceTarget.of(served, "", address), Body.of(object), WriteOptions.system());
+            writer.create(ResourceTarget.of(servedVersion, "", address), Body.of(object), WriteOptions.system());
             return true;
         } catch (ApiException e) {
             if (e.reason() == Reason.ALREADY_EXISTS) {
@@ -96,19 +99,19 @@ final class ClusterIpAllocator {
     }
 
     /** Allocates any free address. Returns an empty string if all ranges are full. */
-    String takeAny(String namespace, String service) {
+    String allocateNext(String namespace, String service) {
         List<AddressRange> bands =
                 ranges().stream().flatMap(range -> range.bands().stream()).toList();
         for (AddressRange band : bands) {
-            for (int i = 0; i < RANDOM_TRIES; i++) {
+            for (int i = 0; i < RANDOM_ATTEMPTS; i++) {
                 String address = band.address(random.nextLong(band.size()));
-                if (take(address, namespace, service)) {
+                if (allocate(address, namespace, service)) {
                     return address;
                 }
             }
             for (long n = 0; n < band.size(); n++) {
                 String address = band.address(n);
-                if (isFree(address) && take(address, namespace, service)) {
+                if (isFree(address) && allocate(address, namespace, service)) {
                     return address;
                 }
             }
@@ -125,13 +128,13 @@ final class ClusterIpAllocator {
         release(address, new DeleteRequest(null, null, new Precondition("", Long.toString(revision))));
     }
 
-    private void release(String address, DeleteRequest how) {
-        ServedVersion served = catalog.require(ADDRESSES);
+    private void release(String address, DeleteRequest request) {
+        ServedVersion servedVersion = catalog.require(ADDRESSES);
         try {
-            deleter.delete(ResourceTarget.of(served, "", address), how, WriteOptions.system());
+            deleter.delete(ResourceTarget.of(servedVersion, "", address), request, WriteOptions.system());
         } catch (ApiException e) {
-            boolean taken = e.reason() == Reason.CONFLICT && how != DeleteRequest.PLAIN;
-            if (e.reason() != Reason.NOT_FOUND && !taken) {
+            boolean allocated = e.reason() == Reason.CONFLICT && request != DeleteRequest.PLAIN;
+            if (e.reason() != Reason.NOT_FOUND && !allocated) {
                 throw e;
             }
         }
@@ -141,21 +144,21 @@ final class ClusterIpAllocator {
      * Returns the addresses that are allocated to Services, with their revisions. IPAddress objects of other managers
      * are ignored.
      */
-    Map<String, Long> taken() {
+    Map<String, Long> allocated() {
         StoredResource stored = catalog.require(ADDRESSES).stored();
-        Map<String, Long> taken = new HashMap<>();
+        Map<String, Long> allocated = new HashMap<>();
         for (CachedObject object : stored.cache().list(stored.prefix()).objects()) {
             boolean ours = ALLOCATOR.equals(object.labels().get(MANAGED_BY));
             if (ours) {
-                taken.put(Meta.of(object.tree()).name(), object.revision());
+                allocated.put(Meta.of(object.tree()).name(), object.revision());
             }
         }
-        return taken;
+        return allocated;
     }
 
     private boolean isFree(String address) {
-        ServedVersion served = catalog.require(ADDRESSES);
-        return served.stored().cache().get(served.stored().key("", address)) == null;
+        ServedVersion servedVersion = catalog.require(ADDRESSES);
+        return servedVersion.stored().cache().get(servedVersion.stored().key("", address)) == null;
     }
 
     private static boolean isReady(ObjectNode range) {

@@ -19,22 +19,22 @@ final class LeakDetector<T> {
     /**
      * Runs one round.
      *
-     * @param taken the allocations, with their revisions
+     * @param allocated the allocations, with their revisions
      * @return the leaked allocations, with their revisions
      */
-    Map<T, Long> find(Map<T, Long> taken, Set<T> used) {
+    Map<T, Long> find(Map<T, Long> allocated, Set<T> used) {
         Map<T, Suspect> now = new HashMap<>();
         Map<T, Long> found = new HashMap<>();
-        taken.forEach((what, revision) -> {
-            if (used.contains(what)) {
+        allocated.forEach((value, revision) -> {
+            if (used.contains(value)) {
                 return;
             }
-            Suspect before = suspects.get(what);
+            Suspect before = suspects.get(value);
             int seen = before != null && before.revision == revision ? before.seen + 1 : 1;
             if (seen < rounds) {
-                now.put(what, new Suspect(revision, seen));
+                now.put(value, new Suspect(revision, seen));
             } else {
-                found.put(what, revision);
+                found.put(value, revision);
             }
         });
         suspects = now;

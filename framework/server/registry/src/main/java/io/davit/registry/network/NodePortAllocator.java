@@ -11,14 +11,14 @@ import java.util.random.RandomGenerator;
 /** Allocates node ports. Each allocation is a key in the store, so that servers that share the store agree. */
 final class NodePortAllocator {
 
-    static final int FIRST = 30_000;
-    static final int LAST = 32_767;
+    static final int MIN_PORT = 30_000;
+    static final int MAX_PORT = 32_767;
 
     /** The ports below this one are the static band, which Kubernetes keeps for Services that request a port. */
     private static final int FIRST_DYNAMIC = 30_086;
 
     private static final String PREFIX = "/registry/ranges/servicenodeports/";
-    private static final byte[] TAKEN = "{}".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] ALLOCATED = "{}".getBytes(StandardCharsets.US_ASCII);
 
     private final Store store;
     private final RandomGenerator random;
@@ -28,35 +28,35 @@ final class NodePortAllocator {
         this.random = random;
     }
 
-    boolean take(int port) {
-        return store.compareAndSet(PREFIX + port, 0, TAKEN) instanceof Outcome.Committed;
+    boolean allocate(int port) {
+        return store.compareAndSet(PREFIX + port, 0, ALLOCATED) instanceof Outcome.Committed;
     }
 
-    boolean isTaken(int port) {
+    boolean isAllocated(int port) {
         return store.get(PREFIX + port).isPresent();
     }
 
     /** Returns the allocated ports, with their revisions. */
-    Map<Integer, Long> taken() {
-        Map<Integer, Long> taken = new HashMap<>();
+    Map<Integer, Long> allocated() {
+        Map<Integer, Long> allocated = new HashMap<>();
         for (Entry entry : store.list(PREFIX, null, 0, 0).entries()) {
-            taken.put(Integer.valueOf(entry.key().substring(PREFIX.length())), entry.modRevision());
+            allocated.put(Integer.valueOf(entry.key().substring(PREFIX.length())), entry.modRevision());
         }
-        return taken;
+        return allocated;
     }
 
     /** Allocates any free port, from the static band only if no other is left. Returns 0 if the range is full. */
-    int takeAny() {
-        int port = takeBetween(FIRST_DYNAMIC, LAST);
-        return port != 0 ? port : takeBetween(FIRST, FIRST_DYNAMIC - 1);
+    int allocateNext() {
+        int port = allocateBetween(FIRST_DYNAMIC, MAX_PORT);
+        return port != 0 ? port : allocateBetween(MIN_PORT, FIRST_DYNAMIC - 1);
     }
 
-    private int takeBetween(int first, int last) {
+    private int allocateBetween(int first, int last) {
         int size = last - first + 1;
         int start = random.nextInt(size);
         for (int i = 0; i < size; i++) {
             int port = first + (start + i) % size;
-            if (take(port)) {
+            if (allocate(port)) {
                 return port;
             }
         }
@@ -73,6 +73,6 @@ final class NodePortAllocator {
     }
 
     static boolean inRange(int port) {
-        return port >= FIRST && port <= LAST;
+        return port >= MIN_PORT && port <= MAX_PORT;
     }
 }

@@ -32,60 +32,60 @@ public final class ServiceHook implements WriteHook {
 
     @Override
     public Runnable beforeCreate(ObjectNode object, boolean dryRun) {
-        Taken taken = new Taken(object, dryRun);
+        Allocations allocations = new Allocations(object, dryRun);
         try {
-            ServiceAllocation.create(object, taken);
+            ServiceAllocation.create(object, allocations);
         } catch (RuntimeException e) {
-            taken.undo();
+            allocations.undo();
             throw e;
         }
-        return taken::undo;
+        return allocations::undo;
     }
 
     @Override
     public Runnable beforeUpdate(ObjectNode object, ObjectNode old, boolean dryRun) {
-        Taken taken = new Taken(object, dryRun);
+        Allocations allocations = new Allocations(object, dryRun);
         try {
-            ServiceAllocation.update(object, old, taken);
+            ServiceAllocation.update(object, old, allocations);
         } catch (RuntimeException e) {
-            taken.undo();
+            allocations.undo();
             throw e;
         }
-        return taken::undo;
+        return allocations::undo;
     }
 
     @Override
-    public void updated(ObjectNode object, ObjectNode old) {
+    public void afterUpdate(ObjectNode object, ObjectNode old) {
         release(AllocatedValues.of(old).without(AllocatedValues.of(object)));
     }
 
     @Override
-    public void deleted(ObjectNode object) {
+    public void afterDelete(ObjectNode object) {
         release(AllocatedValues.of(object));
     }
 
-    private void release(AllocatedValues gone) {
-        gone.addresses().forEach(addresses::release);
-        gone.ports().forEach(ports::release);
+    private void release(AllocatedValues released) {
+        released.addresses().forEach(addresses::release);
+        released.ports().forEach(ports::release);
     }
 
     /** The allocations of one write, which are released if it fails. */
-    private final class Taken implements ServiceAllocators {
+    private final class Allocations implements ServiceAllocators {
 
         private final ObjectNode service;
         private final boolean dryRun;
-        private final List<String> takenAddresses = new ArrayList<>();
-        private final List<Integer> takenPorts = new ArrayList<>();
+        private final List<String> allocatedAddresses = new ArrayList<>();
+        private final List<Integer> allocatedPorts = new ArrayList<>();
         private final List<Integer> dryPorts = new ArrayList<>();
 
-        Taken(ObjectNode service, boolean dryRun) {
+        Allocations(ObjectNode service, boolean dryRun) {
             this.service = service;
             this.dryRun = dryRun;
         }
 
         void undo() {
-            takenAddresses.forEach(addresses::release);
-            takenPorts.forEach(ports::release);
+            allocatedAddresses.forEach(addresses::release);
+            allocatedPorts.forEach(ports::release);
         }
 
         @Override
@@ -94,7 +94,7 @@ public final class ServiceHook implements WriteHook {
         }
 
         @Override
-        public String takeAddress(String family) {
+        public String allocateNextAddress(String family) {
             if (dryRun) {
                 // A dry run cannot predict the address, so it returns the network address.
                 return addresses.ranges().stream()
@@ -103,16 +103,16 @@ public final class ServiceHook implements WriteHook {
                         .orElseThrow(() -> ApiException.internal("failed to allocate a serviceIP: no range is ready"));
             }
             Meta meta = Meta.of(service);
-            String address = addresses.takeAny(meta.namespace(), meta.name());
+            String address = addresses.allocateNext(meta.namespace(), meta.name());
             if (address.isEmpty()) {
                 throw ApiException.internal("failed to allocate a serviceIP: range is full");
             }
-            takenAddresses.add(address);
+            allocatedAddresses.add(address);
             return address;
         }
 
         @Override
-        public String takeAddressNamed(String address) {
+        public String allocateAddress(String address) {
             List<AddressRange> ranges = addresses.ranges();
             if (ranges.stream().noneMatch(range -> range.contains(address))) {
                 return dryRun && !ranges.isEmpty()
@@ -124,46 +124,46 @@ public final class ServiceHook implements WriteHook {
                 return "";
             }
             Meta meta = Meta.of(service);
-            if (!addresses.take(address, meta.namespace(), meta.name())) {
+            if (!addresses.allocate(address, meta.namespace(), meta.name())) {
                 return "provided IP is already allocated";
             }
-            takenAddresses.add(address);
+            allocatedAddresses.add(address);
             return "";
         }
 
         @Override
-        public int takePort() {
+        public int allocateNextPort() {
             if (dryRun) {
                 // Outside the range, so that it cannot be mistaken for a real allocation.
                 int highest =
-                        dryPorts.stream().mapToInt(Integer::intValue).max().orElse(NodePortAllocator.LAST + 1);
+                        dryPorts.stream().mapToInt(Integer::intValue).max().orElse(NodePortAllocator.MAX_PORT + 1);
                 dryPorts.add(highest + 1);
                 return highest + 1;
             }
-            int port = ports.takeAny();
+            int port = ports.allocateNext();
             if (port == 0) {
                 throw ApiException.internal("failed to allocate a nodePort: range is full");
             }
-            takenPorts.add(port);
+            allocatedPorts.add(port);
             return port;
         }
 
         @Override
-        public String takePortNamed(int port) {
+        public String allocatePort(int port) {
             if (dryRun) {
                 // the range is not checked here, as in upstream
-                boolean taken = dryPorts.contains(port) || ports.isTaken(port);
+                boolean allocated = dryPorts.contains(port) || ports.isAllocated(port);
                 dryPorts.add(port);
-                return taken ? ALLOCATED : "";
+                return allocated ? ALLOCATED : "";
             }
             if (!NodePortAllocator.inRange(port)) {
-                return "provided port is not in the valid range. The range of valid ports is " + NodePortAllocator.FIRST
-                        + "-" + NodePortAllocator.LAST;
+                return "provided port is not in the valid range. The range of valid ports is "
+                        + NodePortAllocator.MIN_PORT + "-" + NodePortAllocator.MAX_PORT;
             }
-            if (!ports.take(port)) {
+            if (!ports.allocate(port)) {
                 return ALLOCATED;
             }
-            takenPorts.add(port);
+            allocatedPorts.add(port);
             return "";
         }
     }

@@ -38,7 +38,7 @@ public final class AdmittedRequest implements PolicyRequest {
     private final Attributes attributes;
     private final Catalog catalog;
     private final Authorizer authorizer;
-    private final MatchedVersion itself;
+    private final MatchedVersion requestVersion;
     private final Map<GroupVersionResource, ObjectNode> objects = new HashMap<>();
     private final Map<GroupVersionResource, ObjectNode> olds = new HashMap<>();
     private @Nullable List<MatchedVersion> equivalents;
@@ -47,17 +47,17 @@ public final class AdmittedRequest implements PolicyRequest {
         this.attributes = attributes;
         this.catalog = catalog;
         this.authorizer = new CelAuthorizer(authorizer, attributes.caller());
-        this.itself = new MatchedVersion(own().definition().resource(), attributes.kind());
+        this.requestVersion = new MatchedVersion(targetVersion().definition().resource(), attributes.kind());
     }
 
-    private ServedVersion own() {
-        return attributes.target().served();
+    private ServedVersion targetVersion() {
+        return attributes.target().servedVersion();
     }
 
     /** Resolves a served version. The request's own version may have been replaced in the catalog since it started. */
-    ServedVersion served(MatchedVersion version) {
-        return version.resource().equals(itself.resource())
-                ? own()
+    ServedVersion resolveVersion(MatchedVersion version) {
+        return version.resource().equals(requestVersion.resource())
+                ? targetVersion()
                 : Objects.requireNonNull(catalog.find(version.resource()), "a version that was served just now");
     }
 
@@ -67,33 +67,33 @@ public final class AdmittedRequest implements PolicyRequest {
     }
 
     @Override
-    public MatchedVersion itself() {
-        return itself;
+    public MatchedVersion requestVersion() {
+        return requestVersion;
     }
 
     @Override
     public List<MatchedVersion> equivalents() {
-        List<MatchedVersion> known = equivalents;
-        if (known == null) {
-            known = findEquivalents();
-            equivalents = known;
+        List<MatchedVersion> cached = equivalents;
+        if (cached == null) {
+            cached = findEquivalents();
+            equivalents = cached;
         }
-        return known;
+        return cached;
     }
 
     private List<MatchedVersion> findEquivalents() {
-        List<MatchedVersion> found = new ArrayList<>();
+        List<MatchedVersion> versions = new ArrayList<>();
         for (ServedVersion other : catalog.all()) {
             Subresource part = other.definition().subresource(subresource());
-            if (other.stored() == own().stored()
-                    && other != own()
+            if (other.stored() == targetVersion().stored()
+                    && other != targetVersion()
                     && (subresource().isEmpty() || part != null)) {
-                found.add(new MatchedVersion(
+                versions.add(new MatchedVersion(
                         other.definition().resource(),
                         part == null ? other.definition().kind() : part.kind()));
             }
         }
-        return found;
+        return versions;
     }
 
     @Override
@@ -133,16 +133,17 @@ public final class AdmittedRequest implements PolicyRequest {
     }
 
     private boolean isNamespace() {
-        return own().groupResource().equals(NAMESPACE);
+        return targetVersion().groupResource().equals(NAMESPACE);
     }
 
     private CachedObject cachedNamespace(String name) {
         ServedVersion namespaces = catalog.require(NAMESPACES);
-        CachedObject found = namespaces.stored().cache().get(namespaces.stored().key("", name));
-        if (found == null) {
+        CachedObject cached =
+                namespaces.stored().cache().get(namespaces.stored().key("", name));
+        if (cached == null) {
             throw ApiException.notFound(NAMESPACE, name);
         }
-        return found;
+        return cached;
     }
 
     @Override
@@ -164,30 +165,32 @@ public final class AdmittedRequest implements PolicyRequest {
         ObjectNode object = attributes.object();
         return object == null
                 ? null
-                : objects.computeIfAbsent(version.resource(), any -> converted(object, served(version)));
+                : objects.computeIfAbsent(version.resource(), any -> convert(object, resolveVersion(version)));
     }
 
     @Override
     public @Nullable ObjectNode oldObject(MatchedVersion version) {
         ObjectNode old = attributes.old();
-        return old == null ? null : olds.computeIfAbsent(version.resource(), any -> converted(old, served(version)));
+        return old == null
+                ? null
+                : olds.computeIfAbsent(version.resource(), any -> convert(old, resolveVersion(version)));
     }
 
-    private ObjectNode converted(ObjectNode working, ServedVersion as) {
+    private ObjectNode convert(ObjectNode working, ServedVersion as) {
         ObjectNode copy = working.deepCopy();
         if (!attributes.isOwnKind()) {
             return copy;
         }
-        VersionCodec own = own().codec();
-        if (as.codec() == own) {
-            return own.workingToServed(copy);
+        VersionCodec targetCodec = targetVersion().codec();
+        if (as.codec() == targetCodec) {
+            return targetCodec.workingToServed(copy);
         }
-        return as.codec().workingToServed(as.codec().storedToWorking(own.workingToStored(copy)));
+        return as.codec().workingToServed(as.codec().storedToWorking(targetCodec.workingToStored(copy)));
     }
 
     /** Decodes a tree as the kind that a policy sees, normalizing it and reporting unknown fields. */
-    public Decoded decoded(MatchedVersion version, ObjectNode tree) {
-        ServedVersion as = served(version);
+    public Decoded decode(MatchedVersion version, ObjectNode tree) {
+        ServedVersion as = resolveVersion(version);
         if (version.kind().equals(as.definition().kind())) {
             return as.codec().decode(tree);
         }
@@ -205,12 +208,12 @@ public final class AdmittedRequest implements PolicyRequest {
         ObjectNode object = Objects.requireNonNull(attributes.object());
         ObjectNode working = changed;
         if (attributes.isOwnKind()) {
-            ServedVersion as = served(version);
+            ServedVersion as = resolveVersion(version);
             working = as.codec().servedToWorking(changed);
-            if (as != own()) {
-                working = own().codec().storedToWorking(as.codec().workingToStored(working));
+            if (as != targetVersion()) {
+                working = targetVersion().codec().storedToWorking(as.codec().workingToStored(working));
             }
-            own().strategy().defaults(working);
+            targetVersion().strategy().defaults(working);
         }
         object.removeAll();
         object.setAll(working);

@@ -15,19 +15,20 @@ final class ConversionErrors {
     private ConversionErrors() {}
 
     /** Formats the error for an apply configuration. */
-    static String afterMerge(GroupVersionKind kind, ObjectNode merged, ApiException refusal) {
-        if (!(unreadable(kind, merged) instanceof DecodingError.WrongType wrong)) {
-            return refusal.message();
+    static String afterMerge(GroupVersionKind kind, ObjectNode merged, ApiException rejection) {
+        if (!(unreadable(kind, merged) instanceof DecodingError.WrongType wrongType)) {
+            return rejection.message();
         }
-        String why = wrong.isFraction() ? "cannot convert float64 to " + wrong.type() : wrong.textWithoutPlace();
+        String reason =
+                wrongType.isFraction() ? "cannot convert float64 to " + wrongType.type() : wrongType.textWithoutField();
         return "unable to convert unstructured object to " + kind.group() + "/" + kind.version() + ", Kind="
-                + kind.kind() + ": " + why;
+                + kind.kind() + ": " + reason;
     }
 
     /** Formats the error for a JSON patch. */
-    static String afterPatch(GroupVersionKind kind, ObjectNode patched, ApiException refusal) {
+    static String afterPatch(GroupVersionKind kind, ObjectNode patched, ApiException rejection) {
         DecodingError decodingError = unreadable(kind, patched);
-        return decodingError == null ? refusal.message() : decodingError.text();
+        return decodingError == null ? rejection.message() : decodingError.text();
     }
 
     private static @Nullable DecodingError unreadable(GroupVersionKind kind, ObjectNode object) {

@@ -28,16 +28,16 @@ import tools.jackson.databind.JsonNode;
  */
 final class KindsToCheck {
 
-    private static final int MOST = 10;
+    private static final int MAX_KINDS = 10;
     private static final Comparator<GroupVersionKind> ORDER = Comparator.comparing(GroupVersionKind::group)
             .thenComparing(GroupVersionKind::version)
             .thenComparing(GroupVersionKind::kind);
 
-    private final Collection<ServedVersion> served;
-    private final SortedMap<GroupVersionKind, ResourceDefinition> found = new TreeMap<>(ORDER);
+    private final Collection<ServedVersion> servedVersions;
+    private final SortedMap<GroupVersionKind, ResourceDefinition> kinds = new TreeMap<>(ORDER);
 
-    private KindsToCheck(Collection<ServedVersion> served) {
-        this.served = served;
+    private KindsToCheck(Collection<ServedVersion> servedVersions) {
+        this.servedVersions = servedVersions;
     }
 
     /** Returns the kinds, sorted by group, version and name. */
@@ -45,11 +45,11 @@ final class KindsToCheck {
         KindsToCheck kinds = new KindsToCheck(catalog.all());
         for (JsonNode rule : matchConstraints.path("resourceRules")) {
             // a rule that reaches the limit ends the search, skipping later rules
-            if (kinds.add(rule) == MOST) {
+            if (kinds.add(rule) == MAX_KINDS) {
                 break;
             }
         }
-        return List.copyOf(kinds.found.values());
+        return List.copyOf(kinds.kinds.values());
     }
 
     private int add(JsonNode rule) {
@@ -66,9 +66,9 @@ final class KindsToCheck {
             for (String version : versions) {
                 for (String resource : resources) {
                     for (ResourceDefinition each : find(group, version, resource)) {
-                        found.put(each.kind(), each);
+                        kinds.put(each.kind(), each);
                         count++;
-                        if (count == MOST) {
+                        if (count == MAX_KINDS) {
                             return count;
                         }
                     }
@@ -81,7 +81,7 @@ final class KindsToCheck {
     /** The empty core group matches any group here, so {@code v1} {@code events} matches two groups. */
     private List<ResourceDefinition> find(String group, String version, String resource) {
         String name = resource.toLowerCase(Locale.ROOT);
-        return served.stream()
+        return servedVersions.stream()
                 .map(ServedVersion::definition)
                 .filter(each -> group.isEmpty() || each.kind().group().equals(group))
                 .filter(each -> each.kind().version().equals(version))

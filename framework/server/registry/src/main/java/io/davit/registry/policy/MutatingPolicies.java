@@ -61,32 +61,35 @@ public final class MutatingPolicies implements AdmissionPlugin {
         AdmittedRequest request = new AdmittedRequest(attributes, catalog, authorizer);
         // policies are matched before any mutation
         List<Invocation<MutatingPolicy>> invocations = Invocation.all(bound, request, params);
-        List<Refusal> refusals = new ArrayList<>();
+        List<Rejection> rejections = new ArrayList<>();
         for (Invocation<MutatingPolicy> each : invocations) {
             if (each
                     instanceof
-                    Invocation.Impossible<MutatingPolicy>(MutatingPolicy policy, PolicyBinding binding, String why)) {
-                refusals.add(new Refusal(policy, binding, why, null));
+                    Invocation.Impossible<MutatingPolicy>(
+                            MutatingPolicy policy,
+                            PolicyBinding binding,
+                            String reason)) {
+                rejections.add(new Rejection(policy, binding, reason, null));
             }
         }
-        Memory rerun = attributes.reinvocation().memory(Memory.class, Memory::new);
-        rerun.begin(attributes);
+        Memory rerun = attributes.reinvocation().pluginState(Memory.class, Memory::new);
+        rerun.beginPass(attributes);
         boolean mutated = false;
         for (Invocation<MutatingPolicy> each : invocations) {
             if (each instanceof Invocation.Ready<MutatingPolicy> ready) {
-                mutated |= invoke(ready, request, attributes.reinvocation().isReinvocation(), rerun, refusals);
+                mutated |= invoke(ready, request, attributes.reinvocation().isReinvocation(), rerun, rejections);
             }
         }
         if (mutated) {
-            rerun.changed();
+            rerun.markChanged();
             attributes.reinvocation().requestReinvocation();
         }
-        rerun.end(attributes);
-        List<Refusal> counting = refusals.stream()
-                .filter(refusal -> !refusal.policy().ignoresFailures())
+        rerun.endPass(attributes);
+        List<Rejection> counting = rejections.stream()
+                .filter(rejection -> !rejection.policy().ignoresFailures())
                 .toList();
         if (!counting.isEmpty()) {
-            throw refuse(counting, attributes);
+            throw reject(counting, attributes);
         }
     }
 
@@ -97,33 +100,34 @@ public final class MutatingPolicies implements AdmissionPlugin {
     private boolean invoke(
             Invocation.Ready<MutatingPolicy> invocation,
             AdmittedRequest request,
-            boolean again,
+            boolean reinvocation,
             Memory rerun,
-            List<Refusal> refusals) {
+            List<Rejection> rejections) {
         MutatingPolicy policy = invocation.policy();
         MatchConditionResult conditions = invocation.conditions(request);
         if (conditions instanceof MatchConditionResult.Fail fail) {
-            refusals.add(new Refusal(policy, invocation.binding(), fail.why(), Reason.INVALID));
+            rejections.add(new Rejection(policy, invocation.binding(), fail.reason(), Reason.INVALID));
         }
-        if (!(conditions instanceof MatchConditionResult.Hold) || (again && !rerun.wants(Call.of(invocation)))) {
+        if (!(conditions instanceof MatchConditionResult.Matched)
+                || (reinvocation && !rerun.shouldReinvoke(Call.of(invocation)))) {
             return false;
         }
-        ObjectNode before = request.object(invocation.as());
+        ObjectNode before = request.object(invocation.matchedVersion());
         if (before == null) {
             return false;
         }
-        boolean mutated = mutate(invocation, request, refusals);
-        if (!before.equals(request.object(invocation.as()))) {
-            rerun.changed();
+        boolean mutated = mutate(invocation, request, rejections);
+        if (!before.equals(request.object(invocation.matchedVersion()))) {
+            rerun.markChanged();
         }
-        if (policy.reinvoked()) {
-            rerun.made(Call.of(invocation));
+        if (policy.reinvokeIfNeeded()) {
+            rerun.recordInvocation(Call.of(invocation));
         }
         return mutated;
     }
 
     private boolean mutate(
-            Invocation.Ready<MutatingPolicy> invocation, AdmittedRequest request, List<Refusal> refusals) {
+            Invocation.Ready<MutatingPolicy> invocation, AdmittedRequest request, List<Rejection> rejections) {
         Mutator mutator = new Mutator(invocation, request, catalog);
         boolean mutated = false;
         for (MutatingPolicy.Mutation mutation : invocation.policy().mutations()) {
@@ -131,17 +135,17 @@ public final class MutatingPolicies implements AdmissionPlugin {
                 mutator.apply(mutation);
                 mutated = true;
             } catch (MutationException e) {
-                refusals.add(new Refusal(invocation.policy(), invocation.binding(), e.why(), Reason.INVALID));
+                rejections.add(new Rejection(invocation.policy(), invocation.binding(), e.reason(), Reason.INVALID));
             }
         }
         return mutated;
     }
 
     /** The first denial sets the message and reason, and all denials become causes. The status code is always 403. */
-    private static ApiException refuse(List<Refusal> refusals, Attributes attributes) {
-        Refusal first = refusals.getFirst();
-        List<Cause> causes = refusals.stream()
-                .map(refusal -> new Cause("", refusal.message(), ""))
+    private static ApiException reject(List<Rejection> rejections, Attributes attributes) {
+        Rejection first = rejections.getFirst();
+        List<Cause> causes = rejections.stream()
+                .map(rejection -> new Cause("", rejection.message(), ""))
                 .toList();
         return new ApiException(
                 first.reason == null ? Reason.FORBIDDEN : first.reason,
@@ -150,17 +154,17 @@ public final class MutatingPolicies implements AdmissionPlugin {
                 attributes.forbidden("").details().withCauses(causes));
     }
 
-    private record Refusal(
+    private record Rejection(
             MutatingPolicy policy,
             @Nullable PolicyBinding binding,
-            String why,
+            String explanation,
             @Nullable Reason reason) {
 
         String message() {
-            String who = binding == null
+            String user = binding == null
                     ? Json.quote(policy.name())
                     : "'" + policy.name() + "' with binding '" + binding.name() + "'";
-            return "policy " + who + " denied request: " + why;
+            return "policy " + user + " denied request: " + explanation;
         }
     }
 

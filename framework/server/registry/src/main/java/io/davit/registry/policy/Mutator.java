@@ -39,22 +39,23 @@ final class Mutator {
     }
 
     private ObjectNode object() {
-        return Objects.requireNonNull(request.object(invocation.as()));
+        return Objects.requireNonNull(request.object(invocation.matchedVersion()));
     }
 
     private void merge(ObjectNode configuration) throws MutationException {
-        replace(ApplyConfigurationMerger.merge(type(), invocation.as().kind(), object(), configuration));
+        replace(ApplyConfigurationMerger.merge(
+                type(), invocation.matchedVersion().kind(), object(), configuration));
     }
 
     /** A subresource's kind has a type only if it is also the kind of a resource: Binding is, and Scale is not. */
     private Type type() throws MutationException {
-        GroupVersionKind kind = invocation.as().kind();
-        ServedVersion as = request.served(invocation.as());
-        ServedVersion served = kind.equals(as.definition().kind()) ? as : catalog.find(kind);
-        if (served == null) {
+        GroupVersionKind kind = invocation.matchedVersion().kind();
+        ServedVersion as = request.resolveVersion(invocation.matchedVersion());
+        ServedVersion servedVersion = kind.equals(as.definition().kind()) ? as : catalog.find(kind);
+        if (servedVersion == null) {
             throw ApplyConfigurationMerger.unknownType(kind);
         }
-        return served.codec().type();
+        return servedVersion.codec().type();
     }
 
     private void patch(ArrayNode operations) throws MutationException {
@@ -63,34 +64,36 @@ final class Mutator {
             case JsonPatch.Result.TestFailed failed -> {
                 // a failed test operation means that the patch does not apply to this object
             }
-            case JsonPatch.Result.Unfit(String why) -> throw new MutationException("JSON Patch: " + why);
+            case JsonPatch.Result.Unfit(String reason) -> throw new MutationException("JSON Patch: " + reason);
         }
     }
 
     private void replace(ObjectNode changed) throws MutationException {
         Decoded decoded;
         try {
-            decoded = request.decoded(invocation.as(), changed);
+            decoded = request.decode(invocation.matchedVersion(), changed);
         } catch (ApiException e) {
             throw new MutationException(
-                    ConversionErrors.afterMerge(invocation.as().kind(), changed, e));
+                    ConversionErrors.afterMerge(invocation.matchedVersion().kind(), changed, e));
         }
-        request.replace(invocation.as(), decoded.object());
+        request.replace(invocation.matchedVersion(), decoded.object());
     }
 
     /** An invalid result is not an evaluation error, so the failure policy cannot ignore it. */
     private void replaceStrictly(ObjectNode changed) {
         Decoded decoded;
         try {
-            decoded = request.decoded(invocation.as(), changed);
+            decoded = request.decode(invocation.matchedVersion(), changed);
         } catch (ApiException e) {
             throw ApiException.internal(
-                    ConversionErrors.afterPatch(invocation.as().kind(), changed, e));
+                    ConversionErrors.afterPatch(invocation.matchedVersion().kind(), changed, e));
         }
         if (!decoded.strictError().isEmpty()
-                && !request.served(invocation.as()).definition().custom()) {
+                && !request.resolveVersion(invocation.matchedVersion())
+                        .definition()
+                        .custom()) {
             throw ApiException.internal(decoded.strictError());
         }
-        request.replace(invocation.as(), decoded.object());
+        request.replace(invocation.matchedVersion(), decoded.object());
     }
 }

@@ -29,7 +29,7 @@ final class PolicyIndex<P extends Policy> {
     private final StoredResource policies;
     private final StoredResource bindings;
     private final Function<ObjectNode, P> reader;
-    private volatile @Nullable Image<P> image;
+    private volatile @Nullable IndexSnapshot<P> snapshot;
 
     PolicyIndex(StoredResource policies, StoredResource bindings, Function<ObjectNode, P> reader) {
         this.policies = policies;
@@ -39,17 +39,17 @@ final class PolicyIndex<P extends Policy> {
 
     /** Returns the policies that may match a write to the resource. */
     List<BoundPolicy<P>> bound(GroupResource resource) {
-        Image<P> known = image;
-        return (known != null && known.isNew(policies.cache(), bindings.cache()) ? known : renewed())
+        IndexSnapshot<P> cached = snapshot;
+        return (cached != null && cached.isNew(policies.cache(), bindings.cache()) ? cached : refresh())
                 .bound.of(resource);
     }
 
-    private synchronized Image<P> renewed() {
-        Image<P> known = image;
+    private synchronized IndexSnapshot<P> refresh() {
+        IndexSnapshot<P> cached = snapshot;
         WatchCache policyCache = policies.cache();
         WatchCache bindingCache = bindings.cache();
-        if (known != null && known.isNew(policyCache, bindingCache)) {
-            return known;
+        if (cached != null && cached.isNew(policyCache, bindingCache)) {
+            return cached;
         }
         // read the counters first, so that a concurrent change invalidates the snapshot
         long policyChanges = policyCache.changes();
@@ -62,22 +62,22 @@ final class PolicyIndex<P extends Policy> {
         }
         Map<String, Read<P>> read = new HashMap<>();
         List<BoundPolicy<P>> bound = new ArrayList<>();
-        byPolicy.forEach((name, itsBindings) -> {
+        byPolicy.forEach((name, policyBindings) -> {
             CachedObject state = policyCache.get(policies.key("", name));
             if (state != null) {
-                Read<P> before = known == null ? null : known.read.get(name);
+                Read<P> before = cached == null ? null : cached.read.get(name);
                 Read<P> now = before != null && before.revision == state.revision() ? before : read(state, before);
                 read.put(name, now);
-                bound.add(new BoundPolicy<>(now.policy, itsBindings));
+                bound.add(new BoundPolicy<>(now.policy, policyBindings));
             }
         });
-        Image<P> made = new Image<>(
+        IndexSnapshot<P> created = new IndexSnapshot<>(
                 policyChanges,
                 bindingChanges,
                 new PoliciesByResource<>(bound, each -> each.policy().constraint()),
                 read);
-        image = made;
-        return made;
+        snapshot = created;
+        return created;
     }
 
     /** Reuses the compiled policy if only its status or metadata changed. */
@@ -91,7 +91,7 @@ final class PolicyIndex<P extends Policy> {
 
     private record Read<P>(long revision, String uid, long generation, P policy) {}
 
-    private record Image<P extends Policy>(
+    private record IndexSnapshot<P extends Policy>(
             long policyChanges,
             long bindingChanges,
             PoliciesByResource<BoundPolicy<P>> bound,

@@ -18,15 +18,17 @@ final class PolicyResources {
     static <P extends Policy> PolicyIndex<P> index(
             Catalog catalog, String policies, String bindings, Function<ObjectNode, P> reader) {
         return new PolicyIndex<>(
-                served(catalog, policies).stored(), served(catalog, bindings).stored(), reader);
+                servedVersion(catalog, policies).stored(),
+                servedVersion(catalog, bindings).stored(),
+                reader);
     }
 
     /** Returns the served version of a policy or binding resource. */
-    static ServedVersion served(Catalog catalog, String resource) {
-        ServedVersion served = catalog.find(new GroupVersionResource(GROUP, "v1", resource));
-        if (served == null) {
+    static ServedVersion servedVersion(Catalog catalog, String resource) {
+        ServedVersion servedVersion = catalog.find(new GroupVersionResource(GROUP, "v1", resource));
+        if (servedVersion == null) {
             throw new IllegalStateException(resource + " are not served");
         }
-        return served;
+        return servedVersion;
     }
 }

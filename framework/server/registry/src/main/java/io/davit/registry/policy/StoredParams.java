@@ -25,10 +25,10 @@ import tools.jackson.databind.node.ObjectNode;
 final class StoredParams implements ParamSource {
 
     /** The cache limit, which no reasonable policy reaches. Further parameters are parsed on each use. */
-    private static final int MOST = 1000;
+    private static final int MAX_CACHE_ENTRIES = 1000;
 
     private final Catalog catalog;
-    private final Map<CachedObject, Tree> known = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<CachedObject, Tree> cache = Collections.synchronizedMap(new WeakHashMap<>());
 
     StoredParams(Catalog catalog) {
         this.catalog = catalog;
@@ -37,21 +37,21 @@ final class StoredParams implements ParamSource {
     @Override
     public Objects of(ParamKind paramKind) throws MisconfiguredPolicyException {
         GroupVersionKind kind = paramKind.kind();
-        ServedVersion served = catalog.find(kind);
-        if (served == null) {
+        ServedVersion servedVersion = catalog.find(kind);
+        if (servedVersion == null) {
             String version = kind.group().isEmpty() ? "/" + kind.version() : kind.apiVersion();
             throw new MisconfiguredPolicyException(
                     "failed to find resource referenced by paramKind: '" + version + ", Kind=" + kind.kind() + "'");
         }
-        return (reference, namespace) -> find(served, reference, namespace).stream()
-                .map(state -> tree(served, state))
+        return (reference, namespace) -> find(servedVersion, reference, namespace).stream()
+                .map(state -> tree(servedVersion, state))
                 .toList();
     }
 
     private static List<CachedObject> find(ServedVersion params, ParamReference reference, String namespace)
             throws MisconfiguredPolicyException {
         StoredResource stored = params.stored();
-        return reference.checked(find(stored, reference, reference.in(stored.namespaced(), namespace)));
+        return reference.applyNotFoundAction(find(stored, reference, reference.in(stored.namespaced(), namespace)));
     }
 
     private static List<CachedObject> find(StoredResource storedResource, ParamReference reference, String namespace) {
@@ -61,7 +61,7 @@ final class StoredParams implements ParamSource {
             return one == null ? List.of() : List.of(one);
         }
         return cache.list(
-                        storedResource.under(namespace),
+                        storedResource.keyPrefix(namespace),
                         null,
                         0,
                         object -> reference.selector() != null
@@ -69,17 +69,17 @@ final class StoredParams implements ParamSource {
                 .objects();
     }
 
-    private ObjectNode tree(ServedVersion served, CachedObject state) {
-        Tree before = known.get(state);
-        if (before != null && before.served == served) {
+    private ObjectNode tree(ServedVersion servedVersion, CachedObject state) {
+        Tree before = cache.get(state);
+        if (before != null && before.servedVersion == servedVersion) {
             return before.tree;
         }
-        ObjectNode tree = Json.parseObject(served.bytes(state));
-        if (known.size() < MOST) {
-            known.put(state, new Tree(served, tree));
+        ObjectNode tree = Json.parseObject(servedVersion.bytes(state));
+        if (cache.size() < MAX_CACHE_ENTRIES) {
+            cache.put(state, new Tree(servedVersion, tree));
         }
         return tree;
     }
 
-    private record Tree(ServedVersion served, ObjectNode tree) {}
+    private record Tree(ServedVersion servedVersion, ObjectNode tree) {}
 }

@@ -47,11 +47,11 @@ import tools.jackson.databind.node.ObjectNode;
 public final class TypeCheckingController implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(TypeCheckingController.class.getName());
-    private static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
+    private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
 
     /** How long a policy must be unchanged before it is checked. */
-    static final Duration REST = Duration.ofSeconds(3);
+    static final Duration DEBOUNCE_DELAY = Duration.ofSeconds(3);
 
     /** The field manager for the status. */
     private static final String MANAGER = "validatingadmissionpolicy-status";
@@ -60,7 +60,7 @@ public final class TypeCheckingController implements AutoCloseable {
     private final Writer writer;
     private final InstantSource clock;
     private final ServedVersion policies;
-    private final RetryLoop loop = new RetryLoop("policy-types", this::step, SHORTEST_WAIT, LONGEST_WAIT);
+    private final RetryLoop loop = new RetryLoop("policy-types", this::step, MIN_BACKOFF, MAX_BACKOFF);
     private volatile @Nullable CacheWatcher watcher;
 
     /** The unchecked policies, and when each last changed. Confined to the controller thread. */
@@ -70,12 +70,12 @@ public final class TypeCheckingController implements AutoCloseable {
         this.catalog = catalog;
         this.writer = writer;
         this.clock = clock;
-        this.policies = PolicyResources.served(catalog, "validatingadmissionpolicies");
+        this.policies = PolicyResources.servedVersion(catalog, "validatingadmissionpolicies");
     }
 
     /** Checks pending policies and starts watching for changes. */
     public void start() {
-        loop.wake();
+        loop.trigger();
     }
 
     @Override
@@ -88,7 +88,7 @@ public final class TypeCheckingController implements AutoCloseable {
     }
 
     private boolean step() {
-        follow();
+        drainWatch();
         return checkAll();
     }
 
@@ -102,7 +102,7 @@ public final class TypeCheckingController implements AutoCloseable {
             Unchecked before = unchecked.get(state.name());
             boolean same = before != null && before.revision == state.revision();
             Instant since = before != null && same ? before.since : now;
-            boolean rested = !now.isBefore(since.plus(REST));
+            boolean rested = !now.isBefore(since.plus(DEBOUNCE_DELAY));
             if (!isChecked(state) && !(rested && check(state))) {
                 left.put(state.name(), new Unchecked(state.revision(), since));
             }
@@ -112,11 +112,11 @@ public final class TypeCheckingController implements AutoCloseable {
     }
 
     /** Drains the watch, since each sync examines all policies. Restarts the watch if it fell behind. */
-    private void follow() {
+    private void drainWatch() {
         CacheWatcher open = watcher;
-        if (open == null || open.isOver()) {
+        if (open == null || open.isTerminated()) {
             WatchCache cache = policies.stored().cache();
-            watcher = cache.watch(cache.revision(), loop::wake);
+            watcher = cache.watch(cache.revision(), loop::trigger);
             return;
         }
         while (open.next() != null) {
@@ -127,21 +127,21 @@ public final class TypeCheckingController implements AutoCloseable {
     /** Checks one policy, isolating its failures from the others. Returns false if it must be retried. */
     private boolean check(CachedObject state) {
         try {
-            write(state.name(), checked(state.tree()));
+            write(state.name(), withTypeChecking(state.tree()));
             return true;
         } catch (ApiException e) {
             // another write won: either a newer generation, which triggers its own sync, or the same result
             if (e.reason() == Reason.CONFLICT || e.reason() == Reason.NOT_FOUND) {
                 return true;
             }
-            failed(state, e);
+            logFailure(state, e);
         } catch (RuntimeException e) {
-            failed(state, e);
+            logFailure(state, e);
         }
         return false;
     }
 
-    private static void failed(CachedObject state, RuntimeException failure) {
+    private static void logFailure(CachedObject state, RuntimeException failure) {
         LOG.log(Level.WARNING, "failed to type-check the policy " + state.name() + ", will retry", failure);
     }
 
@@ -151,7 +151,7 @@ public final class TypeCheckingController implements AutoCloseable {
                 <= policy.path("status").path("observedGeneration").asLong(0);
     }
 
-    private ObjectNode checked(ObjectNode policy) {
+    private ObjectNode withTypeChecking(ObjectNode policy) {
         JsonNode spec = policy.path("spec");
         List<PolicyTypeCheck.TypedKind> objects = KindsToCheck.of(spec.path("matchConstraints"), catalog).stream()
                 .map(each -> new PolicyTypeCheck.TypedKind(

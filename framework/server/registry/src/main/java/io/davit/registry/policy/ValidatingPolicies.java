@@ -51,13 +51,13 @@ public final class ValidatingPolicies implements AdmissionPlugin {
                 ValidationResults.of(bound, new AdmittedRequest(attributes, catalog, authorizer), params);
         results.warnings().forEach(each -> attributes.warn().accept(each.message()));
         results.annotations().forEach(each -> attributes.annotate().accept(each.key(), each.value()));
-        if (!results.refusals().isEmpty()) {
-            throw refusal(attributes, results.refusals().getFirst());
+        if (!results.rejections().isEmpty()) {
+            throw rejection(attributes, results.rejections().getFirst());
         }
     }
 
     /** Only the first denial is reported. */
-    private static ApiException refusal(Attributes attributes, ValidationResults.Refusal first) {
+    private static ApiException rejection(Attributes attributes, ValidationResults.Rejection first) {
         ApiException forbidden = attributes.forbidden(first.message());
         return new ApiException(
                 first.reason(),

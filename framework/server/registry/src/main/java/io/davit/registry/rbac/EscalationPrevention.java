@@ -34,7 +34,7 @@ public final class EscalationPrevention implements AdmissionPlugin {
     /** The metadata fields that the garbage collector must be able to change in any role. */
     private static final List<String> OWNERSHIP = List.of("ownerReferences", "finalizers", "managedFields");
 
-    private static final List<Rule> EVERYTHING = List.of(
+    private static final List<Rule> FULL_AUTHORITY = List.of(
             new Rule(List.of("*"), List.of("*"), List.of("*"), List.of(), List.of()),
             new Rule(List.of("*"), List.of(), List.of(), List.of(), List.of("*")));
 
@@ -77,12 +77,12 @@ public final class EscalationPrevention implements AdmissionPlugin {
         GroupResource resource = attributes.target().groupResource();
         // as for any create, rules cannot match a new role by name
         String name = attributes.operation() == Operation.CREATE ? "" : attributes.name();
-        if (may(attributes, "escalate", resource.resource(), name)) {
+        if (isAuthorized(attributes, "escalate", resource.resource(), name)) {
             return;
         }
         checkRules(attributes, role, Rule.all(role.path("rules")));
         boolean aggregates = aggregates(role) || aggregates(attributes.old());
-        if (aggregates && !refusal(attributes, EVERYTHING).isEmpty()) {
+        if (aggregates && !rejection(attributes, FULL_AUTHORITY).isEmpty()) {
             throw forbidden(attributes, role, "must have cluster-admin privileges to use the aggregationRule");
         }
     }
@@ -93,7 +93,7 @@ public final class EscalationPrevention implements AdmissionPlugin {
 
     private void checkBinding(Attributes attributes, ObjectNode binding) {
         RoleRef role = Binding.roleOf(binding);
-        if (may(attributes, "bind", role.namespace().isEmpty() ? "clusterroles" : "roles", role.name())) {
+        if (isAuthorized(attributes, "bind", role.namespace().isEmpty() ? "clusterroles" : "roles", role.name())) {
             return;
         }
         List<Rule> rules = roles.bound().rules(role);
@@ -104,18 +104,18 @@ public final class EscalationPrevention implements AdmissionPlugin {
     }
 
     private void checkRules(Attributes attributes, ObjectNode object, List<Rule> rules) {
-        String refusal = refusal(attributes, rules);
-        if (!refusal.isEmpty()) {
-            throw forbidden(attributes, object, refusal);
+        String rejection = rejection(attributes, rules);
+        if (!rejection.isEmpty()) {
+            throw forbidden(attributes, object, rejection);
         }
     }
 
-    private String refusal(Attributes attributes, List<Rule> rules) {
+    private String rejection(Attributes attributes, List<Rule> rules) {
         Caller caller = attributes.caller();
         return authorizer.rights(caller, attributes.target().namespace()).refusalToGrant(caller, rules);
     }
 
-    private boolean may(Attributes attributes, String verb, String resource, String name) {
+    private boolean isAuthorized(Attributes attributes, String verb, String resource, String name) {
         return authorizer
                 .decide(
                         attributes.caller(),
@@ -124,9 +124,9 @@ public final class EscalationPrevention implements AdmissionPlugin {
                 .allowed();
     }
 
-    private static ApiException forbidden(Attributes attributes, ObjectNode object, String why) {
+    private static ApiException forbidden(Attributes attributes, ObjectNode object, String reason) {
         return ApiException.forbidden(
-                attributes.target().groupResource(), Meta.of(object).name(), why);
+                attributes.target().groupResource(), Meta.of(object).name(), reason);
     }
 
     private static boolean isOnlyOwnership(ObjectNode object, @Nullable ObjectNode old) {

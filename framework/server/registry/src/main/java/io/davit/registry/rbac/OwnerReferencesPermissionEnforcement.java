@@ -56,8 +56,8 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
         if (attributes.old() != null) {
             requireDeletion(attributes);
         }
-        Set<JsonNode> blocking = blocking(owners);
-        blocking.removeAll(blocking(before));
+        Set<JsonNode> blocking = blockingOwners(owners);
+        blocking.removeAll(blockingOwners(before));
         blocking.forEach(owner -> requireFinalizers(attributes, owner));
     }
 
@@ -75,17 +75,18 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
     private void requireFinalizers(Attributes attributes, JsonNode owner) {
         String apiVersion = owner.path("apiVersion").asString("");
         String kind = owner.path("kind").asString("");
-        ServedVersion served = catalog.find(GroupVersion.parse(apiVersion).kind(kind));
-        if (served == null) {
+        ServedVersion servedVersion =
+                catalog.find(GroupVersion.parse(apiVersion).kind(kind));
+        if (servedVersion == null) {
             throw attributes.forbidden("cannot set blockOwnerDeletion in this case because cannot find RESTMapping for"
                     + " APIVersion " + apiVersion + " Kind " + kind);
         }
         Action finalizing = new Action.OnResource(
                 "update",
-                served.groupResource().group(),
-                served.groupResource().resource(),
+                servedVersion.groupResource().group(),
+                servedVersion.groupResource().resource(),
                 "finalizers",
-                served.stored().namespaced() ? attributes.namespace() : "",
+                servedVersion.stored().namespaced() ? attributes.namespace() : "",
                 owner.path("name").asString(""));
         require(
                 attributes,
@@ -93,10 +94,10 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
                 "cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't set finalizers on");
     }
 
-    private void require(Attributes attributes, Action action, String refusal) {
+    private void require(Attributes attributes, Action action, String rejection) {
         var decision = authorizer.decide(attributes.caller(), action);
         if (!decision.allowed()) {
-            throw attributes.forbidden(refusal + ": " + decision.reason() + ", <nil>");
+            throw attributes.forbidden(rejection + ": " + decision.reason() + ", <nil>");
         }
     }
 
@@ -107,7 +108,7 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
     }
 
     /** Returns the owner references with {@code blockOwnerDeletion}. */
-    private static Set<JsonNode> blocking(JsonNode owners) {
+    private static Set<JsonNode> blockingOwners(JsonNode owners) {
         Set<JsonNode> blocking = new HashSet<>();
         owners.valueStream()
                 .filter(owner -> owner.path("blockOwnerDeletion").asBoolean(false))

@@ -27,7 +27,7 @@ public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
     private static final String GROUP = "rbac.authorization.k8s.io";
 
     private final Catalog catalog;
-    private volatile @Nullable Known known;
+    private volatile @Nullable RbacState state;
     private boolean closed;
 
     public StoredRbacAuthorizer(Catalog catalog) {
@@ -46,40 +46,40 @@ public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
 
     /** Returns an authorizer for the current roles and bindings. */
     public RoleAuthorizer bound() {
-        Known now = known;
-        return now != null && !now.isOver() ? now.roles : renewed();
+        RbacState now = state;
+        return now != null && !now.isTerminated() ? now.roles : reload();
     }
 
     /** Lists and watches all roles and bindings, initially and whenever the store ends a watch. */
-    private synchronized RoleAuthorizer renewed() {
-        Known now = known;
-        if (now != null && (closed || !now.isOver())) {
+    private synchronized RoleAuthorizer reload() {
+        RbacState now = state;
+        if (now != null && (closed || !now.isTerminated())) {
             return now.roles;
         }
         if (now != null) {
             now.close();
         }
-        Known next = new Known(catalog);
-        known = next;
+        RbacState next = new RbacState(catalog);
+        state = next;
         return next.roles;
     }
 
     @Override
     public synchronized void close() {
         closed = true;
-        Known now = known;
+        RbacState now = state;
         if (now != null) {
             now.close();
         }
     }
 
     /** The loaded roles and bindings, and the four watches that update them. */
-    private static final class Known {
+    private static final class RbacState {
 
         private final RoleAuthorizer roles = new RoleAuthorizer();
         private final List<SynchronousWatcher> followers;
 
-        Known(Catalog catalog) {
+        RbacState(Catalog catalog) {
             StoredResource clusterRoles = storedResource(catalog, "clusterroles");
             StoredResource local = storedResource(catalog, "roles");
             StoredResource clusterBindings = storedResource(catalog, "clusterrolebindings");
@@ -96,9 +96,9 @@ public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
                     .stored();
         }
 
-        boolean isOver() {
+        boolean isTerminated() {
             for (SynchronousWatcher each : followers) {
-                if (each.isOver()) {
+                if (each.isTerminated()) {
                     return true;
                 }
             }
@@ -113,12 +113,12 @@ public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
     private record RolesOf(RoleAuthorizer roles) implements SynchronousWatcher.Reader {
 
         @Override
-        public void present(String namespace, String name, ObjectNode role) {
+        public void onUpsert(String namespace, String name, ObjectNode role) {
             roles.role(new RoleRef(namespace, name), Rule.all(role.path("rules")));
         }
 
         @Override
-        public void gone(String namespace, String name) {
+        public void onDelete(String namespace, String name) {
             roles.withoutRole(new RoleRef(namespace, name));
         }
     }
@@ -126,12 +126,12 @@ public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
     private record BindingsOf(RoleAuthorizer roles) implements SynchronousWatcher.Reader {
 
         @Override
-        public void present(String namespace, String name, ObjectNode binding) {
+        public void onUpsert(String namespace, String name, ObjectNode binding) {
             roles.binding(Binding.of(binding));
         }
 
         @Override
-        public void gone(String namespace, String name) {
+        public void onDelete(String namespace, String name) {
             roles.withoutBinding(namespace, name);
         }
     }

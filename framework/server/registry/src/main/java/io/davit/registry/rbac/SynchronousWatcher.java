@@ -13,9 +13,9 @@ final class SynchronousWatcher implements AutoCloseable {
     /** Receives one object at a time. It blocks the store, so it must be fast. */
     interface Reader {
 
-        void present(String namespace, String name, ObjectNode object);
+        void onUpsert(String namespace, String name, ObjectNode object);
 
-        void gone(String namespace, String name);
+        void onDelete(String namespace, String name);
     }
 
     private final StoredResource storedResource;
@@ -27,33 +27,33 @@ final class SynchronousWatcher implements AutoCloseable {
         this.storedResource = storedResource;
         this.reader = reader;
         WatchCache.Start start =
-                storedResource.cache().listAndWatch(storedResource.prefix(), any -> true, this::follow);
+                storedResource.cache().listAndWatch(storedResource.prefix(), any -> true, this::catchUp);
         this.watcher = start.watcher();
         start(start.state());
     }
 
     private synchronized void start(WatchCache.Snapshot state) {
-        state.objects().forEach(this::present);
+        state.objects().forEach(this::onUpsert);
         started = true;
-        follow();
+        catchUp();
     }
 
-    private synchronized void follow() {
+    private synchronized void catchUp() {
         if (!started) {
             return;
         }
         for (CacheEvent event = watcher.next(); event != null; event = watcher.next()) {
             CachedObject object = event.object();
             if (object == null) {
-                reader.gone(storedResource.namespaceOf(event.key()), name(event.key()));
+                reader.onDelete(storedResource.namespaceOf(event.key()), name(event.key()));
             } else {
-                present(object);
+                onUpsert(object);
             }
         }
     }
 
-    private void present(CachedObject object) {
-        reader.present(storedResource.namespaceOf(object.key()), object.name(), object.tree());
+    private void onUpsert(CachedObject object) {
+        reader.onUpsert(storedResource.namespaceOf(object.key()), object.name(), object.tree());
     }
 
     private static String name(String key) {
@@ -61,8 +61,8 @@ final class SynchronousWatcher implements AutoCloseable {
     }
 
     /** Returns whether the watch has ended. */
-    boolean isOver() {
-        return watcher.isOver();
+    boolean isTerminated() {
+        return watcher.isTerminated();
     }
 
     @Override

@@ -11,10 +11,10 @@ public final class Deadline {
     /** No deadline. */
     public static final Deadline NONE = new Deadline(0);
 
-    private final long end;
+    private final long endNanos;
 
-    private Deadline(long end) {
-        this.end = end;
+    private Deadline(long endNanos) {
+        this.endNanos = endNanos;
     }
 
     /**
@@ -25,12 +25,12 @@ public final class Deadline {
         return new Deadline(Math.max(1, time.toNanos()) + System.nanoTime() | 1);
     }
 
-    /** Returns the remaining time, capped at {@code most}; zero if the deadline has passed. */
-    public Duration left(Duration most) {
-        if (end == 0) {
-            return most;
+    /** Returns the remaining time, capped at {@code max}; zero if the deadline has passed. */
+    public Duration left(Duration max) {
+        if (endNanos == 0) {
+            return max;
         }
-        return Duration.ofNanos(Math.clamp(end - System.nanoTime(), 0, most.toNanos()));
+        return Duration.ofNanos(Math.clamp(endNanos - System.nanoTime(), 0, max.toNanos()));
     }
 
     /**
@@ -39,12 +39,12 @@ public final class Deadline {
      * @throws ApiException {@code Timeout}
      */
     public void check() {
-        if (end != 0 && System.nanoTime() - end >= 0) {
-            throw exceeded();
+        if (endNanos != 0 && System.nanoTime() - endNanos >= 0) {
+            throw timeoutError();
         }
     }
 
-    public static ApiException exceeded() {
+    public static ApiException timeoutError() {
         return new ApiException(
                 Reason.TIMEOUT,
                 "Timeout: request did not complete within requested timeout - context deadline exceeded",

@@ -26,11 +26,11 @@ public final class Catalog {
 
     /** Returns the served version of a resource that every cluster has. */
     public ServedVersion require(GroupVersionResource resource) {
-        ServedVersion served = find(resource);
-        if (served == null) {
+        ServedVersion servedVersion = find(resource);
+        if (servedVersion == null) {
             throw new IllegalStateException(resource + " is not served");
         }
-        return served;
+        return servedVersion;
     }
 
     /**
@@ -39,16 +39,16 @@ public final class Catalog {
      * @param namespace empty for cluster-scoped objects
      */
     public @Nullable CachedObject get(GroupVersionResource resource, String namespace, String name) {
-        ServedVersion served = find(resource);
-        return served == null
+        ServedVersion servedVersion = find(resource);
+        return servedVersion == null
                 ? null
-                : served.stored().cache().get(served.stored().key(namespace, name));
+                : servedVersion.stored().cache().get(servedVersion.stored().key(namespace, name));
     }
 
     public @Nullable ServedVersion find(GroupVersionKind kind) {
-        for (ServedVersion served : image.all.values()) {
-            if (served.definition().kind().equals(kind)) {
-                return served;
+        for (ServedVersion servedVersion : image.all.values()) {
+            if (servedVersion.definition().kind().equals(kind)) {
+                return servedVersion;
             }
         }
         return null;
@@ -56,10 +56,10 @@ public final class Catalog {
 
     /** Returns any served version of a resource, or null if there is none. */
     public @Nullable ServedVersion any(String group, String resource) {
-        for (ServedVersion served : image.all.values()) {
-            if (served.groupResource().group().equals(group)
-                    && served.groupResource().resource().equals(resource)) {
-                return served;
+        for (ServedVersion servedVersion : image.all.values()) {
+            if (servedVersion.groupResource().group().equals(group)
+                    && servedVersion.groupResource().resource().equals(resource)) {
+                return servedVersion;
             }
         }
         return null;

@@ -18,7 +18,7 @@ public final class StoredResource implements AutoCloseable {
     private final GroupResource resource;
     private final String prefix;
     private final boolean namespaced;
-    private final Map<GroupVersionResource, ServedVersion> served = new ConcurrentHashMap<>();
+    private final Map<GroupVersionResource, ServedVersion> servedVersions = new ConcurrentHashMap<>();
     private long restarted;
     private volatile @Nullable WatchCache cache;
 
@@ -57,7 +57,7 @@ public final class StoredResource implements AutoCloseable {
      * Returns the key prefix of a namespace, or of all objects if the resource is cluster-scoped or the namespace is
      * empty.
      */
-    public String under(String namespace) {
+    public String keyPrefix(String namespace) {
         return namespaced && !namespace.isEmpty() ? prefix + namespace + "/" : prefix;
     }
 
@@ -68,11 +68,11 @@ public final class StoredResource implements AutoCloseable {
 
     /** Registers the current instance of a served version, replacing the previous one. */
     public void serve(ServedVersion now) {
-        served.put(now.definition().resource(), now);
+        servedVersions.put(now.definition().resource(), now);
     }
 
     ServedVersion current(ServedVersion before) {
-        return served.getOrDefault(before.definition().resource(), before);
+        return servedVersions.getOrDefault(before.definition().resource(), before);
     }
 
     /** Returns the watch cache. The first call blocks until it is filled. */

@@ -25,14 +25,14 @@ final class TimedStore extends ForwardingStore {
 
     private <T> T time(String operation, Supplier<T> request) {
         String[] labels = {operation, resource.group(), resource.resource()};
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         boolean done = false;
         try {
-            T answer = request.get();
+            T response = request.get();
             done = true;
-            return answer;
+            return response;
         } finally {
-            Metrics.STORE_DURATION.with(labels).add(System.nanoTime() - began);
+            Metrics.STORE_DURATION.with(labels).add(System.nanoTime() - startTime);
             Metrics.STORE_REQUESTS.with(labels).increment();
             if (!done) {
                 Metrics.STORE_ERRORS.with(labels).increment();

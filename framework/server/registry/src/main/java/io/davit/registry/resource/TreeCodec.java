@@ -13,7 +13,7 @@ public interface TreeCodec {
     Decoded decode(ObjectNode tree);
 
     /** Returns the object with its fields in API order, which differs from storage order. */
-    ObjectNode written(ObjectNode object);
+    ObjectNode inApiOrder(ObjectNode object);
 
     /**
      * Coerces the result of a strategic merge patch to the kind's types where possible: whole floats become integers,
@@ -28,7 +28,7 @@ public interface TreeCodec {
     /**
      * Returns whether a tree without an apiVersion is treated as having only unknown fields, rather than as invalid.
      */
-    default boolean knowsNothingWithoutVersion() {
+    default boolean requiresApiVersion() {
         return true;
     }
 }

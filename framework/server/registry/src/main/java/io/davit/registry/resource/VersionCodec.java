@@ -36,7 +36,7 @@ public interface VersionCodec extends TreeCodec {
     ObjectNode empty();
 
     @Override
-    default ObjectNode written(ObjectNode served) {
+    default ObjectNode inApiOrder(ObjectNode served) {
         return sorted(served);
     }
 
@@ -63,12 +63,12 @@ public interface VersionCodec extends TreeCodec {
     ObjectNode workingToServed(ObjectNode working);
 
     /** Returns a new tree for the response to a write or dry run, usually the object's served form. */
-    default ObjectNode answer(ObjectNode working, byte[] stored) {
+    default ObjectNode toResponse(ObjectNode working, byte[] stored) {
         return workingToServed(working.deepCopy());
     }
 
     /**
-     * Returns whether {@link #answer} is known to equal the stored form. This is cheaper than comparing them, and false
+     * Returns whether {@link #toResponse} is known to equal the stored form. This is cheaper than comparing them, and false
      * if unknown.
      */
     default boolean readsBackUnchanged(ObjectNode working) {

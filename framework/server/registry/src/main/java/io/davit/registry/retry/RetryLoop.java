@@ -22,24 +22,24 @@ public final class RetryLoop implements AutoCloseable {
     private static final Logger LOG = System.getLogger(RetryLoop.class.getName());
 
     private final BooleanSupplier step;
-    private final Duration shortest;
-    private final Duration longest;
-    private final AtomicBoolean woken = new AtomicBoolean();
+    private final Duration minBackoff;
+    private final Duration maxBackoff;
+    private final AtomicBoolean triggered = new AtomicBoolean();
     private final ScheduledExecutorService thread;
 
     /** Both fields are confined to the loop's thread. */
-    private int tries;
+    private int attempts;
 
     private @Nullable Future<?> retry;
 
     /**
      * @param step the task, which returns true if it must be retried even without a further change
-     * @param shortest the initial backoff, which doubles with each retry
+     * @param minBackoff the initial backoff, which doubles with each retry
      */
-    public RetryLoop(String name, BooleanSupplier step, Duration shortest, Duration longest) {
+    public RetryLoop(String name, BooleanSupplier step, Duration minBackoff, Duration maxBackoff) {
         this.step = step;
-        this.shortest = shortest;
-        this.longest = longest;
+        this.minBackoff = minBackoff;
+        this.maxBackoff = maxBackoff;
         this.thread = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name(name).daemon().factory());
     }
@@ -48,8 +48,8 @@ public final class RetryLoop implements AutoCloseable {
      * Schedules a run without blocking. May be called from any thread; the run sees everything that happened before the
      * call.
      */
-    public void wake() {
-        if (woken.compareAndSet(false, true)) {
+    public void trigger() {
+        if (triggered.compareAndSet(false, true)) {
             try {
                 thread.execute(this::run);
             } catch (RejectedExecutionException e) {
@@ -59,9 +59,9 @@ public final class RetryLoop implements AutoCloseable {
     }
 
     /** Schedules the next run of a completed task after at most the given delay. */
-    public void wakeAfter(Duration wait) {
+    public void triggerAfter(Duration wait) {
         try {
-            retry = thread.schedule(this::wake, wait.toMillis(), TimeUnit.MILLISECONDS);
+            retry = thread.schedule(this::trigger, wait.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.log(Level.DEBUG, "the retry loop is closed");
         }
@@ -73,21 +73,21 @@ public final class RetryLoop implements AutoCloseable {
     }
 
     private void run() {
-        woken.set(false);
+        triggered.set(false);
         Future<?> waiting = retry;
         if (waiting != null) {
             waiting.cancel(false);
             retry = null;
         }
-        if (isLeft()) {
-            tryAgain();
+        if (runAndCheckRetry()) {
+            scheduleRetry();
         } else {
-            tries = 0;
+            attempts = 0;
         }
     }
 
     /** Also catches errors, which would otherwise stop the loop silently. */
-    private boolean isLeft() {
+    private boolean runAndCheckRetry() {
         try {
             return step.getAsBoolean();
         } catch (StoreException e) {
@@ -105,9 +105,9 @@ public final class RetryLoop implements AutoCloseable {
         }
     }
 
-    private void tryAgain() {
-        long wait = Math.min(longest.toMillis(), shortest.toMillis() << Math.min(tries, 20));
-        tries++;
-        wakeAfter(Duration.ofMillis(wait));
+    private void scheduleRetry() {
+        long wait = Math.min(maxBackoff.toMillis(), minBackoff.toMillis() << Math.min(attempts, 20));
+        attempts++;
+        triggerAfter(Duration.ofMillis(wait));
     }
 }

@@ -53,15 +53,15 @@ public final class BindingSubresource {
     /**
      * Binds a pod.
      *
-     * @param asked the request's target: a pod's {@code binding}, or the namespace's {@code bindings}
+     * @param target the request's target: a pod's {@code binding}, or the namespace's {@code bindings}
      * @param pods the pods resource and namespace; if the name is empty, the body's name is used
      */
-    public void bind(ResourceTarget asked, ResourceTarget pods, Body body, WriteOptions options) {
+    public void bind(ResourceTarget target, ResourceTarget pods, Body body, WriteOptions options) {
         var decoded = body.read(codec());
         StrictDecoding.apply(KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictError()), options);
         ObjectNode binding = decoded.object();
         Meta meta = Meta.of(binding);
-        Attributes attributes = options.attributes(Operation.CREATE, asked.named(meta.name()), binding, null);
+        Attributes attributes = options.attributes(Operation.CREATE, target.withName(meta.name()), binding, null);
         admission.admit(attributes);
         if (!pods.name().isEmpty() && !meta.name().equals(pods.name())) {
             throw ApiException.badRequest("name in URL does not match name in Binding object");
@@ -70,24 +70,24 @@ public final class BindingSubresource {
         validate(binding);
         admission.validate(attributes);
         requireName(meta.name());
-        ResourceTarget pod = ResourceTarget.of(pods.served(), pods.namespace(), meta.name());
-        ResourceTarget through = new ResourceTarget(pod.served(), pod.namespace(), pod.name(), "binding");
+        ResourceTarget pod = ResourceTarget.of(pods.servedVersion(), pods.namespace(), meta.name());
+        ResourceTarget through = new ResourceTarget(pod.servedVersion(), pod.namespace(), pod.name(), "binding");
         writer.update(
                 through,
-                present -> Decoded.clean(bound(present, binding, pod.name())),
+                existing -> Decoded.clean(bound(existing, binding, pod.name())),
                 new Precondition(meta.uid(), meta.resourceVersion()),
                 false,
-                options.unmanaged());
+                options.withoutFieldManager());
     }
 
     private static void requireName(String name) {
         if (name.isEmpty()) {
             throw ApiException.badRequest("Name parameter required.");
         }
-        List<String> wrong = Names.pathSegment(name);
-        if (!wrong.isEmpty()) {
+        List<String> problems = Names.pathSegment(name);
+        if (!problems.isEmpty()) {
             throw ApiException.badRequest(
-                    "Name parameter invalid: " + Json.quote(name) + ": " + String.join(";", wrong));
+                    "Name parameter invalid: " + Json.quote(name) + ": " + String.join(";", problems));
         }
     }
 
@@ -112,10 +112,10 @@ public final class BindingSubresource {
             throw ApiException.conflict(
                     RESOURCE, name, "pod " + name + " is being deleted, cannot be assigned to a host");
         }
-        String present = pod.path("spec").path("nodeName").asString("");
-        if (!present.isEmpty()) {
+        String existing = pod.path("spec").path("nodeName").asString("");
+        if (!existing.isEmpty()) {
             throw ApiException.conflict(
-                    RESOURCE, name, "pod " + name + " is already assigned to node \"" + present + "\"");
+                    RESOURCE, name, "pod " + name + " is already assigned to node \"" + existing + "\"");
         }
         if (pod.path("spec").path("schedulingGates").size() > 0) {
             throw ApiException.conflict(RESOURCE, name, "pod " + name + " has non-empty .spec.schedulingGates");
@@ -128,13 +128,13 @@ public final class BindingSubresource {
         if (!labels.isEmpty()) {
             labels.forEach(Meta.of(pod).node().withObjectProperty("labels")::put);
         }
-        scheduled(pod);
+        markScheduled(pod);
         return pod;
     }
 
     /** Clears the nominated node, and updates the PodScheduled condition in place. */
-    private void scheduled(ObjectNode pod) {
-        ObjectNode status = pod.get("status") instanceof ObjectNode there ? there : pod.putObject("status");
+    private void markScheduled(ObjectNode pod) {
+        ObjectNode status = pod.get("status") instanceof ObjectNode existing ? existing : pod.putObject("status");
         status.remove("nominatedNodeName");
         ArrayNode conditions =
                 status.get("conditions") instanceof ArrayNode there ? there : status.putArray("conditions");

@@ -48,9 +48,9 @@ public final class EvictionSubresource {
     private static final GroupVersionKind KIND = new GroupVersionKind("policy", "v1", "Eviction");
     private static final GroupVersionResource BUDGETS =
             new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
-    private static final String REFUSED = "Cannot evict pod as it would violate the pod's disruption budget.";
+    private static final String REJECTED = "Cannot evict pod as it would violate the pod's disruption budget.";
     private static final String IGNORE_READ_ERROR = "ignoreStoreReadErrorWithClusterBreakingPotential";
-    private static final Set<String> OVER = Set.of("Succeeded", "Failed", "Pending");
+    private static final Set<String> TERMINAL_PHASES = Set.of("Succeeded", "Failed", "Pending");
 
     private final AdmissionChain admission;
     private final Writer writer;
@@ -83,34 +83,37 @@ public final class EvictionSubresource {
             throw ApiException.badRequest("name in URL does not match name in Eviction object");
         }
         admission.validate(attributes);
-        JsonNode asked = eviction.path("deleteOptions");
-        validate(asked);
-        boolean dryRun = options.dryRun() || asked.path("dryRun").size() > 0;
-        WriteOptions as = options.unmanaged().dryRun(dryRun);
-        ResourceTarget main = ResourceTarget.of(pod.served(), pod.namespace(), pod.name());
-        CachedObject found = main.served().stored().cache().get(main.key());
-        if (found == null) {
+        JsonNode requested = eviction.path("deleteOptions");
+        validate(requested);
+        boolean dryRun = options.dryRun() || requested.path("dryRun").size() > 0;
+        WriteOptions as = options.withoutFieldManager().dryRun(dryRun);
+        ResourceTarget main = ResourceTarget.of(pod.servedVersion(), pod.namespace(), pod.name());
+        CachedObject cached = main.servedVersion().stored().cache().get(main.key());
+        if (cached == null) {
             throw ApiException.notFound(pod.groupResource(), pod.name());
         }
-        ObjectNode present = found.tree();
-        deletion(asked).precondition().check(present, pod.served().definition().kind(), pod.name());
-        if (!mayGoFreely(present)) {
-            disrupt(main, present, as);
+        ObjectNode existing = cached.tree();
+        deletion(requested)
+                .precondition()
+                .check(existing, pod.servedVersion().definition().kind(), pod.name());
+        if (!canIgnoreBudget(existing)) {
+            disrupt(main, existing, as);
         }
         if (!dryRun) {
-            ResourceTarget status = new ResourceTarget(main.served(), main.namespace(), main.name(), "status");
-            admittedWriter.update(status, now -> Decoded.clean(disrupted(now)), Precondition.NONE, false, as);
+            ResourceTarget status = new ResourceTarget(main.servedVersion(), main.namespace(), main.name(), "status");
+            admittedWriter.update(
+                    status, now -> Decoded.clean(withDisruptionTarget(now)), Precondition.NONE, false, as);
         }
-        admittedDeleter.delete(main, deletion(asked), as);
+        admittedDeleter.delete(main, deletion(requested), as);
     }
 
     /** Terminated, pending and terminating pods do not count as disruptions. */
-    private static boolean mayGoFreely(ObjectNode pod) {
+    private static boolean canIgnoreBudget(ObjectNode pod) {
         return Meta.of(pod).isTerminating()
-                || OVER.contains(pod.path("status").path("phase").asString(""));
+                || TERMINAL_PHASES.contains(pod.path("status").path("phase").asString(""));
     }
 
-    private void disrupt(ResourceTarget pod, ObjectNode present, WriteOptions options) {
+    private void disrupt(ResourceTarget pod, ObjectNode existing, WriteOptions options) {
         ServedVersion budgets = catalog.find(BUDGETS);
         if (budgets == null) {
             return;
@@ -118,10 +121,10 @@ public final class EvictionSubresource {
         List<CachedObject> matching = new ArrayList<>();
         for (CachedObject budget : budgets.stored()
                 .cache()
-                .list(budgets.stored().under(pod.namespace()))
+                .list(budgets.stored().keyPrefix(pod.namespace()))
                 .objects()) {
             LabelSelector selector = LabelSelector.of(budget.tree().path("spec").get("selector"));
-            if (selector.matches(Meta.of(present).labels())) {
+            if (selector.matches(Meta.of(existing).labels())) {
                 matching.add(budget);
             }
         }
@@ -134,10 +137,11 @@ public final class EvictionSubresource {
         }
         String name = matching.getFirst().name();
         ResourceTarget budget = new ResourceTarget(budgets, pod.namespace(), name, "status");
-        if (isUnhealthy(present) && alwaysAllowsUnhealthy(matching.getFirst().tree())) {
+        if (isUnhealthy(existing) && alwaysAllowsUnhealthy(matching.getFirst().tree())) {
             return;
         }
-        writer.update(budget, now -> Decoded.clean(reduced(now, pod.name())), Precondition.NONE, false, options);
+        writer.update(
+                budget, now -> Decoded.clean(recordDisruption(now, pod.name())), Precondition.NONE, false, options);
     }
 
     private static boolean isUnhealthy(ObjectNode pod) {
@@ -160,21 +164,21 @@ public final class EvictionSubresource {
     }
 
     /** Records the disruption in the budget's status and decrements {@code disruptionsAllowed}. */
-    private ObjectNode reduced(ObjectNode budget, String pod) {
+    private ObjectNode recordDisruption(ObjectNode budget, String pod) {
         String name = Meta.of(budget).name();
         JsonNode before = budget.path("status");
         if (before.path("observedGeneration").asLong(0) < Meta.of(budget).generation()) {
-            throw refusal("The disruption budget " + name + " is still being processed by the server.", 10);
+            throw rejection("The disruption budget " + name + " is still being processed by the server.", 10);
         }
         int allowed = before.path("disruptionsAllowed").asInt(0);
         if (allowed <= 0) {
-            throw refusal(
+            throw rejection(
                     "The disruption budget " + name + " needs "
                             + before.path("desiredHealthy").asInt(0) + " healthy pods and has "
                             + before.path("currentHealthy").asInt(0) + " currently",
                     0);
         }
-        ObjectNode status = budget.get("status") instanceof ObjectNode there ? there : budget.putObject("status");
+        ObjectNode status = budget.get("status") instanceof ObjectNode existing ? existing : budget.putObject("status");
         status.put("disruptionsAllowed", allowed - 1);
         ObjectNode disrupted =
                 status.get("disruptedPods") instanceof ObjectNode there ? there : status.putObject("disruptedPods");
@@ -193,8 +197,8 @@ public final class EvictionSubresource {
         return budget;
     }
 
-    private ObjectNode disrupted(ObjectNode pod) {
-        ObjectNode status = pod.get("status") instanceof ObjectNode there ? there : pod.putObject("status");
+    private ObjectNode withDisruptionTarget(ObjectNode pod) {
+        ObjectNode status = pod.get("status") instanceof ObjectNode existing ? existing : pod.putObject("status");
         ArrayNode conditions =
                 status.get("conditions") instanceof ArrayNode there ? there : status.putArray("conditions");
         ObjectNode condition = Json.object()
@@ -232,10 +236,10 @@ public final class EvictionSubresource {
                 : null;
     }
 
-    private static DeleteRequest deletion(JsonNode asked) {
-        JsonNode grace = asked.path("gracePeriodSeconds");
-        String policy = asked.path("orphanDependents").asBoolean(false) ? "Orphan" : policy(asked);
-        JsonNode preconditions = asked.path("preconditions");
+    private static DeleteRequest deletion(JsonNode requested) {
+        JsonNode grace = requested.path("gracePeriodSeconds");
+        String policy = requested.path("orphanDependents").asBoolean(false) ? "Orphan" : policy(requested);
+        JsonNode preconditions = requested.path("preconditions");
         return new DeleteRequest(
                 grace.isNumber() ? grace.longValue() : null,
                 policy == null ? null : DeleteRequest.Propagation.valueOf(policy.toUpperCase(Locale.ROOT)),
@@ -244,11 +248,11 @@ public final class EvictionSubresource {
                         preconditions.path("resourceVersion").asString("")));
     }
 
-    private static ApiException refusal(String why, int retryAfter) {
+    private static ApiException rejection(String reason, int retryAfter) {
         Details details = Details.NONE
-                .withCauses(List.of(new Cause("DisruptionBudget", why, "")))
+                .withCauses(List.of(new Cause("DisruptionBudget", reason, "")))
                 .withRetryAfter(retryAfter);
-        return new ApiException(Reason.TOO_MANY_REQUESTS, REFUSED, details);
+        return new ApiException(Reason.TOO_MANY_REQUESTS, REJECTED, details);
     }
 
     private String now() {

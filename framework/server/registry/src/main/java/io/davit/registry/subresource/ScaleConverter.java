@@ -28,14 +28,14 @@ final class ScaleConverter {
                 metadata.set(field, value);
             }
         }
-        JsonNode wanted = at(object, paths.specReplicas());
-        if (strict && !wanted.isNumber()) {
+        JsonNode desired = at(object, paths.specReplicas());
+        if (strict && !desired.isNumber()) {
             throw ApiException.internal(
                     "the spec replicas field \"." + String.join(".", paths.specReplicas()) + "\" does not exist");
         }
         ObjectNode spec = scale.putObject("spec");
-        if (wanted.asInt(0) != 0) {
-            spec.put("replicas", wanted.asInt(0));
+        if (desired.asInt(0) != 0) {
+            spec.put("replicas", desired.asInt(0));
         }
         ObjectNode status = scale.putObject("status");
         status.put("replicas", at(object, paths.statusReplicas()).asInt(0));
@@ -51,7 +51,7 @@ final class ScaleConverter {
         ObjectNode at = object;
         List<String> path = paths.specReplicas();
         for (String name : path.subList(0, path.size() - 1)) {
-            at = at.get(name) instanceof ObjectNode present ? present : at.putObject(name);
+            at = at.get(name) instanceof ObjectNode existing ? existing : at.putObject(name);
         }
         at.put(path.getLast(), replicas);
     }

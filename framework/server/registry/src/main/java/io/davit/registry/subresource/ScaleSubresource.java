@@ -57,12 +57,12 @@ public final class ScaleSubresource {
     private static final TreeCodec READING = new TreeCodec() {
         @Override
         public Decoded decode(ObjectNode tree) {
-            return decoded(codec().decode(tree));
+            return toDecoded(codec().decode(tree));
         }
 
         @Override
-        public ObjectNode written(ObjectNode object) {
-            return codec().ordered(object);
+        public ObjectNode inApiOrder(ObjectNode object) {
+            return codec().inFieldOrder(object);
         }
 
         @Override
@@ -80,15 +80,15 @@ public final class ScaleSubresource {
     }
 
     /** Returns an object's serialized Scale. */
-    public byte[] of(ResourceTarget target, CachedObject found) {
-        ObjectNode object = Json.parseObject(target.served().bytes(found));
+    public byte[] of(ResourceTarget target, CachedObject cached) {
+        ObjectNode object = Json.parseObject(target.servedVersion().bytes(cached));
         return Json.bytes(ScaleConverter.of(
-                object, paths(target), target.served().definition().custom()));
+                object, paths(target), target.servedVersion().definition().custom()));
     }
 
     /** A PUT of a Scale. */
     public WriteResult replace(ResourceTarget target, Body body, WriteOptions options) {
-        Decoded read = decoded(body.read(codec()));
+        Decoded read = toDecoded(body.read(codec()));
         StrictDecoding.apply(KIND, read, options);
         ObjectNode sent = read.object();
         ObjectUpdaters.checkName(target, sent);
@@ -101,7 +101,8 @@ public final class ScaleSubresource {
         return write(
                 target,
                 scale -> {
-                    ObjectNode patched = ObjectUpdaters.patched(READING, patch, scale, options, first.getAndSet(false))
+                    ObjectNode patched = ObjectUpdaters.applyPatch(
+                                    READING, patch, scale, options, first.getAndSet(false))
                             .object();
                     ObjectUpdaters.checkName(target, patched);
                     return patched;
@@ -124,7 +125,7 @@ public final class ScaleSubresource {
                     ObjectNode merged =
                             ManagedFields.apply(scale, body.object(), EMPTY.deepCopy(), VERSION, applier, force, now);
                     body.report(options);
-                    if (target.served().definition().custom() && changes(scale, merged)) {
+                    if (target.servedVersion().definition().custom() && changes(scale, merged)) {
                         throw ApiException.badRequest(
                                 "the scale of a custom resource does not support server-side apply:"
                                         + " update or patch it, or apply the resource itself");
@@ -133,7 +134,7 @@ public final class ScaleSubresource {
                     ObjectUpdaters.checkName(target, applied);
                     return applied;
                 },
-                options.unmanaged());
+                options.withoutFieldManager());
     }
 
     /** Returns whether anything other than the managed fields changed. */
@@ -145,7 +146,7 @@ public final class ScaleSubresource {
         return !Values.same(before, after);
     }
 
-    private static Decoded decoded(io.davit.kinds.codec.Decoded read) {
+    private static Decoded toDecoded(io.davit.kinds.codec.Decoded read) {
         return new Decoded(read.object(), read.warnings(), read.strictError());
     }
 
@@ -153,11 +154,11 @@ public final class ScaleSubresource {
         ScalePaths paths = paths(target);
         WriteResult writeResult = writer.update(
                 target,
-                object -> Decoded.clean(scaled(target, object, paths, change, options)),
+                object -> Decoded.clean(applyScale(target, object, paths, change, options)),
                 Precondition.NONE,
                 false,
                 facet(target, paths),
-                options.unmanaged());
+                options.withoutFieldManager());
         ObjectNode object = Json.parseObject(writeResult.json());
         return new WriteResult(Json.bytes(ScaleConverter.of(object, paths, false)), false);
     }
@@ -170,14 +171,14 @@ public final class ScaleSubresource {
             }
 
             @Override
-            public void into(ObjectNode served, ObjectNode scale) {
+            public void mergeInto(ObjectNode served, ObjectNode scale) {
                 ScaleConverter.set(served, paths, checkedReplicas(target, scale));
             }
         };
     }
 
     /** Applies the change to the object's Scale, and returns the object with the resulting replica count. */
-    private ObjectNode scaled(
+    private ObjectNode applyScale(
             ResourceTarget target,
             ObjectNode object,
             ScalePaths paths,
@@ -188,7 +189,7 @@ public final class ScaleSubresource {
         Meta.of(before).node().set("managedFields", owners.ofScale());
         ObjectNode scale = change.apply(before.deepCopy());
         BodyNamespace.requireMatch(target, scale);
-        if (!target.served().definition().custom()) {
+        if (!target.servedVersion().definition().custom()) {
             FieldErrors errors = new FieldErrors();
             ObjectMetaValidation.validateScale(Meta.of(scale), errors);
             if (!errors.isEmpty()) {
@@ -216,7 +217,7 @@ public final class ScaleSubresource {
         ScaleConverter.set(object, paths, replicas);
         ArrayNode managers = owners.ofObject(
                 scale.path("metadata").path("managedFields"),
-                target.served().definition().kind().apiVersion());
+                target.servedVersion().definition().kind().apiVersion());
         if (managers.isEmpty()) {
             Meta.of(object).node().remove("managedFields");
         } else {
@@ -228,7 +229,7 @@ public final class ScaleSubresource {
     private static int checkedReplicas(ResourceTarget target, ObjectNode scale) {
         int replicas = ScaleConverter.replicas(scale);
         // a custom resource is validated against its whole schema when it is written
-        if (replicas < 0 && !target.served().definition().custom()) {
+        if (replicas < 0 && !target.servedVersion().definition().custom()) {
             FieldErrors errors = new FieldErrors();
             errors.invalid(FieldPath.of("spec", "replicas"), replicas, "must be greater than or equal to 0");
             throw ApiException.invalid(KIND.group(), KIND.kind(), target.name(), errors.causes());
@@ -239,11 +240,11 @@ public final class ScaleSubresource {
     /** Returns the managers of the replicas field, whose path may differ between versions. */
     private ScaleOwnership owners(ResourceTarget target, ObjectNode object) {
         Map<String, FieldSet> replicas = new HashMap<>();
-        for (ServedVersion served : catalog.all()) {
-            if (served.groupResource().equals(target.groupResource())) {
-                ScalePaths paths = served.codec().scale();
+        for (ServedVersion servedVersion : catalog.all()) {
+            if (servedVersion.groupResource().equals(target.groupResource())) {
+                ScalePaths paths = servedVersion.codec().scale();
                 replicas.put(
-                        served.definition().kind().apiVersion(),
+                        servedVersion.definition().kind().apiVersion(),
                         paths == null ? new FieldSet() : FieldSet.ofFields(String.join(".", paths.specReplicas())));
             }
         }
@@ -251,7 +252,7 @@ public final class ScaleSubresource {
     }
 
     private static ScalePaths paths(ResourceTarget target) {
-        ScalePaths paths = target.served().codec().scale();
+        ScalePaths paths = target.servedVersion().codec().scale();
         if (paths == null) {
             throw ApiException.notFound(target.groupResource(), target.name());
         }

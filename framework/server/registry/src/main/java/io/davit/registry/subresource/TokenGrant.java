@@ -15,8 +15,8 @@ import java.util.Map;
 public record TokenGrant(
         String id,
         String namespace,
-        Named account,
-        Map<String, Named> bound,
+        BoundObject account,
+        Map<String, BoundObject> bound,
         List<String> audiences,
         Instant issued,
         Duration lifetime,
@@ -28,7 +28,7 @@ public record TokenGrant(
     }
 
     /** A reference to an object at the time of issue. {@code uid} is empty if only the name was known. */
-    public record Named(String name, String uid) {}
+    public record BoundObject(String name, String uid) {}
 
     /** Issues tokens. */
     @FunctionalInterface

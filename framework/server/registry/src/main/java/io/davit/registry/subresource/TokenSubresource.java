@@ -16,7 +16,7 @@ import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.Decoded;
-import io.davit.registry.subresource.TokenGrant.Named;
+import io.davit.registry.subresource.TokenGrant.BoundObject;
 import io.davit.registry.watchcache.CachedObject;
 import io.davit.registry.write.StrictDecoding;
 import io.davit.registry.write.WriteOptions;
@@ -50,12 +50,12 @@ public final class TokenSubresource {
     private static final FieldPath SECONDS = FieldPath.of("spec", "expirationSeconds");
     private static final Map<String, String> BINDABLE = Map.of("Pod", "pods", "Secret", "secrets", "Node", "nodes");
 
-    private static final long LEAST = 600;
-    private static final long MOST = 1L << 32;
-    private static final long USUAL = 3600;
+    private static final long MIN_EXPIRATION_SECONDS = 600;
+    private static final long MAX_EXPIRATION_SECONDS = 1L << 32;
+    private static final long DEFAULT_EXPIRATION_SECONDS = 3600;
 
     /* What admission asks for pods. Programs that read their token only once go on for a year; kubelet replaces it after an hour. */
-    private static final long OF_PODS = 3607;
+    private static final long POD_EXPIRATION_SECONDS = 3607;
     private static final Duration YEAR = Duration.ofDays(365);
 
     private final AdmissionChain admission;
@@ -80,7 +80,7 @@ public final class TokenSubresource {
         meta.node().removeIf(field -> field.isContainer() && field.isEmpty());
         Attributes attributes = options.attributes(Operation.CREATE, account, request, null);
         admission.admit(attributes);
-        Named owner = owner(account, meta);
+        BoundObject owner = owner(account, meta);
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         meta.name(account.name());
         meta.namespace(account.namespace());
@@ -94,40 +94,42 @@ public final class TokenSubresource {
         return request;
     }
 
-    private Named owner(ResourceTarget account, Meta asked) {
-        if (!asked.name().isEmpty() && !asked.name().equals(account.name())) {
+    private BoundObject owner(ResourceTarget account, Meta requested) {
+        if (!requested.name().isEmpty() && !requested.name().equals(account.name())) {
             FieldErrors errors = new FieldErrors();
             errors.invalid(
-                    FieldPath.of("metadata", "name"), asked.name(), "must match the service account name if specified");
+                    FieldPath.of("metadata", "name"),
+                    requested.name(),
+                    "must match the service account name if specified");
             throw ApiException.invalid(KIND.group(), KIND.kind(), account.name(), errors.causes());
         }
-        CachedObject found = account.served().stored().cache().get(account.key());
-        if (found == null) {
+        CachedObject cached = account.servedVersion().stored().cache().get(account.key());
+        if (cached == null) {
             throw ApiException.notFound(account.groupResource(), account.name());
         }
-        String uid = Meta.of(found.tree()).uid();
-        if (!asked.uid().isEmpty() && !asked.uid().equals(uid)) {
+        String uid = Meta.of(cached.tree()).uid();
+        if (!requested.uid().isEmpty() && !requested.uid().equals(uid)) {
             throw ApiException.conflict(
                     KIND_AS_RESOURCE,
                     account.name(),
-                    "the UID in the token request (" + asked.uid() + ") does not match the UID of the service account ("
-                            + uid + ")");
+                    "the UID in the token request (" + requested.uid()
+                            + ") does not match the UID of the service account (" + uid + ")");
         }
-        return new Named(account.name(), uid);
+        return new BoundObject(account.name(), uid);
     }
 
     /** Returns the spec with defaults applied. */
     private static ObjectNode completed(ObjectNode request) {
-        JsonNode asked = request.path("spec");
-        JsonNode seconds = asked.path("expirationSeconds");
+        JsonNode requested = request.path("spec");
+        JsonNode seconds = requested.path("expirationSeconds");
         ObjectNode spec = Json.object();
-        if (asked.path("audiences").isEmpty()) {
+        if (requested.path("audiences").isEmpty()) {
             spec.putArray("audiences").add(API_SERVER);
         } else {
-            spec.set("audiences", asked.path("audiences"));
+            spec.set("audiences", requested.path("audiences"));
         }
-        spec.put("expirationSeconds", seconds.isNumber() ? seconds.asLong() : USUAL);
-        JsonNode bound = asked.get("boundObjectRef");
+        spec.put("expirationSeconds", seconds.isNumber() ? seconds.asLong() : DEFAULT_EXPIRATION_SECONDS);
+        JsonNode bound = requested.get("boundObjectRef");
         spec.set("boundObjectRef", bound == null ? NullNode.getInstance() : bound);
         request.set("spec", spec);
         validate(spec.path("expirationSeconds").asLong());
@@ -136,10 +138,10 @@ public final class TokenSubresource {
 
     private static void validate(long seconds) {
         FieldErrors errors = new FieldErrors();
-        if (seconds < LEAST) {
+        if (seconds < MIN_EXPIRATION_SECONDS) {
             errors.invalid(SECONDS, seconds, "may not specify a duration less than 10 minutes");
         }
-        if (seconds > MOST) {
+        if (seconds > MAX_EXPIRATION_SECONDS) {
             errors.invalid(SECONDS, seconds, "may not specify a duration larger than 2^32 seconds");
         }
         if (!errors.isEmpty()) {
@@ -147,13 +149,14 @@ public final class TokenSubresource {
         }
     }
 
-    private ObjectNode status(String id, ResourceTarget account, Named owner, ObjectNode spec, Instant now) {
-        Map<String, Named> bound = bound(account, spec.path("boundObjectRef"));
+    private ObjectNode status(String id, ResourceTarget account, BoundObject owner, ObjectNode spec, Instant now) {
+        Map<String, BoundObject> bound = bound(account, spec.path("boundObjectRef"));
         List<String> audiences = new ArrayList<>();
         spec.path("audiences").forEach(each -> audiences.add(each.asString("")));
         long seconds = spec.path("expirationSeconds").asLong();
-        boolean extended = bound.containsKey("pod") && seconds == OF_PODS && audiences.equals(List.of(API_SERVER));
-        Duration asked = Duration.ofSeconds(seconds);
+        boolean extended =
+                bound.containsKey("pod") && seconds == POD_EXPIRATION_SECONDS && audiences.equals(List.of(API_SERVER));
+        Duration requested = Duration.ofSeconds(seconds);
         String token = issuer.issue(new TokenGrant(
                 id,
                 account.namespace(),
@@ -161,15 +164,15 @@ public final class TokenSubresource {
                 bound,
                 audiences,
                 now,
-                extended ? YEAR : asked,
-                extended ? asked : Duration.ZERO));
+                extended ? YEAR : requested,
+                extended ? requested : Duration.ZERO));
         return Json.object()
                 .put("token", token)
-                .put("expirationTimestamp", now.plus(asked).toString());
+                .put("expirationTimestamp", now.plus(requested).toString());
     }
 
     /** Resolves the bound object and, for a pod, its node. */
-    private Map<String, Named> bound(ResourceTarget account, JsonNode reference) {
+    private Map<String, BoundObject> bound(ResourceTarget account, JsonNode reference) {
         if (!reference.isObject()) {
             return Map.of();
         }
@@ -177,7 +180,7 @@ public final class TokenSubresource {
         String kind = reference.path("kind").asString("");
         String resource = version.indexOf('/') < 0 ? BINDABLE.get(kind) : null;
         if (resource == null) {
-            throw ApiException.badRequest("cannot bind token to object of type " + shown(version, kind));
+            throw ApiException.badRequest("cannot bind token to object of type " + formatKind(version, kind));
         }
         String name = reference.path("name").asString("");
         if (name.isEmpty()) {
@@ -187,7 +190,7 @@ public final class TokenSubresource {
         if (object == null) {
             throw ApiException.notFound(new GroupResource("", resource), name);
         }
-        Map<String, Named> bound = new LinkedHashMap<>();
+        Map<String, BoundObject> bound = new LinkedHashMap<>();
         if (kind.equals("Pod")) {
             requireAccount(object, account.name());
             String node = object.path("spec").path("nodeName").asString("");
@@ -195,7 +198,8 @@ public final class TokenSubresource {
                 ObjectNode found = find("nodes", "", node);
                 bound.put(
                         "node",
-                        new Named(node, found == null ? "" : Meta.of(found).uid()));
+                        new BoundObject(
+                                node, found == null ? "" : Meta.of(found).uid()));
             }
         }
         String uid = Meta.of(object).uid();
@@ -207,7 +211,7 @@ public final class TokenSubresource {
                     "the UID in the bound object reference (" + expected
                             + ") does not match the UID in record. The object might have been deleted and then recreated");
         }
-        bound.put(resource.substring(0, resource.length() - 1), new Named(name, uid));
+        bound.put(resource.substring(0, resource.length() - 1), new BoundObject(name, uid));
         return bound;
     }
 
@@ -219,13 +223,13 @@ public final class TokenSubresource {
     }
 
     private @Nullable ObjectNode find(String resource, String namespace, String name) {
-        CachedObject found = catalog.get(
+        CachedObject cached = catalog.get(
                 new GroupVersionResource("", "v1", resource), resource.equals("nodes") ? "" : namespace, name);
-        return found == null ? null : found.tree();
+        return cached == null ? null : cached.tree();
     }
 
     /** As Go prints a GroupVersionKind. */
-    private static String shown(String version, String kind) {
+    private static String formatKind(String version, String kind) {
         return (version.contains("/") ? version : "/" + version) + ", Kind=" + kind;
     }
 

@@ -18,7 +18,7 @@ final class CacheCompression {
     /** The size of the dictionary's training sample. Training blocks writers for about 30 ms at this size. */
     private static final int TRAINING_BYTES = 256 * 1024;
 
-    private static final int LONGEST_SAMPLE = 8 * 1024;
+    private static final int MAX_SAMPLE_BYTES = 8 * 1024;
 
     private final List<byte[]> samples = new ArrayList<>();
     private int sampled;
@@ -42,7 +42,7 @@ final class CacheCompression {
     }
 
     private void sample(byte[] json) {
-        byte[] sample = Arrays.copyOf(json, Math.min(json.length, LONGEST_SAMPLE));
+        byte[] sample = Arrays.copyOf(json, Math.min(json.length, MAX_SAMPLE_BYTES));
         samples.add(sample);
         sampled += sample.length;
         if (sampled >= TRAINING_BYTES) {

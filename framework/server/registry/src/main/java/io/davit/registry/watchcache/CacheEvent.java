@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CacheEvent {
 
-    private static final int OVERHEAD = 256;
+    private static final int OVERHEAD_BYTES = 256;
 
     /** Enough for JSON, protobuf and metadata. */
-    private static final int FRAMES = 3;
+    private static final int MAX_FRAMES = 3;
 
     private final long revision;
     private final String key;
@@ -52,7 +52,7 @@ public final class CacheEvent {
     }
 
     /**
-     * Returns the previous state, or null if the object was created. {@link #gone()} returns it with the
+     * Returns the previous state, or null if the object was created. {@link #deletedState()} returns it with the
      * resourceVersion of a deletion.
      */
     public @Nullable CachedObject previous() {
@@ -60,7 +60,7 @@ public final class CacheEvent {
     }
 
     /** Returns the last state with this event's resourceVersion, as sent in DELETED events. */
-    public @Nullable CachedObject gone() {
+    public @Nullable CachedObject deletedState() {
         return previous == null ? null : previous.at(revision);
     }
 
@@ -79,8 +79,8 @@ public final class CacheEvent {
 
     /** Returns the approximate memory that the event's state and frame retain. */
     long weight() {
-        CachedObject told = object == null ? previous : object;
-        return OVERHEAD + (told == null ? 0 : 2L * told.size());
+        CachedObject cached = object == null ? previous : object;
+        return OVERHEAD_BYTES + (cached == null ? 0 : 2L * cached.size());
     }
 
     void next(CacheEvent event) {
@@ -90,22 +90,22 @@ public final class CacheEvent {
     /**
      * Returns an encoded frame, cached for all watchers. Concurrent callers may encode it more than once.
      *
-     * @param kind the cache key, equal for watchers that get the same bytes; only the first {@value #FRAMES} keys are
+     * @param kind the cache key, equal for watchers that get the same bytes; only the first {@value #MAX_FRAMES} keys are
      *     cached
      */
-    public byte[] frame(Object kind, Supplier<byte[]> make) {
-        int kept = 0;
-        for (Frame known = frame; known != null; known = known.other) {
-            if (known.kind.equals(kind)) {
-                return known.bytes;
+    public byte[] frame(Object kind, Supplier<byte[]> encoder) {
+        int retained = 0;
+        for (Frame cached = frame; cached != null; cached = cached.other) {
+            if (cached.kind.equals(kind)) {
+                return cached.bytes;
             }
-            kept++;
+            retained++;
         }
-        byte[] made = make.get();
-        if (kept < FRAMES) {
-            frame = new Frame(kind, made, frame);
+        byte[] created = encoder.get();
+        if (retained < MAX_FRAMES) {
+            frame = new Frame(kind, created, frame);
         }
-        return made;
+        return created;
     }
 
     private record Frame(

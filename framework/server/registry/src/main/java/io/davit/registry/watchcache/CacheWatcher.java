@@ -4,36 +4,36 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One reader's cursor in the change log. {@link #next()} must be called by one thread at a time. A reader that falls
- * too far behind is {@linkplain #isOver() terminated}, so that it cannot block writers or fill the heap, and its client
+ * too far behind is {@linkplain #isTerminated() terminated}, so that it cannot block writers or fill the heap, and its client
  * resumes from its last resourceVersion.
  */
 public final class CacheWatcher implements AutoCloseable {
 
     private final WatchCache cache;
-    private final Runnable wake;
+    private final Runnable onEvent;
     private final Replay older;
     private final long after;
     private volatile CacheEvent at;
-    private volatile boolean over;
+    private volatile boolean terminated;
     private volatile boolean behind;
 
     /**
      * @param after the revision that the reader already has, which may come from another server and be ahead of this
      *     cache
      */
-    CacheWatcher(WatchCache cache, Replay older, CacheEvent at, long after, Runnable wake) {
+    CacheWatcher(WatchCache cache, Replay older, CacheEvent at, long after, Runnable onEvent) {
         this.cache = cache;
         this.older = older;
         this.at = at;
         this.after = after;
-        this.wake = wake;
+        this.onEvent = onEvent;
     }
 
     /** The next change; null when there is none yet. */
     public @Nullable CacheEvent next() {
-        CacheEvent past = older.next();
-        if (past != null) {
-            return past;
+        CacheEvent replayed = older.next();
+        if (replayed != null) {
+            return replayed;
         }
         CacheEvent event = at.next();
         while (event != null) {
@@ -53,8 +53,8 @@ public final class CacheWatcher implements AutoCloseable {
     }
 
     /** Returns whether the watch has terminated, because it was ended or fell behind. */
-    public boolean isOver() {
-        return over;
+    public boolean isTerminated() {
+        return terminated;
     }
 
     /** Returns whether the watch terminated because it fell behind, in which case its unread events are lost. */
@@ -68,7 +68,7 @@ public final class CacheWatcher implements AutoCloseable {
     }
 
     /** Returns whether the approximate size of the unread changes is within the given limit. */
-    public boolean hasAtMost(long bytes) {
+    public boolean isBacklogWithin(long bytes) {
         long left = bytes;
         for (CacheEvent event = at.next(); event != null && left >= 0; event = event.next()) {
             left -= event.weight();
@@ -77,34 +77,34 @@ public final class CacheWatcher implements AutoCloseable {
     }
 
     /** The last event of the log that was read. */
-    CacheEvent place() {
+    CacheEvent position() {
         return at;
     }
 
     /** Notifies the reader of new events or a state change. */
-    void wake() {
-        wake.run();
+    void signal() {
+        onEvent.run();
     }
 
     /** Terminates the watch for falling behind. Returns false if it had already terminated. */
     boolean fallBehind() {
-        if (over) {
+        if (terminated) {
             return false;
         }
         behind = true;
-        end();
+        terminate();
         return true;
     }
 
-    void end() {
-        over = true;
+    void terminate() {
+        terminated = true;
         cache.forget(this);
-        wake.run();
+        onEvent.run();
     }
 
     @Override
     public void close() {
-        over = true;
+        terminated = true;
         cache.forget(this);
         older.close();
     }

@@ -43,7 +43,7 @@ public final class CachedObject {
 
     /** Creates an instance from a store entry. */
     static CachedObject of(Entry entry) {
-        StoreException unreadable = entry.unreadable() == null ? encrypted(entry) : entry.unreadable();
+        StoreException unreadable = entry.unreadable() == null ? encrypt(entry) : entry.unreadable();
         if (unreadable != null) {
             return new CachedObject(entry.key(), new byte[0], entry.createRevision(), entry.modRevision(), unreadable);
         }
@@ -52,7 +52,7 @@ public final class CachedObject {
     }
 
     /** Returns the error for an encrypted value that cannot be decrypted because encryption is not configured. */
-    private static @Nullable StoreException encrypted(Entry entry) {
+    private static @Nullable StoreException encrypt(Entry entry) {
         byte[] value = entry.value();
         return value.length > 0 && value[0] == ENCRYPTED
                 ? new StoreException("unable to transform key " + Json.quote(entry.key())
@@ -157,23 +157,23 @@ public final class CachedObject {
     }
 
     public Map<String, String> labels() {
-        Map<String, String> known = labels;
-        if (known == null) {
-            known = readLabels(json());
-            labels = known;
+        Map<String, String> cached = labels;
+        if (cached == null) {
+            cached = readLabels(json());
+            labels = cached;
         }
-        return known;
+        return cached;
     }
 
     /** Applies a function to the tree. The result is cached until a different function is passed. */
     @SuppressWarnings("unchecked") // the cached value was produced by this reader
     public <T> T read(Function<ObjectNode, T> reader) {
-        Reading known = reading;
-        if (known == null || known.reader != reader) {
-            known = new Reading(reader, reader.apply(tree()));
-            reading = known;
+        Reading cached = reading;
+        if (cached == null || cached.reader != reader) {
+            cached = new Reading(reader, reader.apply(tree()));
+            reading = cached;
         }
-        return (T) known.made;
+        return (T) cached.made;
     }
 
     /** Returns a copy with another resourceVersion, for a DELETED event. */
@@ -183,18 +183,18 @@ public final class CachedObject {
     }
 
     /** Returns the JSON as rendered by a view, cached per view. */
-    byte[] servedBy(ObjectView view) {
-        ServedVersion known = served;
-        if (known != null && known.view == view) {
-            return known.json;
+    byte[] renderedBy(ObjectView view) {
+        ServedVersion cached = served;
+        if (cached != null && cached.view == view) {
+            return cached.json;
         }
-        byte[] made = view.render(this);
-        if (Arrays.equals(made, json())) {
+        byte[] created = view.render(this);
+        if (Arrays.equals(created, json())) {
             setShownAsStored(view);
         } else {
-            served = new ServedVersion(view, made);
+            served = new ServedVersion(view, created);
         }
-        return made;
+        return created;
     }
 
     /**

@@ -20,7 +20,7 @@ final class ChangeLog {
      */
     private static final long MAX_BYTES = 32 << 20;
 
-    private final ChangeLogBudget memory;
+    private final ChangeLogBudget budget;
     private final Runnable forgotten;
     private volatile CacheEvent oldest;
     private long bytes;
@@ -31,11 +31,11 @@ final class ChangeLog {
      * @param start the initial head, an event that all watchers have seen
      * @param forgotten called after evicting changes that watches may not have read
      */
-    ChangeLog(CacheEvent start, ChangeLogBudget memory, Runnable forgotten) {
+    ChangeLog(CacheEvent start, ChangeLogBudget budget, Runnable forgotten) {
         this.oldest = start;
-        this.memory = memory;
+        this.budget = budget;
         this.forgotten = forgotten;
-        memory.join(this);
+        budget.join(this);
     }
 
     /** Returns the event before the oldest readable change. */
@@ -48,7 +48,7 @@ final class ChangeLog {
     }
 
     /** Returns whether a change after this event was evicted. */
-    boolean hasForgottenAfter(CacheEvent event) {
+    boolean hasEvictedAfter(CacheEvent event) {
         return event.sequence() < forgottenUpTo;
     }
 
@@ -62,27 +62,27 @@ final class ChangeLog {
         synchronized (this) {
             events++;
             bytes += event.weight();
-            while (events > 0 && isOver(event.nanos()) && oldest.sequence() < slowest) {
+            while (events > 0 && shouldEvict(event.nanos()) && oldest.sequence() < slowest) {
                 dropped += drop();
             }
         }
-        memory.add(event.weight() - dropped);
+        budget.add(event.weight() - dropped);
     }
 
-    private boolean isOver(long now) {
+    private boolean shouldEvict(long now) {
         return bytes > MAX_BYTES || (events > MIN_EVENTS && (events > MAX_EVENTS || now - oldest.nanos() > KEEP_NANOS));
     }
 
     /** Evicts about the given number of bytes of the oldest changes. Returns false if there was nothing to evict. */
-    boolean forget(long most) {
+    boolean forget(long max) {
         long dropped = 0;
         synchronized (this) {
-            while (dropped < most && events > 0) {
+            while (dropped < max && events > 0) {
                 dropped += drop();
             }
             forgottenUpTo = oldest.sequence();
         }
-        memory.free(dropped);
+        budget.free(dropped);
         forgotten.run();
         return dropped > 0;
     }
@@ -101,6 +101,6 @@ final class ChangeLog {
     }
 
     void close() {
-        memory.leave(this);
+        budget.leave(this);
     }
 }

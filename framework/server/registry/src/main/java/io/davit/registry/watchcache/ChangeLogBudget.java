@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ChangeLogBudget {
 
     /** The process-wide limit, a small fraction of the heap. */
-    static final ChangeLogBudget OF_PROCESS =
+    static final ChangeLogBudget GLOBAL =
             new ChangeLogBudget(Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8));
 
     private final long limit;
@@ -36,7 +36,7 @@ final class ChangeLogBudget {
     /** Must be called without holding any log's lock. */
     void add(long bytes) {
         if (used.addAndGet(bytes) > limit) {
-            makeRoom();
+            evict();
         }
     }
 
@@ -45,13 +45,13 @@ final class ChangeLogBudget {
     }
 
     /** Evicts more than necessary, so that the next changes do not each trigger an eviction. */
-    private synchronized void makeRoom() {
+    private synchronized void evict() {
         long goal = limit - limit / 8;
-        for (long over = used.get() - goal; over > 0; over = used.get() - goal) {
-            ChangeLog longest = logs.stream()
+        for (long excess = used.get() - goal; excess > 0; excess = used.get() - goal) {
+            ChangeLog largest = logs.stream()
                     .max(Comparator.comparingLong(ChangeLog::bytes))
                     .orElse(null);
-            if (longest == null || !longest.forget(over)) {
+            if (largest == null || !largest.forget(excess)) {
                 return;
             }
         }

@@ -15,9 +15,9 @@ public final class ChangeSignal implements AutoCloseable {
     }
 
     /** Acknowledges all changes so far, so that the next one is signaled. Restarts the watch if it fell behind. */
-    public void seen() {
+    public void acknowledge() {
         CacheWatcher open = watcher;
-        if (open == null || open.isOver()) {
+        if (open == null || open.isTerminated()) {
             watcher = cache.watch(cache.revision(), changed);
             return;
         }

@@ -44,7 +44,7 @@ final class CompressionDictionary {
      * @param size the uncompressed size
      */
     byte[] decompress(byte[] compressed, int size) {
-        ZstdDecompressCtx reader = contexts.takeReader();
+        ZstdDecompressCtx reader = contexts.acquireReader();
         try {
             return reader.decompress(compressed, size);
         } finally {
@@ -67,7 +67,7 @@ final class CompressionDictionary {
             writer = new ZstdCompressCtx().loadDict(forWriting).setDictID(false);
         }
 
-        ZstdDecompressCtx takeReader() {
+        ZstdDecompressCtx acquireReader() {
             ZstdDecompressCtx idle = idleReaders.poll();
             return idle == null ? new ZstdDecompressCtx().loadDict(forReading) : idle;
         }

@@ -6,22 +6,22 @@ import java.util.concurrent.atomic.AtomicLong;
 final class MemoryBudget {
 
     private final long limit;
-    private final AtomicLong taken = new AtomicLong();
+    private final AtomicLong used = new AtomicLong();
 
     MemoryBudget(long limit) {
         this.limit = limit;
     }
 
     /** Reserves bytes and returns whether they were available. Reserved bytes must be released. */
-    boolean take(long bytes) {
-        if (taken.addAndGet(bytes) <= limit) {
+    boolean tryReserve(long bytes) {
+        if (used.addAndGet(bytes) <= limit) {
             return true;
         }
-        taken.addAndGet(-bytes);
+        used.addAndGet(-bytes);
         return false;
     }
 
-    void giveBack(long bytes) {
-        taken.addAndGet(-bytes);
+    void release(long bytes) {
+        used.addAndGet(-bytes);
     }
 }

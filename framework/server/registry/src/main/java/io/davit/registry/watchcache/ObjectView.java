@@ -27,7 +27,7 @@ public interface ObjectView {
 
     /** Renders an object. The result is cached for the most recently used view. */
     default byte[] bytes(CachedObject object) {
-        return object.isShownAsStored(this) ? object.json() : object.servedBy(this);
+        return object.isShownAsStored(this) ? object.json() : object.renderedBy(this);
     }
 
     /** Renders several objects, preserving their order. */

@@ -12,36 +12,38 @@ import org.jspecify.annotations.Nullable;
  */
 final class PinnedSnapshots {
 
-    private static final int MOST = 16;
+    private static final int MAX_SNAPSHOTS = 16;
     private static final long KEEP_NANOS = Duration.ofMinutes(5).toNanos();
 
     /** The maximum size of the replaced objects that snapshots retain. */
-    private static final long MOST_BYTES =
+    private static final long MAX_BYTES =
             Math.max(8L << 20, Runtime.getRuntime().maxMemory() / 16);
 
     private final Map<Long, Pinned> states = new LinkedHashMap<>();
 
-    private long replaced;
+    private long replacedBytes;
 
-    synchronized void keep(long revision, SortedObjects objects) {
-        forgetOld();
-        states.putIfAbsent(revision, new Pinned(objects, System.nanoTime(), replaced));
-        if (states.size() > MOST) {
+    synchronized void pin(long revision, SortedObjects objects) {
+        evictOld();
+        states.putIfAbsent(revision, new Pinned(objects, System.nanoTime(), replacedBytes));
+        if (states.size() > MAX_SNAPSHOTS) {
             states.remove(states.keySet().iterator().next());
         }
     }
 
     /** Records that an object of the given size was replaced or deleted. */
-    synchronized void replaced(long bytes) {
-        replaced += bytes;
+    synchronized void recordReplaced(long bytes) {
+        replacedBytes += bytes;
         if (!states.isEmpty()) {
-            forgetOld();
+            evictOld();
         }
     }
 
-    private void forgetOld() {
+    private void evictOld() {
         long now = System.nanoTime();
-        states.values().removeIf(pinned -> now - pinned.nanos > KEEP_NANOS || replaced - pinned.replaced > MOST_BYTES);
+        states.values()
+                .removeIf(
+                        pinned -> now - pinned.nanos > KEEP_NANOS || replacedBytes - pinned.replacedBytes > MAX_BYTES);
     }
 
     synchronized @Nullable SortedObjects at(long revision) {
@@ -50,7 +52,7 @@ final class PinnedSnapshots {
     }
 
     /**
-     * @param replaced the cumulative size of replaced objects when the snapshot was pinned
+     * @param replacedBytes the cumulative size of replaced objects when the snapshot was pinned
      */
-    private record Pinned(SortedObjects objects, long nanos, long replaced) {}
+    private record Pinned(SortedObjects objects, long nanos, long replacedBytes) {}
 }

@@ -15,7 +15,7 @@ public final class RenderCache {
             Math.max(8L << 20, Runtime.getRuntime().maxMemory() / 16);
 
     /** The memory overhead of an entry. */
-    private static final int OVERHEAD = 128;
+    private static final int OVERHEAD_BYTES = 128;
 
     private final long capacity;
     private final Map<Key, byte[]> entries = new LinkedHashMap<>(64, 0.75f, true);
@@ -50,7 +50,7 @@ public final class RenderCache {
 
     /** Includes the stored bytes, because the entry may hold the last reference to a replaced object. */
     private static long cost(CachedObject object, byte[] rendered) {
-        return OVERHEAD + object.size() + rendered.length;
+        return OVERHEAD_BYTES + object.size() + rendered.length;
     }
 
     /** Both components are compared by identity. */

@@ -19,7 +19,7 @@ final class Replay implements AutoCloseable {
 
     /** Returns false if the budget is exhausted. */
     synchronized boolean add(CacheEvent event) {
-        if (!budget.take(event.weight())) {
+        if (!budget.tryReserve(event.weight())) {
             return false;
         }
         events.add(event);
@@ -29,7 +29,7 @@ final class Replay implements AutoCloseable {
     synchronized @Nullable CacheEvent next() {
         CacheEvent event = events.poll();
         if (event != null) {
-            budget.giveBack(event.weight());
+            budget.release(event.weight());
         }
         return event;
     }
@@ -40,7 +40,7 @@ final class Replay implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        events.forEach(event -> budget.giveBack(event.weight()));
+        events.forEach(event -> budget.release(event.weight()));
         events.clear();
     }
 }

@@ -20,8 +20,8 @@ final class SortedObjects {
      * in half; one that a removal leaves small joins a neighbour, when there is room.
      */
 
-    private static final int WIDTH = 64;
-    private static final int SMALL = WIDTH / 4;
+    private static final int NODE_WIDTH = 64;
+    private static final int MERGE_THRESHOLD = NODE_WIDTH / 4;
 
     static final SortedObjects EMPTY = new SortedObjects(new Leaf(new CachedObject[0]));
 
@@ -34,14 +34,14 @@ final class SortedObjects {
     /** Builds a map from objects that are already sorted by key. */
     static SortedObjects of(List<CachedObject> ordered) {
         List<Node> level = new ArrayList<>();
-        for (int from = 0; from < ordered.size(); from += WIDTH) {
-            level.add(new Leaf(ordered.subList(from, Math.min(from + WIDTH, ordered.size()))
+        for (int from = 0; from < ordered.size(); from += NODE_WIDTH) {
+            level.add(new Leaf(ordered.subList(from, Math.min(from + NODE_WIDTH, ordered.size()))
                     .toArray(CachedObject[]::new)));
         }
         while (level.size() > 1) {
             List<Node> above = new ArrayList<>();
-            for (int from = 0; from < level.size(); from += WIDTH) {
-                above.add(Branch.of(level.subList(from, Math.min(from + WIDTH, level.size()))
+            for (int from = 0; from < level.size(); from += NODE_WIDTH) {
+                above.add(Branch.of(level.subList(from, Math.min(from + NODE_WIDTH, level.size()))
                         .toArray(Node[]::new)));
             }
             level = above;
@@ -60,8 +60,8 @@ final class SortedObjects {
 
     /** Returns a copy with the object added or replaced. */
     SortedObjects with(CachedObject object) {
-        Node[] made = root.with(object);
-        return new SortedObjects(made.length == 1 ? made[0] : Branch.of(made));
+        Node[] created = root.with(object);
+        return new SortedObjects(created.length == 1 ? created[0] : Branch.of(created));
     }
 
     /** Returns a copy without the key. */
@@ -107,7 +107,7 @@ final class SortedObjects {
         int width();
 
         /** Merges this node with its right sibling. */
-        Node joined(Node right);
+        Node join(Node right);
     }
 
     private record Leaf(CachedObject[] objects) implements Node {
@@ -141,8 +141,8 @@ final class SortedObjects {
                 replaced[at] = object;
                 return new Node[] {new Leaf(replaced)};
             }
-            CachedObject[] grown = inserted(objects, -at - 1, object);
-            if (grown.length <= WIDTH) {
+            CachedObject[] grown = insert(objects, -at - 1, object);
+            if (grown.length <= NODE_WIDTH) {
                 return new Node[] {new Leaf(grown)};
             }
             int half = grown.length / 2;
@@ -177,8 +177,8 @@ final class SortedObjects {
         }
 
         @Override
-        public Node joined(Node right) {
-            return new Leaf(concatenated(objects, ((Leaf) right).objects));
+        public Node join(Node right) {
+            return new Leaf(concat(objects, ((Leaf) right).objects));
         }
 
         /** Returns the index of the key, or {@code -(insertion point) - 1} if it is absent. */
@@ -231,14 +231,14 @@ final class SortedObjects {
         @Override
         public Node[] with(CachedObject object) {
             int at = child(object.key());
-            Node[] made = children[at].with(object);
+            Node[] created = children[at].with(object);
             Node[] changed = children.clone();
-            changed[at] = made[0];
-            if (made.length == 1) {
+            changed[at] = created[0];
+            if (created.length == 1) {
                 return new Node[] {of(changed)};
             }
-            Node[] grown = inserted(changed, at + 1, made[1]);
-            if (grown.length <= WIDTH) {
+            Node[] grown = insert(changed, at + 1, created[1]);
+            if (grown.length <= NODE_WIDTH) {
                 return new Node[] {of(grown)};
             }
             int half = grown.length / 2;
@@ -257,8 +257,8 @@ final class SortedObjects {
             }
             Node[] changed = children.clone();
             changed[at] = left;
-            if (left.width() < SMALL) {
-                changed = tidied(changed, at);
+            if (left.width() < MERGE_THRESHOLD) {
+                changed = mergeSmallChild(changed, at);
             }
             return of(changed);
         }
@@ -285,8 +285,8 @@ final class SortedObjects {
         }
 
         @Override
-        public Node joined(Node right) {
-            return of(concatenated(children, ((Branch) right).children));
+        public Node join(Node right) {
+            return of(concat(children, ((Branch) right).children));
         }
 
         /** The child in which a key is or would be. */
@@ -296,11 +296,11 @@ final class SortedObjects {
         }
 
         /** Merges the child at an index with a sibling if both fit in one node. */
-        private static Node[] tidied(Node[] children, int at) {
+        private static Node[] mergeSmallChild(Node[] children, int at) {
             for (int left = Math.max(0, at - 1); left <= Math.min(at, children.length - 2); left++) {
-                if (children[left].width() + children[left + 1].width() <= WIDTH) {
+                if (children[left].width() + children[left + 1].width() <= NODE_WIDTH) {
                     Node[] fewer = removed(children, left + 1);
-                    fewer[left] = children[left].joined(children[left + 1]);
+                    fewer[left] = children[left].join(children[left + 1]);
                     return fewer;
                 }
             }
@@ -308,7 +308,7 @@ final class SortedObjects {
         }
     }
 
-    private static <T> T[] inserted(T[] array, int at, T element) {
+    private static <T> T[] insert(T[] array, int at, T element) {
         T[] grown = Arrays.copyOf(array, array.length + 1);
         System.arraycopy(array, at, grown, at + 1, array.length - at);
         grown[at] = element;
@@ -321,7 +321,7 @@ final class SortedObjects {
         return fewer;
     }
 
-    private static <T> T[] concatenated(T[] left, T[] right) {
+    private static <T> T[] concat(T[] left, T[] right) {
         T[] both = Arrays.copyOf(left, left.length + right.length);
         System.arraycopy(right, 0, both, left.length, right.length);
         return both;

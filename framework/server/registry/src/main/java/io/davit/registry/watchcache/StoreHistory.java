@@ -44,7 +44,7 @@ final class StoreHistory {
     }
 
     /** Objects as they were at a revision. */
-    Snapshot list(String under, @Nullable String after, int limit, long at, Predicate<CachedObject> wanted) {
+    Snapshot list(String under, @Nullable String after, int limit, long at, Predicate<CachedObject> desired) {
         List<CachedObject> taken = new ArrayList<>();
         String from = after;
         while (true) {
@@ -52,7 +52,7 @@ final class StoreHistory {
             for (Entry entry : page.entries()) {
                 CachedObject object = CachedObject.of(entry);
                 from = entry.key();
-                if (wanted.test(object)) {
+                if (desired.test(object)) {
                     taken.add(object);
                     if (limit > 0 && taken.size() == limit) {
                         boolean more =
@@ -67,15 +67,15 @@ final class StoreHistory {
         }
     }
 
-    static ApiException tooOld(long asked, long oldest) {
-        return ApiException.expired("too old resource version: " + asked + " (" + oldest + ")");
+    static ApiException tooOld(long requested, long oldest) {
+        return ApiException.expired("too old resource version: " + requested + " (" + oldest + ")");
     }
 
     /** Adds the changes in a revision range that the change log has evicted, from the store's history. */
     void replay(long after, long upTo, Replay to) {
         CountDownLatch done = new CountDownLatch(1);
         AtomicBoolean full = new AtomicBoolean();
-        try (Subscription past = store.watch(prefix, after, new WatchListener() {
+        try (Subscription replay = store.watch(prefix, after, new WatchListener() {
             @Override
             public void changed(Change change) {
                 if (change.revision() <= upTo && !full.get() && !to.add(event(change))) {
@@ -103,11 +103,11 @@ final class StoreHistory {
             throw new StoreException("interrupted", e);
         }
         if (full.get()) {
-            throw tooMuch(after, upTo);
+            throw historyTooLarge(after, upTo);
         }
     }
 
-    private ApiException tooMuch(long after, long oldest) {
+    private ApiException historyTooLarge(long after, long oldest) {
         GroupResource resource = resource();
         Metrics.TERMINATED_REQUESTS
                 .with("WATCH", resource.group(), "", resource.resource(), "", "", "apiserver", "410")

@@ -18,7 +18,7 @@ public final class StoredJson {
     private StoredJson() {}
 
     /** Returns the tree in storage field order. Removes resourceVersion and selfLink from the argument. */
-    public static ObjectNode ordered(ObjectNode object) {
+    public static ObjectNode inStorageOrder(ObjectNode object) {
         ObjectNode ordered = object.objectNode();
         for (String first : new String[] {"apiVersion", "kind", "metadata"}) {
             if (object.get(first) != null) {
@@ -69,8 +69,8 @@ public final class StoredJson {
 
     /** The value of {@code metadata}, without parsing. */
     public static byte[] metadata(byte[] json) {
-        int begin = metadataOffset(json) + METADATA.length - 1;
-        return Arrays.copyOfRange(json, begin, endOf(json, begin));
+        int start = metadataOffset(json) + METADATA.length - 1;
+        return Arrays.copyOfRange(json, start, endOf(json, start));
     }
 
     /** Returns the JSON with empty {@code metadata.managedFields}, which often make up half of an object. */
@@ -89,8 +89,8 @@ public final class StoredJson {
     }
 
     /** Returns the offset after the object, array or string that starts here, or the next offset for any other byte. */
-    private static int endOf(byte[] json, int begin) {
-        int end = begin;
+    private static int endOf(byte[] json, int start) {
+        int end = start;
         int depth = 0;
         do {
             switch (json[end]) {

@@ -33,7 +33,7 @@ public final class WatchCache implements AutoCloseable {
     private static final Logger LOG = System.getLogger(WatchCache.class.getName());
 
     private static final long AWAIT_NANOS = Duration.ofMillis(5).toNanos();
-    private static final Duration LONGEST_RESTART = Duration.ofSeconds(5);
+    private static final Duration MAX_RESTART_BACKOFF = Duration.ofSeconds(5);
 
     /** The maximum number of changes that a watch may lag behind, unless the memory limit ends it first. */
     private static final long MAX_LAG = 20_000;
@@ -73,11 +73,11 @@ public final class WatchCache implements AutoCloseable {
     }
 
     public static WatchCache open(Store store, String prefix) {
-        return open(store, prefix, ChangeLogBudget.OF_PROCESS);
+        return open(store, prefix, ChangeLogBudget.GLOBAL);
     }
 
-    static WatchCache open(Store store, String prefix, ChangeLogBudget memory) {
-        return new WatchCache(store, prefix, memory);
+    static WatchCache open(Store store, String prefix, ChangeLogBudget budget) {
+        return new WatchCache(store, prefix, budget);
     }
 
     public String prefix() {
@@ -104,13 +104,13 @@ public final class WatchCache implements AutoCloseable {
      *
      * @param after the exclusive start key; null to start at the beginning
      * @param limit the maximum number of objects; 0 for no limit
-     * @param wanted the filter
+     * @param desired the filter
      */
-    public Snapshot list(String under, @Nullable String after, int limit, Predicate<CachedObject> wanted) {
+    public Snapshot list(String under, @Nullable String after, int limit, Predicate<CachedObject> desired) {
         State now = current();
-        Snapshot page = page(now.objects(), under, after, limit, now.revision(), wanted);
+        Snapshot page = page(now.objects(), under, after, limit, now.revision(), desired);
         if (page.more()) {
-            pinned.keep(now.revision(), now.objects());
+            pinned.pin(now.revision(), now.objects());
         }
         return page;
     }
@@ -119,12 +119,12 @@ public final class WatchCache implements AutoCloseable {
      * Returns a page at a revision. It is served from memory if nothing has changed since or a paginated list has
      * pinned that revision, and otherwise from the store's history.
      */
-    public Snapshot listAt(String under, @Nullable String after, int limit, long at, Predicate<CachedObject> wanted) {
+    public Snapshot listAt(String under, @Nullable String after, int limit, long at, Predicate<CachedObject> desired) {
         State now = current();
         SortedObjects then = now.newest().revision() <= at && at <= now.revision() ? now.objects() : pinned.at(at);
         return then == null
-                ? history.list(under, after, limit, at, wanted)
-                : page(then, under, after, limit, at, wanted);
+                ? history.list(under, after, limit, at, desired)
+                : page(then, under, after, limit, at, desired);
     }
 
     private static Snapshot page(
@@ -133,24 +133,24 @@ public final class WatchCache implements AutoCloseable {
             @Nullable String after,
             int limit,
             long revision,
-            Predicate<CachedObject> wanted) {
-        List<CachedObject> taken = new ArrayList<>(limit > 0 ? Math.min(limit, 1024) : 16);
+            Predicate<CachedObject> desired) {
+        List<CachedObject> page = new ArrayList<>(limit > 0 ? Math.min(limit, 1024) : 16);
         String[] next = new String[1];
         objects.from(after == null ? under : after + '\0', object -> {
             if (!object.key().startsWith(under)) {
                 return false;
             }
-            if (limit > 0 && taken.size() == limit) {
+            if (limit > 0 && page.size() == limit) {
                 next[0] = object.key();
                 return false;
             }
-            if (wanted.test(object)) {
-                taken.add(object);
+            if (desired.test(object)) {
+                page.add(object);
             }
             return true;
         });
         long remaining = next[0] == null ? 0 : objects.before(endOf(under)) - objects.before(next[0]);
-        return new Snapshot(taken, revision, next[0] != null, remaining);
+        return new Snapshot(page, revision, next[0] != null, remaining);
     }
 
     /**
@@ -180,9 +180,9 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /** Waits until the cache reaches a revision. Returns false on timeout. */
-    public boolean await(long wanted, Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
-        while (revision() < wanted) {
+    public boolean await(long desired, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (revision() < desired) {
             if (System.nanoTime() >= deadline) {
                 return false;
             }
@@ -194,20 +194,20 @@ public final class WatchCache implements AutoCloseable {
     /**
      * Starts watching the changes after a revision.
      *
-     * @param wake called from any thread when new events may be available; must not block
+     * @param onEvent called from any thread when new events may be available; must not block
      * @throws ApiException {@code Expired} if the changes after that revision are no longer retained
      */
-    public CacheWatcher watch(long after, Runnable wake) {
-        requireSince(after);
-        CacheWatcher watcher = register(place(after, wake));
+    public CacheWatcher watch(long after, Runnable onEvent) {
+        requireHistorySince(after);
+        CacheWatcher watcher = register(watcherAt(after, onEvent));
         if (after < restarted) {
             watcher.close();
-            requireSince(after);
+            requireHistorySince(after);
         }
         return watcher;
     }
 
-    private void requireSince(long after) {
+    private void requireHistorySince(long after) {
         if (after < restarted) {
             throw StoreHistory.tooOld(after, restarted);
         }
@@ -216,7 +216,7 @@ public final class WatchCache implements AutoCloseable {
     /**
      * The log may advance during the replay. Its events stay linked, so the watcher still starts where the replay ends.
      */
-    private CacheWatcher place(long from, Runnable wake) {
+    private CacheWatcher watcherAt(long from, Runnable onEvent) {
         Replay older = new Replay(REPLAYS);
         try {
             CacheEvent at = log.oldest();
@@ -226,7 +226,7 @@ public final class WatchCache implements AutoCloseable {
             for (CacheEvent next = at.next(); next != null && next.revision() <= from; next = at.next()) {
                 at = next;
             }
-            return new CacheWatcher(this, older, at, from, wake);
+            return new CacheWatcher(this, older, at, from, onEvent);
         } catch (RuntimeException e) {
             older.close();
             throw e;
@@ -234,14 +234,14 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /** Atomically lists the matching objects and starts a watcher at that state. */
-    public Start listAndWatch(String under, Predicate<CachedObject> wanted, Runnable wake) {
+    public Start listAndWatch(String under, Predicate<CachedObject> desired, Runnable onEvent) {
         long before = restarted;
         State now = current();
         Start start = new Start(
-                page(now.objects(), under, null, 0, now.revision(), wanted),
-                register(new CacheWatcher(this, new Replay(REPLAYS), now.newest(), now.revision(), wake)));
+                page(now.objects(), under, null, 0, now.revision(), desired),
+                register(new CacheWatcher(this, new Replay(REPLAYS), now.newest(), now.revision(), onEvent)));
         if (before != restarted) {
-            start.watcher().end();
+            start.watcher().terminate();
         }
         return start;
     }
@@ -260,28 +260,28 @@ public final class WatchCache implements AutoCloseable {
      */
     public void restart(long revision) {
         // later lists must return a resourceVersion from which a watch can start
-        await(revision, LONGEST_RESTART);
+        await(revision, MAX_RESTART_BACKOFF);
         restarted = revision;
         endWatches();
     }
 
     /** Ends all watches, for example when the resource is removed. */
     private void endWatches() {
-        watchers.forEach(CacheWatcher::end);
+        watchers.forEach(CacheWatcher::terminate);
     }
 
     /** Ends the watches whose unread events were evicted from the log. */
     private void endThoseBehind() {
-        int ended = 0;
+        int terminated = 0;
         for (CacheWatcher watcher : watchers) {
-            if (log.hasForgottenAfter(watcher.place()) && watcher.fallBehind()) {
-                ended++;
+            if (log.hasEvictedAfter(watcher.position()) && watcher.fallBehind()) {
+                terminated++;
             }
         }
-        tellEnded(ended);
+        reportTerminated(terminated);
     }
 
-    private void tellEnded(int watches) {
+    private void reportTerminated(int watches) {
         if (watches > 0) {
             GroupResource resource = history.resource();
             Metrics.TERMINATED_WATCHERS
@@ -306,7 +306,7 @@ public final class WatchCache implements AutoCloseable {
     private CacheWatcher register(CacheWatcher watcher) {
         watchers.add(watcher);
         if (watcher.hasNext()) {
-            watcher.wake();
+            watcher.signal();
         }
         return watcher;
     }
@@ -331,17 +331,17 @@ public final class WatchCache implements AutoCloseable {
         public void changed(Change change) {
             CacheEvent event = apply(change);
             long slowest = event.sequence();
-            int ended = 0;
+            int terminated = 0;
             for (CacheWatcher watcher : watchers) {
-                CacheEvent place = watcher.place();
-                if (event.sequence() - place.sequence() > MAX_LAG || log.hasForgottenAfter(place)) {
-                    ended += watcher.fallBehind() ? 1 : 0;
+                CacheEvent cacheEvent = watcher.position();
+                if (event.sequence() - cacheEvent.sequence() > MAX_LAG || log.hasEvictedAfter(cacheEvent)) {
+                    terminated += watcher.fallBehind() ? 1 : 0;
                 } else {
-                    slowest = Math.min(slowest, place.sequence());
-                    watcher.wake();
+                    slowest = Math.min(slowest, cacheEvent.sequence());
+                    watcher.signal();
                 }
             }
-            tellEnded(ended);
+            reportTerminated(terminated);
             log.add(event, slowest);
         }
 
@@ -366,7 +366,7 @@ public final class WatchCache implements AutoCloseable {
             Entry entry = change.entry();
             CachedObject before = now.objects().get(change.key());
             if (before != null) {
-                pinned.replaced(before.size());
+                pinned.recordReplaced(before.size());
                 compression.remove(before);
             }
             CachedObject object = entry == null ? null : compression.add(CachedObject.of(entry));

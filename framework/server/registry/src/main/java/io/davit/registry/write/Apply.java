@@ -41,24 +41,24 @@ final class Apply implements ObjectUpdater {
     }
 
     @Override
-    public Decoded apply(ObjectNode present) {
-        VersionCodec codec = target.served().codec();
-        var kind = target.served().definition().kind();
+    public Decoded apply(ObjectNode existing) {
+        VersionCodec codec = target.servedVersion().codec();
+        var kind = target.servedVersion().definition().kind();
         body.requireKind(kind);
         Manager applier = Manager.applier(options.fieldManager(), kind.apiVersion(), target.subresource());
-        ObjectNode merged = ManagedFields.apply(present, body.object(), codec.empty(), versions, applier, force, now);
+        ObjectNode merged = ManagedFields.apply(existing, body.object(), codec.empty(), versions, applier, force, now);
         if (!reported) {
             reported = true;
             body.report(options);
         }
         ObjectNode object = codec.decodeApplied(merged).object();
-        requireSameObject(present, object);
+        requireSameObject(existing, object);
         return Decoded.clean(object);
     }
 
-    private void requireSameObject(ObjectNode present, ObjectNode object) {
+    private void requireSameObject(ObjectNode existing, ObjectNode object) {
         Meta meta = Meta.of(object);
-        if (Meta.of(present).uid().isEmpty() && !meta.uid().isEmpty()) {
+        if (Meta.of(existing).uid().isEmpty() && !meta.uid().isEmpty()) {
             throw ApiException.conflict(
                     target.groupResource(),
                     target.name(),

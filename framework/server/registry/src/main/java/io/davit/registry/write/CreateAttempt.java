@@ -22,8 +22,8 @@ final class CreateAttempt extends WriteSteps {
         super(
                 context,
                 target,
-                target.served().strategy(),
-                target.served().codec().servedToWorking(decoded),
+                target.servedVersion().strategy(),
+                target.servedVersion().codec().servedToWorking(decoded),
                 null,
                 options);
         context.metadata().wipe(object);
@@ -53,7 +53,7 @@ final class CreateAttempt extends WriteSteps {
 
     @Override
     void validate(FieldErrors errors) {
-        switch (served.definition().metadataChecks().turn()) {
+        switch (servedVersion.definition().metadataChecks().timing()) {
             case FIRST -> {
                 validateMetadata(errors);
                 strategy.validate(object, errors);
@@ -72,16 +72,16 @@ final class CreateAttempt extends WriteSteps {
     }
 
     private void validateMetadata(FieldErrors errors) {
-        ObjectMetaValidation.validate(object, served.definition(), strategy, errors);
+        ObjectMetaValidation.validate(object, servedVersion.definition(), strategy, errors);
     }
 
     @Override
     Outcome compareAndSet() {
         context.limits().checkNew(bytes, options);
-        String key = target.named(name()).key();
+        String key = target.withName(name()).key();
         if (options.dryRun()) {
-            CachedObject present = served.stored().cache().get(key);
-            return present == null ? new Outcome.Committed(0) : present.asStale();
+            CachedObject existing = servedVersion.stored().cache().get(key);
+            return existing == null ? new Outcome.Committed(0) : existing.asStale();
         }
         if (isRevision(Meta.of(object).resourceVersion())) {
             throw ApiException.badRequest("resourceVersion should not be set on objects to be created");
@@ -97,13 +97,14 @@ final class CreateAttempt extends WriteSteps {
     /** A generated name is only known after mutating admission. */
     @Override
     Attributes attributes() {
-        return options.attributes(Operation.CREATE, target.named(name()), object, null);
+        return options.attributes(Operation.CREATE, target.withName(name()), object, null);
     }
 
-    WriteResult answer(long revision) {
+    WriteResult toResult(long revision) {
         byte[] json = options.dryRun()
-                ? WriteResponses.unstored(served, object, bytes, Meta.of(object).resourceVersion())
-                : WriteResponses.stored(served, object, bytes, revision);
+                ? WriteResponses.renderUnstored(
+                        servedVersion, object, bytes, Meta.of(object).resourceVersion())
+                : WriteResponses.renderStored(servedVersion, object, bytes, revision);
         return new WriteResult(json, true);
     }
 }

@@ -7,6 +7,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param json the object in the served version, if it is still terminating or its kind returns it; null if the response
  *     is a Status
- * @param gone whether the object was removed from the store
+ * @param removed whether the object was removed from the store
  */
-public record DeleteResult(String name, String uid, byte @Nullable [] json, boolean gone) {}
+public record DeleteResult(String name, String uid, byte @Nullable [] json, boolean removed) {}

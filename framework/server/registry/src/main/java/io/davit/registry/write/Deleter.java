@@ -22,10 +22,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Deletes objects as {@link DeletionPlan} decides. */
 public final class Deleter {
 
-    private static final int RACES = 100;
+    private static final int MAX_CONFLICT_RETRIES = 100;
 
     /** The concurrency of a deletecollection. Concurrent deletes share commits, but more would delay other clients. */
-    private static final int AT_ONCE = 2;
+    private static final int CONCURRENCY = 2;
 
     private final AdmissionChain admission;
     private final Map<GroupResource, WriteHook> hooks;
@@ -52,7 +52,7 @@ public final class Deleter {
 
     /** Removes an object whose stored value is unreadable, and so bypasses admission, finalizers and hooks. */
     public DeleteResult deleteUnreadable(ResourceTarget target) {
-        CachedObject current = target.served().stored().cache().get(target.key());
+        CachedObject current = target.servedVersion().stored().cache().get(target.key());
         if (current == null) {
             throw ApiException.notFound(target.groupResource(), target.name());
         }
@@ -61,7 +61,7 @@ public final class Deleter {
                     "ignoreStoreReadErrorWithClusterBreakingPotential is exclusively used to delete"
                             + " corrupt object(s), try again by removing this option");
         }
-        return switch (target.served().stored().store().compareAndSet(current.key(), current.revision(), null)) {
+        return switch (target.servedVersion().stored().store().compareAndSet(current.key(), current.revision(), null)) {
             case Outcome.Committed done -> new DeleteResult(target.name(), "", null, true);
             case Outcome.Stale stale ->
                 throw ApiException.conflict(
@@ -71,13 +71,13 @@ public final class Deleter {
 
     /** Deletes an object. {@code name} is the name in the request, which is empty for a deletecollection. */
     private DeleteResult delete(ResourceTarget target, String name, DeleteRequest deletion, WriteOptions options) {
-        CachedObject current = target.served().stored().cache().get(target.key());
+        CachedObject current = target.servedVersion().stored().cache().get(target.key());
         warn(target, deletion, options);
-        for (int race = 0; race < RACES; race++) {
+        for (int race = 0; race < MAX_CONFLICT_RETRIES; race++) {
             if (current == null) {
                 throw ApiException.notFound(target.groupResource(), target.name());
             }
-            ObjectNode old = target.served().codec().storedToWorking(current.tree());
+            ObjectNode old = target.servedVersion().codec().storedToWorking(current.tree());
             check(target, deletion.precondition(), old);
             Attributes attributes = options.attributes(Operation.DELETE, target, name, null, old);
             admission.admit(attributes);
@@ -86,7 +86,7 @@ public final class Deleter {
             DeletionPlan plan = DeletionPlan.of(old, rules(target), deletion, clock.instant());
             switch (run(target, current, old, plan, options)) {
                 case Done done -> {
-                    return done.answer();
+                    return done.response();
                 }
                 case Lost lost -> current = CachedObject.of(lost.to());
             }
@@ -98,14 +98,14 @@ public final class Deleter {
     }
 
     private static DeletionRules rules(ResourceTarget target) {
-        return DeletionRules.of(target.served().strategy());
+        return DeletionRules.of(target.servedVersion().strategy());
     }
 
     private static void check(ResourceTarget target, Precondition precondition, ObjectNode old) {
         if (rules(target).marksItself()) {
             precondition.checkUid(old, target.groupResource(), target.name());
         } else {
-            precondition.check(old, target.served().definition().kind(), target.name());
+            precondition.check(old, target.servedVersion().definition().kind(), target.name());
         }
     }
 
@@ -124,14 +124,15 @@ public final class Deleter {
     public void deleteAll(
             ResourceTarget collection, List<CachedObject> objects, DeleteRequest deletion, WriteOptions options) {
         warn(collection, deletion, options);
-        Concurrently.map(objects, AT_ONCE, object -> deletes(collection, object, deletion, options));
+        Concurrently.map(objects, CONCURRENCY, object -> deletes(collection, object, deletion, options));
     }
 
     /** Returns whether the object still existed. */
     private boolean deletes(
             ResourceTarget collection, CachedObject object, DeleteRequest deletion, WriteOptions options) {
-        ServedVersion served = collection.served();
-        ResourceTarget one = ResourceTarget.of(served, served.stored().namespaceOf(object.key()), object.name());
+        ServedVersion servedVersion = collection.servedVersion();
+        ResourceTarget one =
+                ResourceTarget.of(servedVersion, servedVersion.stored().namespaceOf(object.key()), object.name());
         try {
             delete(one, "", deletion, options);
             return true;
@@ -146,7 +147,7 @@ public final class Deleter {
     private Result run(
             ResourceTarget target, CachedObject current, ObjectNode old, DeletionPlan plan, WriteOptions options) {
         return switch (plan) {
-            case DeletionPlan.Leave leave -> new Done(answer(target, old, served(target, current)));
+            case DeletionPlan.Leave leave -> new Done(toResult(target, old, render(target, current)));
             case DeletionPlan.Remove remove -> remove(target, current, old, options);
             case DeletionPlan.Mark mark -> mark(target, current, mark.marked(), options);
             case DeletionPlan.MarkAndRemove both -> {
@@ -154,55 +155,58 @@ public final class Deleter {
                 if (options.dryRun() || !(marked instanceof Done)) {
                     yield marked;
                 }
-                CachedObject now = target.served().stored().cache().get(target.key());
+                CachedObject now = target.servedVersion().stored().cache().get(target.key());
                 yield now == null ? marked : remove(target, now, both.marked(), options);
             }
         };
     }
 
     private Result mark(ResourceTarget target, CachedObject current, ObjectNode marked, WriteOptions options) {
-        ServedVersion served = target.served();
+        ServedVersion servedVersion = target.servedVersion();
         if (options.dryRun()) {
-            byte[] json = WriteResponses.of(served, marked, Long.toString(current.revision()));
-            return new Done(answer(target, marked, json));
+            byte[] json = WriteResponses.of(servedVersion, marked, Long.toString(current.revision()));
+            return new Done(toResult(target, marked, json));
         }
-        byte[] bytes = Json.bytes(StoredJson.ordered(served.codec().workingToStored(marked.deepCopy())));
-        return switch (authors.write(served.stored().store(), current.key(), current.revision(), bytes, options)) {
+        byte[] bytes =
+                Json.bytes(StoredJson.inStorageOrder(servedVersion.codec().workingToStored(marked.deepCopy())));
+        return switch (authors.write(
+                servedVersion.stored().store(), current.key(), current.revision(), bytes, options)) {
             case Outcome.Committed done ->
-                new Done(answer(target, marked, WriteResponses.stored(served, marked, bytes, done.revision())));
+                new Done(toResult(
+                        target, marked, WriteResponses.renderStored(servedVersion, marked, bytes, done.revision())));
             case Outcome.Stale stale -> new Lost(stale);
         };
     }
 
     private Result remove(ResourceTarget target, CachedObject current, ObjectNode old, WriteOptions options) {
-        boolean answers = target.served().definition().returnsDeletedObject();
+        boolean responses = target.servedVersion().definition().returnsDeletedObject();
         long revision = current.revision();
         if (!options.dryRun()) {
-            Outcome outcome =
-                    authors.write(target.served().stored().store(), current.key(), current.revision(), null, options);
+            Outcome outcome = authors.write(
+                    target.servedVersion().stored().store(), current.key(), current.revision(), null, options);
             if (outcome instanceof Outcome.Stale stale) {
                 return new Lost(stale);
             }
             if (outcome instanceof Outcome.Committed committed) {
                 revision = committed.revision();
             }
-            hooks.getOrDefault(target.groupResource(), WriteHook.NONE).deleted(old);
+            hooks.getOrDefault(target.groupResource(), WriteHook.NONE).afterDelete(old);
         }
-        byte[] json = answers ? WriteResponses.of(target.served(), old, Long.toString(revision)) : null;
+        byte[] json = responses ? WriteResponses.of(target.servedVersion(), old, Long.toString(revision)) : null;
         return new Done(new DeleteResult(target.name(), Meta.of(old).uid(), json, true));
     }
 
-    private static byte[] served(ResourceTarget target, CachedObject object) {
-        return target.served().bytes(object);
+    private static byte[] render(ResourceTarget target, CachedObject object) {
+        return target.servedVersion().bytes(object);
     }
 
-    private static DeleteResult answer(ResourceTarget target, ObjectNode object, byte[] json) {
+    private static DeleteResult toResult(ResourceTarget target, ObjectNode object, byte[] json) {
         return new DeleteResult(target.name(), Meta.of(object).uid(), json, false);
     }
 
     private sealed interface Result {}
 
-    private record Done(DeleteResult answer) implements Result {}
+    private record Done(DeleteResult response) implements Result {}
 
     private record Lost(Outcome.Stale to) implements Result {}
 }

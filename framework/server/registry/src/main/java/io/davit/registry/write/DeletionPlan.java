@@ -29,14 +29,14 @@ sealed interface DeletionPlan {
     /** Does nothing, because the object is already terminating. */
     record Leave() implements DeletionPlan {}
 
-    static DeletionPlan of(ObjectNode object, DeletionRules rules, DeleteRequest asked, Instant now) {
+    static DeletionPlan of(ObjectNode object, DeletionRules rules, DeleteRequest request, Instant now) {
         ObjectNode next = object.deepCopy();
         rules.beforeDelete(next);
-        List<String> finalizers = finalizers(Meta.of(next).finalizers(), rules, asked.propagation());
+        List<String> finalizers = finalizers(Meta.of(next).finalizers(), rules, request.propagation());
         Meta.of(next).finalizers(finalizers);
         boolean held = !finalizers.isEmpty() || !rules.finishesByUpdate(next);
-        Long grace = rules.gracePeriod(object, asked.gracePeriodSeconds());
-        if (grace != null && isPending(object, grace, asked)) {
+        Long grace = rules.gracePeriod(object, request.gracePeriodSeconds());
+        if (grace != null && isPending(object, grace, request)) {
             return next.equals(object) ? new Leave() : new Mark(next);
         }
         if (grace != null) {
@@ -54,13 +54,13 @@ sealed interface DeletionPlan {
     }
 
     /** Returns whether a graceful deletion is in progress that this request does not shorten. */
-    private static boolean isPending(ObjectNode object, long grace, DeleteRequest asked) {
+    private static boolean isPending(ObjectNode object, long grace, DeleteRequest request) {
         Meta meta = Meta.of(object);
         Long running = meta.deletionGracePeriodSeconds();
         if (!meta.isTerminating() || running == null || running == 0) {
             return false;
         }
-        return asked.gracePeriodSeconds() == null || grace >= running;
+        return request.gracePeriodSeconds() == null || grace >= running;
     }
 
     private static void mark(ObjectNode object, DeletionRules rules, long grace, Instant now) {
@@ -91,25 +91,25 @@ sealed interface DeletionPlan {
     }
 
     private static List<String> finalizers(
-            List<String> present, DeletionRules rules, DeleteRequest.@Nullable Propagation propagation) {
-        List<String> next = new ArrayList<>(present);
+            List<String> existing, DeletionRules rules, DeleteRequest.@Nullable Propagation propagation) {
+        List<String> next = new ArrayList<>(existing);
         next.removeAll(List.of("orphan", "foregroundDeletion"));
         if (!rules.hasDependents()) {
-            return next.size() == present.size() ? present : next;
+            return next.size() == existing.size() ? existing : next;
         }
         switch (propagation) {
             case ORPHAN -> next.add("orphan");
             case FOREGROUND -> next.add("foregroundDeletion");
             case BACKGROUND -> {}
             case null -> {
-                if (present.contains("orphan")
-                        || (rules.orphansByDefault() && !present.contains("foregroundDeletion"))) {
+                if (existing.contains("orphan")
+                        || (rules.orphansByDefault() && !existing.contains("foregroundDeletion"))) {
                     next.add("orphan");
-                } else if (present.contains("foregroundDeletion")) {
+                } else if (existing.contains("foregroundDeletion")) {
                     next.add("foregroundDeletion");
                 }
             }
         }
-        return next.size() == present.size() && present.containsAll(next) ? present : next;
+        return next.size() == existing.size() && existing.containsAll(next) ? existing : next;
     }
 }

@@ -24,8 +24,8 @@ record FieldManagement(Catalog catalog) {
         if (options.fieldManager().isEmpty()) {
             return;
         }
-        ServedVersion served = target.served();
-        VersionCodec codec = served.codec();
+        ServedVersion servedVersion = target.servedVersion();
+        VersionCodec codec = servedVersion.codec();
         ObjectNode before = old == null ? codec.empty() : codec.workingToServed(old.deepCopy());
         ObjectNode after = codec.workingToServed(object.deepCopy());
         JsonNode sent = object.path("metadata").get("managedFields");
@@ -34,7 +34,7 @@ record FieldManagement(Catalog catalog) {
             Meta.of(after).node().set("managedFields", sent);
         }
         Manager writer = Manager.updater(
-                options.fieldManager(), served.definition().kind().apiVersion(), target.subresource());
+                options.fieldManager(), servedVersion.definition().kind().apiVersion(), target.subresource());
         ManagedFields.update(before, after, new KindVersions(target, catalog), writer, now);
         JsonNode managers = after.path("metadata").get("managedFields");
         if (managers == null) {

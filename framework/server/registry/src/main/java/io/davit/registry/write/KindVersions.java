@@ -20,17 +20,17 @@ record KindVersions(ResourceTarget target, Catalog catalog) implements Versions 
     /** A removed CRD version is treated like an unknown one: objects are not converted to it. */
     @Override
     public @Nullable Type type(String apiVersion) {
-        ServedVersion served = served(apiVersion);
-        if (served == null && target.served().definition().custom()) {
+        ServedVersion servedVersion = servedVersion(apiVersion);
+        if (servedVersion == null && target.servedVersion().definition().custom()) {
             throw ApiException.badRequest("request to convert CR to an unserved version: " + apiVersion);
         }
-        return served == null ? null : served.codec().type();
+        return servedVersion == null ? null : servedVersion.codec().type();
     }
 
     @Override
     public ObjectNode convert(ObjectNode object, String from, String to) {
-        ServedVersion source = served(from);
-        ServedVersion destination = served(to);
+        ServedVersion source = servedVersion(from);
+        ServedVersion destination = servedVersion(to);
         if (source == null || destination == null) {
             throw ApiException.badRequest("cannot convert between unknown versions: " + from + ", " + to);
         }
@@ -39,25 +39,28 @@ record KindVersions(ResourceTarget target, Catalog catalog) implements Versions 
 
     @Override
     public FieldSet reset(String apiVersion) {
-        boolean own = apiVersion.equals(target.served().definition().kind().apiVersion());
-        return own || !target.served().definition().custom() ? ResetFields.of(target) : new FieldSet();
+        boolean isRequestVersion =
+                apiVersion.equals(target.servedVersion().definition().kind().apiVersion());
+        return isRequestVersion || !target.servedVersion().definition().custom()
+                ? ResetFields.of(target)
+                : new FieldSet();
     }
 
-    private @Nullable ServedVersion served(String apiVersion) {
-        ServedVersion own = target.served();
-        if (apiVersion.equals(own.definition().kind().apiVersion())) {
-            return own;
+    private @Nullable ServedVersion servedVersion(String apiVersion) {
+        ServedVersion requestVersion = target.servedVersion();
+        if (apiVersion.equals(requestVersion.definition().kind().apiVersion())) {
+            return requestVersion;
         }
         int slash = apiVersion.indexOf('/');
         if (apiVersion.indexOf('/', slash + 1) > 0 && slash >= 0) {
             throw ApiException.badRequest("unexpected GroupVersion string: " + apiVersion);
         }
         String group = slash < 0 ? "" : apiVersion.substring(0, slash);
-        if (!group.equals(own.groupResource().group())) {
+        if (!group.equals(requestVersion.groupResource().group())) {
             return null;
         }
         String version = apiVersion.substring(slash + 1);
-        return catalog.find(
-                new GroupVersion(group, version).resource(own.groupResource().resource()));
+        return catalog.find(new GroupVersion(group, version)
+                .resource(requestVersion.groupResource().resource()));
     }
 }

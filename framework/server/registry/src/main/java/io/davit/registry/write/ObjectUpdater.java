@@ -11,9 +11,9 @@ import tools.jackson.databind.node.ObjectNode;
 public interface ObjectUpdater {
 
     /**
-     * @param present a copy of the current object, which may be modified
+     * @param existing a copy of the current object, which may be modified
      */
-    Decoded apply(ObjectNode present);
+    Decoded apply(ObjectNode existing);
 
     /** Returns whether a missing object is created, starting from an empty object of its kind. */
     default boolean creates() {

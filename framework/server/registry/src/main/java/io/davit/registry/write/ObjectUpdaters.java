@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Creates the updates for PUT and PATCH requests. */
 public final class ObjectUpdaters {
 
-    private static final Pattern WHOLE_BODY =
+    private static final Pattern BODY_ERROR_PREFIX =
             Pattern.compile("^\\S+ in version \"[^\"]*\" cannot be handled as a \\S+: ");
 
     private static final Pattern UNRECOGNIZED = Pattern.compile(
@@ -32,10 +32,10 @@ public final class ObjectUpdaters {
 
     /** Returns the update for a PUT. */
     public static ObjectUpdater replace(ResourceTarget target, Body body, WriteOptions options) {
-        Decoded decoded = target.served().codec().decode(body);
-        StrictDecoding.apply(target.served().definition().kind(), decoded, options);
+        Decoded decoded = target.servedVersion().codec().decode(body);
+        StrictDecoding.apply(target.servedVersion().definition().kind(), decoded, options);
         checkName(target, decoded.object());
-        return present -> Decoded.clean(decoded.object().deepCopy());
+        return existing -> Decoded.clean(decoded.object().deepCopy());
     }
 
     /** Returns the update for a PATCH. Errors are detected on each attempt, but warnings are sent only once. */
@@ -44,8 +44,8 @@ public final class ObjectUpdaters {
             private boolean reported;
 
             @Override
-            public Decoded apply(ObjectNode present) {
-                Decoded decoded = patched(target.served().codec(), patch, present, options, !reported);
+            public Decoded apply(ObjectNode existing) {
+                Decoded decoded = applyPatch(target.servedVersion().codec(), patch, existing, options, !reported);
                 reported = true;
                 checkName(target, decoded.object());
                 return decoded;
@@ -58,20 +58,20 @@ public final class ObjectUpdaters {
      *
      * @param report whether to report strict decoding errors according to {@code fieldValidation}
      */
-    public static Decoded patched(
-            TreeCodec kind, Patch patch, ObjectNode present, WriteOptions options, boolean report) {
-        ObjectNode before = present.deepCopy();
-        ObjectNode patched = patch.applyTo(present);
-        Supplier<String> shown = () -> patch.shown(kind.written(before));
-        Decoded decoded = decode(kind, patch, patched, shown);
+    public static Decoded applyPatch(
+            TreeCodec kind, Patch patch, ObjectNode existing, WriteOptions options, boolean report) {
+        ObjectNode before = existing.deepCopy();
+        ObjectNode patched = patch.applyTo(existing);
+        Supplier<String> errorValue = () -> patch.errorValue(kind.inApiOrder(before));
+        Decoded decoded = decode(kind, patch, patched, errorValue);
         if (report) {
-            report(patched, patch, decoded, shown, options);
+            report(patched, patch, decoded, errorValue, options);
         }
         return decoded;
     }
 
     /** Decodes the patched object. If it is invalid, the error blames the patch instead of the request body. */
-    private static Decoded decode(TreeCodec kind, Patch patch, ObjectNode patched, Supplier<String> shown) {
+    private static Decoded decode(TreeCodec kind, Patch patch, ObjectNode patched, Supplier<String> errorValue) {
         if (isUnknown(kind, patch, patched)) {
             List<String> unknown = patched.propertyNames().stream()
                     .filter(name -> !name.equals("apiVersion") && !name.equals("kind"))
@@ -82,14 +82,16 @@ public final class ObjectUpdaters {
         }
         String problem = patch.problem(patched, kind);
         if (!problem.isEmpty()) {
-            throw invalidPatch(shown.get(), problem);
+            throw invalidPatch(errorValue.get(), problem);
         }
         try {
             return kind.decode(patched);
         } catch (ApiException e) {
             throw e.reason() == Reason.BAD_REQUEST
                     ? invalidPatch(
-                            shown.get(), bare(inOrder(kind, patch, shown, e).message()))
+                            errorValue.get(),
+                            stripBodyPrefix(firstErrorInFieldOrder(kind, patch, errorValue, e)
+                                    .message()))
                     : e;
         }
     }
@@ -100,32 +102,33 @@ public final class ObjectUpdaters {
         boolean none = version.isMissingNode()
                 || version.isNull()
                 || (version.isString() && version.asString().isEmpty());
-        return none && kind.knowsNothingWithoutVersion() && !(patch instanceof Patch.Strategic);
+        return none && kind.requiresApiVersion() && !(patch instanceof Patch.Strategic);
     }
 
     /** Reports the first error in API field order, which differs from the order in memory. */
-    private static ApiException inOrder(TreeCodec kind, Patch patch, Supplier<String> shown, ApiException found) {
+    private static ApiException firstErrorInFieldOrder(
+            TreeCodec kind, Patch patch, Supplier<String> errorValue, ApiException exception) {
         if (patch instanceof Patch.Strategic) {
-            return found;
+            return exception;
         }
         try {
-            kind.decode(Json.parseObject(shown.get().getBytes(StandardCharsets.UTF_8)));
-            return found;
+            kind.decode(Json.parseObject(errorValue.get().getBytes(StandardCharsets.UTF_8)));
+            return exception;
         } catch (ApiException e) {
             return e;
         }
     }
 
     /** Strips the prefix that refers to the whole request body. */
-    private static String bare(String refusal) {
-        Matcher unrecognized = UNRECOGNIZED.matcher(refusal);
+    private static String stripBodyPrefix(String rejection) {
+        Matcher unrecognized = UNRECOGNIZED.matcher(rejection);
         return unrecognized.matches()
                 ? unrecognized.group(1)
-                : WHOLE_BODY.matcher(refusal).replaceFirst("");
+                : BODY_ERROR_PREFIX.matcher(rejection).replaceFirst("");
     }
 
     private static void report(
-            ObjectNode patched, Patch patch, Decoded decoded, Supplier<String> shown, WriteOptions options) {
+            ObjectNode patched, Patch patch, Decoded decoded, Supplier<String> errorValue, WriteOptions options) {
         List<String> problems = Stream.concat(
                         patch.problems().stream(), decoded.warnings().stream().sorted())
                 .toList();
@@ -135,15 +138,15 @@ public final class ObjectUpdaters {
             case STRICT -> {
                 if (!problems.isEmpty()) {
                     throw invalidPatch(
-                            shown.get(), Decoded.of(patched, problems).strictError());
+                            errorValue.get(), Decoded.of(patched, problems).strictError());
                 }
             }
         }
     }
 
-    private static ApiException invalidPatch(String shown, String why) {
+    private static ApiException invalidPatch(String errorValue, String reason) {
         FieldErrors errors = new FieldErrors();
-        errors.invalid(FieldPath.of("patch"), shown, why);
+        errors.invalid(FieldPath.of("patch"), errorValue, reason);
         return ApiException.invalid("", "", "", errors.causes());
     }
 

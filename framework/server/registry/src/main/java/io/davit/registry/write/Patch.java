@@ -27,9 +27,9 @@ public sealed interface Patch {
     /**
      * Returns the text that represents the patch in an error, usually the patched object.
      *
-     * @param object the patched object, as returned by {@link TreeCodec#written}
+     * @param object the patched object, as returned by {@link TreeCodec#inApiOrder}
      */
-    String shown(ObjectNode object);
+    String errorValue(ObjectNode object);
 
     /**
      * Returns why the patched object is invalid, if this patch type words that differently from the decoder; otherwise
@@ -42,26 +42,28 @@ public sealed interface Patch {
     /** Returns the strict decoding errors of the patch itself, such as duplicate keys. */
     List<String> problems();
 
-    static Patch parse(String mediaType, byte[] document, ServedVersion served) {
-        return parse(mediaType, document, served, served.codec().patchSchema());
+    static Patch parse(String mediaType, byte[] document, ServedVersion servedVersion) {
+        return parse(mediaType, document, servedVersion, servedVersion.codec().patchSchema());
     }
 
     /** Parses a patch for the scale subresource, which supports strategic merge patches if its resource does. */
-    static Patch parseForScale(String mediaType, byte[] document, ServedVersion served) {
-        return parse(mediaType, document, served, served.definition().custom() ? null : SCALE);
+    static Patch parseForScale(String mediaType, byte[] document, ServedVersion servedVersion) {
+        return parse(
+                mediaType, document, servedVersion, servedVersion.definition().custom() ? null : SCALE);
     }
 
-    private static Patch parse(String mediaType, byte[] document, ServedVersion served, @Nullable Schema schema) {
+    private static Patch parse(
+            String mediaType, byte[] document, ServedVersion servedVersion, @Nullable Schema schema) {
         return switch (mediaType) {
             case "application/json-patch+json" -> readable(() -> Plain.of(JsonPatch.parse(document)));
             case "application/merge-patch+json" -> readable(() -> Plain.of(MergePatch.parse(document)));
             case "application/strategic-merge-patch+json" -> {
                 if (schema == null) {
-                    throw unsupported(served);
+                    throw unsupported(servedVersion);
                 }
                 yield readable(() -> new Strategic(StrategicMergePatch.parse(document), schema));
             }
-            default -> throw unsupported(served);
+            default -> throw unsupported(servedVersion);
         };
     }
 
@@ -74,8 +76,8 @@ public sealed interface Patch {
         }
     }
 
-    private static ApiException unsupported(ServedVersion served) {
-        return served.definition().custom()
+    private static ApiException unsupported(ServedVersion servedVersion) {
+        return servedVersion.definition().custom()
                 ? new ApiException(
                         Reason.UNSUPPORTED_MEDIA_TYPE,
                         "the body of the request was in an unknown format - accepted media types include:"
@@ -85,15 +87,15 @@ public sealed interface Patch {
     }
 
     /** A patch that could not be parsed. */
-    record Unreadable(ApiException why) implements Patch {
+    record Unreadable(ApiException cause) implements Patch {
         @Override
         public ObjectNode applyTo(ObjectNode object) {
-            throw why;
+            throw cause;
         }
 
         @Override
-        public String shown(ObjectNode object) {
-            throw why;
+        public String errorValue(ObjectNode object) {
+            throw cause;
         }
 
         @Override
@@ -120,7 +122,7 @@ public sealed interface Patch {
         }
 
         @Override
-        public String shown(ObjectNode object) {
+        public String errorValue(ObjectNode object) {
             return shower.apply(object);
         }
     }
@@ -133,7 +135,7 @@ public sealed interface Patch {
         }
 
         @Override
-        public String shown(ObjectNode object) {
+        public String errorValue(ObjectNode object) {
             return patch.shown();
         }
 

@@ -12,8 +12,8 @@ public record Precondition(String uid, String resourceVersion) {
     public static final Precondition NONE = new Precondition("", "");
 
     /** Throws a conflict if a precondition fails. The message names the kind, as in upstream. */
-    public void check(ObjectNode present, GroupVersionKind kind, String name) {
-        Meta meta = Meta.of(present);
+    public void check(ObjectNode existing, GroupVersionKind kind, String name) {
+        Meta meta = Meta.of(existing);
         if (!uid.isEmpty() && !uid.equals(meta.uid())) {
             throw conflict(kind, name, "UID", uid, meta.uid(), "deleted and then recreated");
         }
@@ -23,8 +23,8 @@ public record Precondition(String uid, String resourceVersion) {
     }
 
     /** Checks the UID for kinds with their own deletion logic, which use a different message. */
-    void checkUid(ObjectNode present, GroupResource resource, String name) {
-        String actual = Meta.of(present).uid();
+    void checkUid(ObjectNode existing, GroupResource resource, String name) {
+        String actual = Meta.of(existing).uid();
         if (!uid.isEmpty() && !uid.equals(actual)) {
             throw ApiException.conflict(
                     resource,
@@ -34,11 +34,16 @@ public record Precondition(String uid, String resourceVersion) {
     }
 
     private static ApiException conflict(
-            GroupVersionKind kind, String name, String what, String asked, String actual, String happened) {
+            GroupVersionKind kind,
+            String name,
+            String description,
+            String expected,
+            String actual,
+            String explanation) {
         return ApiException.conflict(
                 new GroupResource(kind.group(), kind.kind()),
                 name,
-                "the " + what + " in the precondition (" + asked + ") does not match the " + what + " in record ("
-                        + actual + "). The object might have been " + happened);
+                "the " + description + " in the precondition (" + expected + ") does not match the " + description
+                        + " in record (" + actual + "). The object might have been " + explanation);
     }
 }

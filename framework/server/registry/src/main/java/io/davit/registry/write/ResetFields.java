@@ -12,7 +12,7 @@ import java.util.Set;
  */
 final class ResetFields {
 
-    private static final FieldSet NOTHING = new FieldSet();
+    private static final FieldSet EMPTY = new FieldSet();
     private static final FieldSet STATUS = FieldSet.ofFields("status");
     private static final FieldSet SPEC = FieldSet.ofFields("spec");
     private static final FieldSet SPEC_AND_METADATA = FieldSet.ofFields("spec", "metadata");
@@ -52,14 +52,14 @@ final class ResetFields {
                 if (other != null) {
                     yield other;
                 }
-                boolean all = target.served().definition().custom() || KEEP_METADATA.contains(resource.group());
+                boolean all = target.servedVersion().definition().custom() || KEEP_METADATA.contains(resource.group());
                 yield all ? SPEC_AND_METADATA : SPEC;
             }
             case "approval" -> FieldSet.ofFields("spec", "status.certificate");
             case "" -> {
-                boolean status = target.served().definition().subresource("status") != null;
+                boolean status = target.servedVersion().definition().subresource("status") != null;
                 // the spec of a CertificateSigningRequest is immutable, so it has no manager
-                yield requests ? FieldSet.ofFields("spec", "status") : status ? STATUS : NOTHING;
+                yield requests ? FieldSet.ofFields("spec", "status") : status ? STATUS : EMPTY;
             }
             default -> STATUS;
         };

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Records the user and time of each revision that this server has written since startup, because managedFields record
  * neither users nor deletions.
  *
- * <p>An entry takes 12 bytes. The newest {@value #MOST_PAGES} pages of {@value #PAGE} revisions are kept.
+ * <p>An entry takes 12 bytes. The newest {@value #MAX_PAGES} pages of {@value #PAGE_SIZE} revisions are kept.
  */
 public final class RevisionAuthors {
 
-    private static final int PAGE = 1024;
-    private static final int MOST_PAGES = 256;
+    private static final int PAGE_SIZE = 1024;
+    private static final int MAX_PAGES = 256;
 
     private final Clock clock;
     private final TreeMap<Long, Page> pages = new TreeMap<>();
@@ -30,8 +30,8 @@ public final class RevisionAuthors {
     public record Write(String user, Instant time) {}
 
     private static final class Page {
-        final String[] users = new String[PAGE];
-        final long[] millis = new long[PAGE];
+        final String[] users = new String[PAGE_SIZE];
+        final long[] millis = new long[PAGE_SIZE];
     }
 
     /** Calls {@link Store#compareAndSet} and records the author on success. */
@@ -44,22 +44,22 @@ public final class RevisionAuthors {
     }
 
     synchronized void add(long revision, String user) {
-        Page page = pages.get(revision / PAGE);
+        Page page = pages.get(revision / PAGE_SIZE);
         if (page == null) {
-            if (pages.size() == MOST_PAGES) {
+            if (pages.size() == MAX_PAGES) {
                 pages.pollFirstEntry();
             }
             page = new Page();
-            pages.put(revision / PAGE, page);
+            pages.put(revision / PAGE_SIZE, page);
         }
-        page.users[(int) (revision % PAGE)] = user;
-        page.millis[(int) (revision % PAGE)] = clock.millis();
+        page.users[(int) (revision % PAGE_SIZE)] = user;
+        page.millis[(int) (revision % PAGE_SIZE)] = clock.millis();
     }
 
     /** Returns the author of a revision; empty if another server, an earlier run or internal housekeeping wrote it. */
     public synchronized Optional<Write> of(long revision) {
-        Page page = revision < 0 ? null : pages.get(revision / PAGE);
-        int at = (int) (revision % PAGE);
+        Page page = revision < 0 ? null : pages.get(revision / PAGE_SIZE);
+        int at = (int) (revision % PAGE_SIZE);
         return page == null || page.users[at] == null
                 ? Optional.empty()
                 : Optional.of(new Write(page.users[at], Instant.ofEpochMilli(page.millis[at])));

@@ -12,42 +12,42 @@ import io.davit.model.error.Reason;
 final class SizeLimits {
 
     /** The maximum size of a request body. */
-    private static final int MOST = 3 * 1024 * 1024;
+    private static final int MAX_BODY_BYTES = 3 * 1024 * 1024;
 
     /** The headroom for updates, so that a status or finalizer can be added to an object of the maximum size. */
-    private static final int ROOM_TO_GROW = 64 * 1024;
+    private static final int UPDATE_HEADROOM = 64 * 1024;
 
-    private static final int MOST_ON_ETCD = 3 * 1024 * 1024 / 2;
+    private static final int MAX_ON_ETCD = 3 * 1024 * 1024 / 2;
 
     private volatile boolean asOnEtcd;
 
     /** Rejects objects that exceed etcd's limit, instead of warning about them. */
-    void refuseAsOnEtcd() {
+    void rejectAsOnEtcd() {
         asOnEtcd = true;
     }
 
     void checkNew(byte[] stored, WriteOptions options) {
-        check(stored, MOST, options);
+        check(stored, MAX_BODY_BYTES, options);
     }
 
     void checkUpdate(byte[] stored, WriteOptions options) {
-        check(stored, MOST + ROOM_TO_GROW, options);
+        check(stored, MAX_BODY_BYTES + UPDATE_HEADROOM, options);
     }
 
-    private void check(byte[] stored, int most, WriteOptions options) {
-        if (stored.length > most) {
+    private void check(byte[] stored, int max, WriteOptions options) {
+        if (stored.length > max) {
             throw new ApiException(
                     Reason.REQUEST_ENTITY_TOO_LARGE,
                     "Request entity too large: the object is " + stored.length
-                            + " bytes with its defaults and managed fields, limit is " + most);
+                            + " bytes with its defaults and managed fields, limit is " + max);
         }
-        if (stored.length > MOST_ON_ETCD) {
+        if (stored.length > MAX_ON_ETCD) {
             if (asOnEtcd && !options.dryRun()) {
                 throw new ApiException(Reason.UNKNOWN, "etcdserver: request is too large");
             }
             options.warn()
                     .accept("the object is " + stored.length + " bytes: etcd-backed clusters reject more than "
-                            + MOST_ON_ETCD);
+                            + MAX_ON_ETCD);
         }
     }
 }

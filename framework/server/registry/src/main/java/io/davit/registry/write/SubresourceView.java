@@ -11,5 +11,5 @@ public interface SubresourceView {
     ObjectNode of(ObjectNode served);
 
     /** Writes the subresource object back into its parent. */
-    void into(ObjectNode served, ObjectNode part);
+    void mergeInto(ObjectNode served, ObjectNode part);
 }

@@ -53,9 +53,9 @@ final class UpdateAttempt extends WriteSteps {
     /** Computes the new object from the current one. */
     static UpdateAttempt of(WriteContext context, UpdateRequest request, Strategy strategy, CachedObject current) {
         ResourceTarget target = request.target();
-        VersionCodec codec = target.served().codec();
+        VersionCodec codec = target.servedVersion().codec();
         ObjectNode old = codec.storedToWorking(current.tree());
-        request.precondition().check(old, target.served().definition().kind(), target.name());
+        request.precondition().check(old, target.servedVersion().definition().kind(), target.name());
         ObjectNode changed =
                 request.change().apply(codec.workingToServed(old.deepCopy())).object();
         return new UpdateAttempt(context, request, strategy, current, old, codec.servedToWorking(changed));
@@ -68,7 +68,7 @@ final class UpdateAttempt extends WriteSteps {
         Meta sent = Meta.of(object);
         requireNamespace(target, sent);
         if (put && !sent.uid().isEmpty() && !sent.uid().equals(Meta.of(old).uid())) {
-            throw wrongUid(target, sent.uid(), Meta.of(old).uid());
+            throw uidConflict(target, sent.uid(), Meta.of(old).uid());
         }
         String version = sent.resourceVersion();
         if (version.isEmpty() || version.equals("0")) {
@@ -78,7 +78,7 @@ final class UpdateAttempt extends WriteSteps {
         }
     }
 
-    static ApiException wrongUid(ResourceTarget target, String sent, String actual) {
+    static ApiException uidConflict(ResourceTarget target, String sent, String actual) {
         return ApiException.conflict(
                 target.groupResource(),
                 target.name(),
@@ -88,7 +88,7 @@ final class UpdateAttempt extends WriteSteps {
     }
 
     private void requireUnconditional() {
-        if (served.definition().needsVersion()) {
+        if (servedVersion.definition().needsVersion()) {
             FieldErrors errors = new FieldErrors();
             errors.invalid(FieldPath.of("metadata", "resourceVersion"), 0, "must be specified for an update");
             GroupResource resource = target.groupResource();
@@ -100,19 +100,19 @@ final class UpdateAttempt extends WriteSteps {
     void admitAndChange() {
         Attributes attributes = attributes();
         context.admission().admit(attributes);
-        takeBack(attributes.object());
+        mergeIntoParent(attributes.object());
         requireNamespace(target, Meta.of(object));
     }
 
     /** Copies admission's changes to the subresource object back into its parent. */
-    private void takeBack(@Nullable ObjectNode part) {
+    private void mergeIntoParent(@Nullable ObjectNode part) {
         if (subresourceView == null || part == null) {
             return;
         }
-        ObjectNode whole = codec.workingToServed(object.deepCopy());
-        if (!part.equals(subresourceView.of(whole))) {
-            subresourceView.into(whole, part);
-            ObjectNode working = codec.servedToWorking(whole);
+        ObjectNode parent = codec.workingToServed(object.deepCopy());
+        if (!part.equals(subresourceView.of(parent))) {
+            subresourceView.mergeInto(parent, part);
+            ObjectNode working = codec.servedToWorking(parent);
             object.removeAll();
             object.setAll(working);
         }
@@ -153,14 +153,14 @@ final class UpdateAttempt extends WriteSteps {
 
     @Override
     void validate(FieldErrors errors) {
-        ObjectMetaValidation.validateUpdate(object, old, served.definition(), strategy, errors);
+        ObjectMetaValidation.validateUpdate(object, old, servedVersion.definition(), strategy, errors);
         strategy.validateUpdate(object, old, errors);
     }
 
     @Override
     Outcome compareAndSet() {
-        unchanged =
-                isUnchanged() && (options.dryRun() || !served.stored().store().isOutdated(current.key()));
+        unchanged = isUnchanged()
+                && (options.dryRun() || !servedVersion.stored().store().isOutdated(current.key()));
         if (unchanged || options.dryRun()) {
             return new Outcome.Committed(current.revision());
         }
@@ -170,7 +170,7 @@ final class UpdateAttempt extends WriteSteps {
         }
         Outcome outcome = write(current.key(), current.revision(), finished ? null : bytes);
         if (finished && outcome instanceof Outcome.Committed) {
-            context.hook(target).deleted(object);
+            context.hook(target).afterDelete(object);
         }
         return outcome;
     }
@@ -182,7 +182,7 @@ final class UpdateAttempt extends WriteSteps {
         return meta.isTerminating()
                 && meta.finalizers().isEmpty()
                 && (grace == null || grace == 0)
-                && DeletionRules.of(served.strategy()).finishesByUpdate(object);
+                && DeletionRules.of(servedVersion.strategy()).finishesByUpdate(object);
     }
 
     private boolean isUnchanged() {
@@ -192,16 +192,18 @@ final class UpdateAttempt extends WriteSteps {
         ObjectNode stored = current.tree();
         Meta.of(stored).resourceVersion("");
         boolean created = current.revision() == current.createRevision();
-        if (created && served.strategy() instanceof CompletedByUpdate kind && kind.isCompletedByFirstUpdate(stored)) {
+        if (created
+                && servedVersion.strategy() instanceof CompletedByUpdate kind
+                && kind.isCompletedByFirstUpdate(stored)) {
             return false;
         }
         return ManagedFields.differOnlyInTimes(stored, Json.parseObject(bytes));
     }
 
     @Override
-    void stored() {
+    void afterStore() {
         if (target.subresource().isEmpty()) {
-            context.hook(target).updated(object, old);
+            context.hook(target).afterUpdate(object, old);
         }
     }
 
@@ -214,22 +216,22 @@ final class UpdateAttempt extends WriteSteps {
                         Operation.UPDATE, target, part(subresourceView, object), part(subresourceView, old));
     }
 
-    private ObjectNode part(SubresourceView of, ObjectNode whole) {
-        return of.of(codec.workingToServed(whole.deepCopy()));
+    private ObjectNode part(SubresourceView of, ObjectNode parent) {
+        return of.of(codec.workingToServed(parent.deepCopy()));
     }
 
-    WriteResult answer(long revision) {
+    WriteResult toResult(long revision) {
         byte[] json;
         // kube-apiserver drops selfLink in its storage layer, which a dry run does not reach.
         if (unchanged && !(options.dryRun() && object.path("metadata").has("selfLink"))) {
-            json = served.bytes(current);
+            json = servedVersion.bytes(current);
         } else if (options.dryRun()) {
-            json = WriteResponses.unstored(served, object, bytes, Long.toString(revision));
+            json = WriteResponses.renderUnstored(servedVersion, object, bytes, Long.toString(revision));
         } else if (isFinished()) {
             // an object that an update deletes keeps its last stored resourceVersion
-            json = WriteResponses.unstored(served, object, bytes, Long.toString(current.revision()));
+            json = WriteResponses.renderUnstored(servedVersion, object, bytes, Long.toString(current.revision()));
         } else {
-            json = WriteResponses.stored(served, object, bytes, revision);
+            json = WriteResponses.renderStored(servedVersion, object, bytes, revision);
         }
         return new WriteResult(json, false);
     }

@@ -22,8 +22,8 @@ public interface WriteHook {
     }
 
     /** Called after an update was stored. */
-    default void updated(ObjectNode object, ObjectNode old) {}
+    default void afterUpdate(ObjectNode object, ObjectNode old) {}
 
     /** Called after the object is removed from the store. */
-    default void deleted(ObjectNode object) {}
+    default void afterDelete(ObjectNode object) {}
 }

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param fieldManager the field manager; empty for none
  * @param dryRun whether to run every step except storing
- * @param sent the options as sent, for admission
+ * @param rawOptions the options as sent, for admission
  * @param warn receives warnings for the client
  * @param annotate receives audit annotations
  * @param deadline the time after which nothing is stored
@@ -27,7 +27,7 @@ public record WriteOptions(
         FieldValidation fieldValidation,
         String fieldManager,
         Caller caller,
-        ObjectNode sent,
+        ObjectNode rawOptions,
         Consumer<String> warn,
         BiConsumer<String, String> annotate,
         Deadline deadline) {
@@ -40,10 +40,10 @@ public record WriteOptions(
             FieldValidation fieldValidation,
             String fieldManager,
             Caller caller,
-            ObjectNode sent,
+            ObjectNode rawOptions,
             Consumer<String> warn,
             BiConsumer<String, String> annotate) {
-        this(dryRun, fieldValidation, fieldManager, caller, sent, warn, annotate, Deadline.NONE);
+        this(dryRun, fieldValidation, fieldManager, caller, rawOptions, warn, annotate, Deadline.NONE);
     }
 
     /** Creates options for an unaudited request. Admission sees only the options given here. */
@@ -53,15 +53,15 @@ public record WriteOptions(
             String fieldManager,
             Caller caller,
             Consumer<String> warn) {
-        this(dryRun, fieldValidation, fieldManager, caller, shown(dryRun), warn, (key, value) -> {});
+        this(dryRun, fieldValidation, fieldManager, caller, toJson(dryRun), warn, (key, value) -> {});
     }
 
-    private static ObjectNode shown(boolean dryRun) {
-        ObjectNode shown = Json.object();
+    private static ObjectNode toJson(boolean dryRun) {
+        ObjectNode json = Json.object();
         if (dryRun) {
-            shown.putArray("dryRun").add("All");
+            json.putArray("dryRun").add("All");
         }
-        return shown;
+        return json;
     }
 
     /** Returns the options for an internal write. */
@@ -75,18 +75,18 @@ public record WriteOptions(
     }
 
     /** Returns a copy without a field manager. */
-    public WriteOptions unmanaged() {
-        return new WriteOptions(dryRun, fieldValidation, "", caller, sent, warn, annotate, deadline);
+    public WriteOptions withoutFieldManager() {
+        return new WriteOptions(dryRun, fieldValidation, "", caller, rawOptions, warn, annotate, deadline);
     }
 
     /** Returns a copy with the given dry-run setting. */
-    public WriteOptions dryRun(boolean wanted) {
-        return new WriteOptions(wanted, fieldValidation, fieldManager, caller, sent, warn, annotate, deadline);
+    public WriteOptions dryRun(boolean desired) {
+        return new WriteOptions(desired, fieldValidation, fieldManager, caller, rawOptions, warn, annotate, deadline);
     }
 
     /** Returns a copy with the options object that admission sees. */
-    public WriteOptions sent(ObjectNode shown) {
-        return new WriteOptions(dryRun, fieldValidation, fieldManager, caller, shown, warn, annotate, deadline);
+    public WriteOptions withRawOptions(ObjectNode json) {
+        return new WriteOptions(dryRun, fieldValidation, fieldManager, caller, json, warn, annotate, deadline);
     }
 
     /** Returns the admission attributes of the write. */
@@ -128,7 +128,7 @@ public record WriteOptions(
             return Json.object();
         }
         ObjectNode options = Json.object().put("kind", kind).put("apiVersion", META);
-        options.setAll(sent);
+        options.setAll(rawOptions);
         return options;
     }
 }

@@ -37,7 +37,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
 
     final WriteContext context;
     final ResourceTarget target;
-    final ServedVersion served;
+    final ServedVersion servedVersion;
     final VersionCodec codec;
     final Strategy strategy;
     final WriteOptions options;
@@ -66,8 +66,8 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
             WriteOptions options) {
         this.context = context;
         this.target = target;
-        this.served = target.served();
-        this.codec = served.codec();
+        this.servedVersion = target.servedVersion();
+        this.codec = servedVersion.codec();
         this.strategy = strategy;
         this.object = object;
         this.before = before;
@@ -79,19 +79,19 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
         try {
             STEPS.forEach(step -> step.accept(this));
         } catch (RuntimeException | Error e) {
-            giveBack(e);
+            rollBack(e);
             throw e;
         }
         if (options.dryRun() || outcome instanceof Outcome.Stale) {
             undo.run();
         } else {
-            stored();
+            afterStore();
         }
         return outcome;
     }
 
     /** Rolls back reservations. The client gets the original error even if the rollback fails. */
-    private void giveBack(Throwable cause) {
+    private void rollBack(Throwable cause) {
         try {
             undo.run();
         } catch (RuntimeException e) {
@@ -156,7 +156,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
 
     private void store() {
         options.deadline().check();
-        bytes = Json.bytes(StoredJson.ordered(codec.workingToStored(object.deepCopy())));
+        bytes = Json.bytes(StoredJson.inStorageOrder(codec.workingToStored(object.deepCopy())));
         try {
             outcome = compareAndSet();
         } catch (UnknownOutcomeException e) {
@@ -168,14 +168,14 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
 
     /** Writes a key and records the author of the new revision. */
     final Outcome write(String key, long expected, byte @Nullable [] value) {
-        return context.authors().write(served.stored().store(), key, expected, value, options);
+        return context.authors().write(servedVersion.stored().store(), key, expected, value, options);
     }
 
     /** Writes {@link #bytes}, unless this is a dry run or nothing has changed. */
     abstract Outcome compareAndSet();
 
     /** Called after the object is stored. */
-    void stored() {}
+    void afterStore() {}
 
     /** Returns the admission attributes of the write. */
     abstract Attributes attributes();
@@ -188,14 +188,14 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
         int slash = version.indexOf('/');
         String group = slash < 0 ? "" : version.substring(0, slash);
         return ApiException.invalid(
-                version.isEmpty() ? served.definition().kind().group() : group,
-                served.definition().kind().kind(),
+                version.isEmpty() ? servedVersion.definition().kind().group() : group,
+                servedVersion.definition().kind().kind(),
                 Meta.of(object).name(),
                 errors.causes());
     }
 
     static void requireNamespace(ResourceTarget target, Meta sent) {
-        if (!target.served().definition().namespaced()) {
+        if (!target.servedVersion().definition().namespaced()) {
             sent.namespace("");
         } else if (sent.namespace().isEmpty()) {
             sent.namespace(target.namespace());

@@ -30,8 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Writer {
 
-    private static final int NAME_TRIES = 8;
-    private static final int RACES = 100;
+    private static final int NAME_ATTEMPTS = 8;
+    private static final int MAX_CONFLICT_RETRIES = 100;
 
     private final WriteContext context;
 
@@ -65,22 +65,22 @@ public final class Writer {
 
     /** Rejects objects that exceed etcd's size limit from now on. */
     public void enforceEtcdSizeLimit() {
-        context.limits().refuseAsOnEtcd();
+        context.limits().rejectAsOnEtcd();
     }
 
     /** Stores a new object. */
     public WriteResult create(ResourceTarget target, Body body, WriteOptions options) {
-        ServedVersion served = target.served();
-        Decoded decoded = served.codec().decode(body);
-        StrictDecoding.apply(served.definition().kind(), decoded, options);
+        ServedVersion servedVersion = target.servedVersion();
+        Decoded decoded = servedVersion.codec().decode(body);
+        StrictDecoding.apply(servedVersion.definition().kind(), decoded, options);
         return create(target, decoded.object(), options);
     }
 
     /** Decodes an object that is returned but never stored, such as a review, and records its field manager. */
     public ObjectNode read(ResourceTarget target, Body body, WriteOptions options) {
-        VersionCodec codec = target.served().codec();
+        VersionCodec codec = target.servedVersion().codec();
         Decoded decoded = codec.decode(body);
-        StrictDecoding.apply(target.served().definition().kind(), decoded, options);
+        StrictDecoding.apply(target.servedVersion().definition().kind(), decoded, options);
         ObjectNode object = codec.servedToWorking(decoded.object());
         WriteSteps.requireNamespace(target, Meta.of(object));
         Attributes attributes = options.attributes(Operation.CREATE, target, object, null);
@@ -123,21 +123,21 @@ public final class Writer {
     private WriteResult update(UpdateRequest request) {
         ResourceTarget target = request.target();
         Strategy strategy = strategy(target);
-        CachedObject current = target.served().stored().cache().get(target.key());
-        for (int race = 0; race < RACES; race++) {
+        CachedObject current = target.servedVersion().stored().cache().get(target.key());
+        for (int race = 0; race < MAX_CONFLICT_RETRIES; race++) {
             if (current == null) {
                 if (request.change().creates()) {
                     CreateAttempt createAttempt = creation(request);
                     switch (createAttempt.run()) {
                         case Outcome.Committed committed -> {
-                            return createAttempt.answer(committed.revision());
+                            return createAttempt.toResult(committed.revision());
                         }
                         case Outcome.Stale stale -> current = CachedObject.of(stale);
                     }
                     continue;
                 }
                 if (request.put()
-                        && target.served().definition().createdByPut()
+                        && target.servedVersion().definition().createdByPut()
                         && target.subresource().isEmpty()) {
                     return createByPut(request);
                 }
@@ -146,7 +146,7 @@ public final class Writer {
             UpdateAttempt update = UpdateAttempt.of(context, request, strategy, current);
             switch (update.run()) {
                 case Outcome.Committed committed -> {
-                    return update.answer(committed.revision());
+                    return update.toResult(committed.revision());
                 }
                 case Outcome.Stale stale -> current = CachedObject.of(stale);
             }
@@ -162,13 +162,13 @@ public final class Writer {
     public WriteResult apply(ResourceTarget target, AppliedBody body, boolean force, WriteOptions options) {
         ObjectUpdater change = context.managers()
                 .apply(target, body, force, options, context.metadata().now());
-        return update(target, change, Precondition.NONE, false, options.unmanaged());
+        return update(target, change, Precondition.NONE, false, options.withoutFieldManager());
     }
 
     private CreateAttempt creation(UpdateRequest request) {
         ResourceTarget target = request.target();
         ObjectNode object =
-                request.change().apply(target.served().codec().empty()).object();
+                request.change().apply(target.servedVersion().codec().empty()).object();
         OwnerReferences.dropDuplicates(object, false, request.options().warn());
         WriteSteps.requireNamespace(target, Meta.of(object));
         Meta.of(object).resourceVersion("");
@@ -181,26 +181,26 @@ public final class Writer {
     }
 
     private Strategy strategy(ResourceTarget target) {
-        Strategy main = target.served().strategy();
+        Strategy main = target.servedVersion().strategy();
         if (target.subresource().isEmpty()) {
             return main;
         }
-        Strategy own = switch (target.subresource()) {
+        Strategy strategy = switch (target.subresource()) {
             case "binding" -> new BindingStrategy(main);
             case "scale" -> main;
             default -> main.subresource(target.subresource());
         };
-        if (own == null) {
+        if (strategy == null) {
             throw ApiException.notFound(target.groupResource(), target.name());
         }
-        return own;
+        return strategy;
     }
 
     private WriteResult createByPut(UpdateRequest request) {
         ObjectNode object = request.change().apply(Json.object()).object();
         Meta meta = Meta.of(object);
         if (!meta.uid().isEmpty()) {
-            throw UpdateAttempt.wrongUid(request.target(), meta.uid(), "");
+            throw UpdateAttempt.uidConflict(request.target(), meta.uid(), "");
         }
         meta.resourceVersion("");
         return create(request.target(), object, request.options());
@@ -215,19 +215,20 @@ public final class Writer {
             CreateAttempt createAttempt = new CreateAttempt(context, target, decoded.deepCopy(), options);
             switch (createAttempt.run()) {
                 case Outcome.Committed committed -> {
-                    return createAttempt.answer(committed.revision());
+                    return createAttempt.toResult(committed.revision());
                 }
                 case Outcome.Stale stale -> {
-                    if (!generated || !sent.name().isEmpty() || tried == NAME_TRIES) {
-                        throw taken(target.groupResource(), createAttempt.name(), CachedObject.of(stale), generated);
+                    if (!generated || !sent.name().isEmpty() || tried == NAME_ATTEMPTS) {
+                        throw alreadyExists(
+                                target.groupResource(), createAttempt.name(), CachedObject.of(stale), generated);
                     }
                 }
             }
         }
     }
 
-    private static ApiException taken(
-            GroupResource resource, String name, @Nullable CachedObject present, boolean generated) {
+    private static ApiException alreadyExists(
+            GroupResource resource, String name, @Nullable CachedObject existing, boolean generated) {
         ApiException plain = ApiException.alreadyExists(resource, name);
         if (generated) {
             return new ApiException(
@@ -235,7 +236,7 @@ public final class Writer {
                     plain.message() + ", the server was not able to generate a unique name for the object",
                     plain.details().withRetryAfter(1));
         }
-        if (present != null && Meta.of(present.tree()).isTerminating()) {
+        if (existing != null && Meta.of(existing.tree()).isTerminating()) {
             return new ApiException(
                     Reason.ALREADY_EXISTS, "object is being deleted: " + plain.message(), plain.details());
         }

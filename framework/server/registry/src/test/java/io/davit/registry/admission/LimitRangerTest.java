@@ -30,7 +30,7 @@ class LimitRangerTest {
     private final Registry registry = Registry.open(store, Clock.systemUTC());
 
     @BeforeEach
-    void makeARange() {
+    void createLimitRange() {
         create("limitranges", """
                 {"apiVersion":"v1","kind":"LimitRange","metadata":{"name":"r"},"spec":{"limits":[
                   {"type":"Container","min":{"cpu":"100m"},"max":{"cpu":"1"},"default":{"cpu":"500m"},
@@ -46,7 +46,7 @@ class LimitRangerTest {
     }
 
     @Test
-    void fillsWhatContainersLeaveOpen() {
+    void defaultsMissingContainerResources() {
         JsonNode pod = create("pods", pod("a", "{\"limits\":{\"memory\":\"64Mi\"}}"));
         JsonNode resources = pod.path("spec").path("containers").path(0).path("resources");
         assertThat(resources.path("limits").path("cpu").asString()).isEqualTo("500m");
@@ -59,7 +59,7 @@ class LimitRangerTest {
     }
 
     @Test
-    void refusesWhatIsOutOfBoundsAndTellsEverything() {
+    void reportsAllLimitViolations() {
         assertThatThrownBy(() -> create(
                         "pods",
                         pod("b", "{\"requests\":{\"cpu\":\"50m\"},\"limits\":{\"cpu\":\"2\",\"memory\":\"2Gi\"}}")))
@@ -90,7 +90,7 @@ class LimitRangerTest {
     }
 
     @Test
-    void letsAClaimGoThatIsOutsideLaterBounds() {
+    void allowsDeletingAPvcThatViolatesNewerLimits() {
         create("persistentvolumeclaims", """
                 {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"old"},"spec":{
                   "accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"4Gi"}}}}""");
@@ -124,12 +124,14 @@ class LimitRangerTest {
 
     /** Creates in the namespace default; the object as it is kept. */
     private JsonNode create(String resource, String json) {
-        ServedVersion served =
+        ServedVersion servedVersion =
                 Objects.requireNonNull(registry.catalog().find(new GroupVersionResource("", "v1", resource)));
         ObjectNode object = (ObjectNode) Json.parse(json);
         String name = object.path("metadata").path("name").asString();
-        registry.writer().create(ResourceTarget.of(served, "default", name), Body.of(object), WriteOptions.system());
-        CachedObject kept = served.stored().cache().get(served.stored().key("default", name));
-        return Objects.requireNonNull(kept).tree();
+        registry.writer()
+                .create(ResourceTarget.of(servedVersion, "default", name), Body.of(object), WriteOptions.system());
+        CachedObject retained =
+                servedVersion.stored().cache().get(servedVersion.stored().key("default", name));
+        return Objects.requireNonNull(retained).tree();
     }
 }

@@ -33,7 +33,7 @@ class NodeRestrictionTest {
     }
 
     @BeforeEach
-    void letNodesDoAnything() {
+    void grantNodesAllPermissions() {
         local.create(local.target("rbac.authorization.k8s.io/v1/clusterroles", "", ""), """
                 {'apiVersion':'rbac.authorization.k8s.io/v1','kind':'ClusterRole','metadata':{'name':'any'},
                  'rules':[{'apiGroups':['*'],'resources':['*'],'verbs':['*']}]}""");
@@ -53,7 +53,7 @@ class NodeRestrictionTest {
     }
 
     private ResourceTarget status(String name) {
-        return new ResourceTarget(pod(name).served(), "default", name, "status");
+        return new ResourceTarget(pod(name).servedVersion(), "default", name, "status");
     }
 
     private ResourceTarget node(String name) {
@@ -66,8 +66,8 @@ class NodeRestrictionTest {
         return new WriteOptions(false, options.fieldValidation(), "", mine, warning -> {});
     }
 
-    private static void assertForbidden(ThrowingCallable write, String why) {
-        assertThatThrownBy(write).hasMessageEndingWith(" is forbidden: " + why);
+    private static void assertForbidden(ThrowingCallable write, String reason) {
+        assertThatThrownBy(write).hasMessageEndingWith(" is forbidden: " + reason);
     }
 
     @Test
@@ -81,7 +81,7 @@ class NodeRestrictionTest {
     }
 
     @Test
-    void nodesDoNotMakeThemselvesSpecial() {
+    void nodesCannotSetRestrictedFieldsOnThemselves() {
         String secure = "node-restriction.kubernetes.io/secure";
         assertForbidden(
                 () -> local.create(node(""), NODE.formatted("mine", secure), asNode()),
@@ -114,7 +114,7 @@ class NodeRestrictionTest {
     }
 
     @Test
-    void nodesStartNoPodsOfOthers() {
+    void nodesCreateOnlyTheirOwnMirrorPods() {
         assertForbidden(
                 () -> local.create(
                         pod(""),
@@ -124,7 +124,7 @@ class NodeRestrictionTest {
     }
 
     @Test
-    void nodesSayOnlyThatTheyThemselvesLive() {
+    void nodesRenewOnlyTheirOwnLease() {
         ResourceTarget lease = local.target("coordination.k8s.io/v1/leases", "default", "");
 
         assertForbidden(

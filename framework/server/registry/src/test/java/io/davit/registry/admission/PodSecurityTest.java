@@ -43,12 +43,12 @@ class PodSecurityTest {
     }
 
     @Test
-    void refusesPodsAndKeepsTheNotes() {
+    void rejectsPodsAndRecordsAuditAnnotations() {
         namespace("a", "'pod-security.kubernetes.io/enforce':'baseline'");
         assertThatThrownBy(() -> create("v1", "pods", "a", "Pod", HOST_PID))
                 .isInstanceOfSatisfying(
                         ApiException.class,
-                        refusal -> assertThat(refusal.reason()).isEqualTo(Reason.FORBIDDEN))
+                        rejection -> assertThat(rejection.reason()).isEqualTo(Reason.FORBIDDEN))
                 .hasMessage("pods \"x\" is forbidden: violates PodSecurity \"baseline:latest\": host namespaces"
                         + " (hostPID=true)");
         assertThat(notes).isEqualTo(Map.of("pod-security.kubernetes.io/enforce-policy", "baseline:latest"));
@@ -56,7 +56,7 @@ class PodSecurityTest {
     }
 
     @Test
-    void letsEverythingPassWithoutLabels() {
+    void allowsAllPodsInUnlabeledNamespaces() {
         namespace("a", "'other':'label'");
         create("v1", "pods", "a", "Pod", HOST_PID);
         assertThat(warnings).isEmpty();
@@ -64,7 +64,7 @@ class PodSecurityTest {
     }
 
     @Test
-    void warnsAboutEverythingThatMakesPods() {
+    void warnsAboutAllWorkloadKinds() {
         namespace("a", "'pod-security.kubernetes.io/enforce':'baseline'");
         String labels = "'metadata':{'labels':{'a':'b'}}";
         String template = "'template':{" + labels + ",'spec':{" + HOST_PID + "}}";
@@ -101,11 +101,11 @@ class PodSecurityTest {
     }
 
     @Test
-    void refusesWrongLabels() {
+    void rejectsWrongLabels() {
         assertThatThrownBy(() -> namespace("a", "'pod-security.kubernetes.io/warn-version':'newest'"))
                 .isInstanceOfSatisfying(
                         ApiException.class,
-                        refusal -> assertThat(refusal.reason()).isEqualTo(Reason.INVALID))
+                        rejection -> assertThat(rejection.reason()).isEqualTo(Reason.INVALID))
                 .hasMessage("Namespace \"a\" is invalid: metadata.labels[pod-security.kubernetes.io/warn-version]:"
                         + " Invalid value: \"newest\": must be \"latest\" or \"v1.x\"");
     }
@@ -129,11 +129,11 @@ class PodSecurityTest {
     private void write(String version, String resource, String namespace, String json) {
         int slash = version.indexOf('/');
         String group = slash < 0 ? "" : version.substring(0, slash);
-        ServedVersion served = Objects.requireNonNull(
+        ServedVersion servedVersion = Objects.requireNonNull(
                 registry.catalog().find(new GroupVersionResource(group, version.substring(slash + 1), resource)));
         ObjectNode object = (ObjectNode) Json.parse(json.replace('\'', '"'));
         String name = object.path("metadata").path("name").asString();
-        registry.writer().create(ResourceTarget.of(served, namespace, name), Body.of(object), options());
+        registry.writer().create(ResourceTarget.of(servedVersion, namespace, name), Body.of(object), options());
     }
 
     private WriteOptions options() {

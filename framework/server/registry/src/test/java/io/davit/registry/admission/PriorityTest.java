@@ -17,14 +17,14 @@ class PriorityTest {
     }
 
     @Test
-    void theSystemsOwnClassesStay() {
+    void systemClassesCannotBeDeleted() {
         assertThatThrownBy(() -> local.delete(priorityClass("system-node-critical")))
                 .hasMessage("priorityclasses.scheduling.k8s.io \"system-node-critical\" is forbidden: this is a system"
                         + " priority class and cannot be deleted");
     }
 
     @Test
-    void otherClassesMayGo() {
+    void otherClassesCanBeDeleted() {
         local.create(
                 priorityClass(""),
                 "{'apiVersion':'scheduling.k8s.io/v1','kind':'PriorityClass','metadata':{'name':'high'},'value':5}");

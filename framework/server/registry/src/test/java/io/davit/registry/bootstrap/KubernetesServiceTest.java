@@ -22,25 +22,25 @@ class KubernetesServiceTest {
     }
 
     @Test
-    void getsTheAddressThatAServerTookForItBeforeItEnded() {
+    void reusesAnAddressAllocatedBeforeACrash() {
         long revision = registry.store().get(service.key()).orElseThrow().modRevision();
         registry.store().compareAndSet(service.key(), revision, null);
         assertThat(registry.get(address)).isNotNull();
 
-        startAgain();
+        restart();
 
         assertThat(registry.get(service)).isNotNull();
         assertThat(registry.get(address)).isNotNull();
     }
 
     @Test
-    void leavesAnotherServiceItsAddress() {
+    void doesNotTakeAnotherServicesAddress() {
         registry.delete(service);
         registry.create(
-                service.named("other"),
+                service.withName("other"),
                 "{'metadata':{'name':'other'},'spec':{'clusterIP':'10.0.0.1','ports':[{'port':80}]}}");
 
-        startAgain();
+        restart();
 
         assertThat(registry.get(service)).isNull();
 
@@ -54,12 +54,12 @@ class KubernetesServiceTest {
         registry.delete(range);
         registry.delete(service);
 
-        startAgain();
+        restart();
 
         assertThat(registry.get(service)).isNull();
     }
 
-    private void startAgain() {
+    private void restart() {
         Registry.open(registry.store(), Clock.systemUTC()).close();
     }
 }

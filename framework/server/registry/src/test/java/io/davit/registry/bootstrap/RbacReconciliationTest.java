@@ -25,31 +25,31 @@ class RbacReconciliationTest {
              "rules":[{"verbs":["get","list"],"apiGroups":[""],"resources":["pods"]}]}""");
 
     @Test
-    void addWhatIsMissingAndKeepWhatWasAdded() {
-        ObjectNode present = role("""
+    void addsMissingRulesAndKeepsExtraOnes() {
+        ObjectNode existing = role("""
                 {"metadata":{"name":"r","labels":{"a":"mine"}},
                  "rules":[{"verbs":["get"],"apiGroups":[""],"resources":["pods","secrets"]}]}""");
 
-        ObjectNode completed = RbacReconciliation.completed(present, EXPECTED);
+        ObjectNode completed = RbacReconciliation.completed(existing, EXPECTED);
 
         assertThat(completed.path("rules").size()).isEqualTo(2);
         assertThat(completed.path("rules").get(0))
-                .isEqualTo(present.path("rules").get(0));
+                .isEqualTo(existing.path("rules").get(0));
         assertThat(completed.path("metadata").path("labels").path("a").asString())
                 .isEqualTo("mine");
         assertThat(RbacReconciliation.completed(completed, EXPECTED)).isEqualTo(completed);
     }
 
     @Test
-    void leaveAloneWhatSaysSo() {
-        ObjectNode present = role("""
+    void skipsObjectsWithAutoupdateDisabled() {
+        ObjectNode existing = role("""
                 {"metadata":{"name":"r","annotations":{"rbac.authorization.kubernetes.io/autoupdate":"false"}},"rules":null}""");
 
-        assertThat(RbacReconciliation.completed(present, EXPECTED)).isEqualTo(present);
+        assertThat(RbacReconciliation.completed(existing, EXPECTED)).isEqualTo(existing);
     }
 
     @Test
-    void comeBackAtTheNextStart() {
+    void recreatesDefaultsOnRestart() {
         try (Store store = MemoryStore.create()) {
             try (Registry first = Registry.open(store, Clock.systemUTC())) {
                 change(first, "clusterroles", "system:basic-user", role -> role.putArray("rules"));
@@ -76,9 +76,9 @@ class RbacReconciliationTest {
         registry.writer()
                 .update(
                         target(registry, resource, name),
-                        present -> {
-                            change.accept(present);
-                            return Decoded.clean(present);
+                        existing -> {
+                            change.accept(existing);
+                            return Decoded.clean(existing);
                         },
                         Precondition.NONE,
                         false,
@@ -87,14 +87,14 @@ class RbacReconciliationTest {
 
     private static ObjectNode read(Registry registry, String resource, String name) {
         ResourceTarget target = target(registry, resource, name);
-        return Objects.requireNonNull(target.served().stored().cache().get(target.key()))
+        return Objects.requireNonNull(target.servedVersion().stored().cache().get(target.key()))
                 .tree();
     }
 
     private static ResourceTarget target(Registry registry, String resource, String name) {
-        ServedVersion served =
+        ServedVersion servedVersion =
                 registry.catalog().find(new GroupVersionResource("rbac.authorization.k8s.io", "v1", resource));
-        return ResourceTarget.of(Objects.requireNonNull(served), "", name);
+        return ResourceTarget.of(Objects.requireNonNull(servedVersion), "", name);
     }
 
     private static ObjectNode role(String json) {

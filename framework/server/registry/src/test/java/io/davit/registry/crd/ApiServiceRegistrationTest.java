@@ -26,7 +26,7 @@ class ApiServiceRegistrationTest {
 
     private final LocalRegistry local = new LocalRegistry();
     private final ResourceTarget any = local.target("apiregistration.k8s.io/v1/apiservices", "", "");
-    private final WatchCache cache = any.served().stored().cache();
+    private final WatchCache cache = any.servedVersion().stored().cache();
     private final Semaphore changed = new Semaphore(0);
     private final CacheWatcher watcher = cache.watch(cache.revision(), changed::release);
 
@@ -37,13 +37,13 @@ class ApiServiceRegistrationTest {
     }
 
     @Test
-    void eachServedVersionOfADefinitionHasOne() throws InterruptedException {
+    void registersEachServedCrdVersion() throws InterruptedException {
         definition("boats", "v1", "v2beta1");
         until(() -> has("v1") && has("v2beta1"));
         ObjectNode service = service("v1");
         assertThat(Meta.of(service).labels()).containsExactlyEntriesOf(Map.of(LABEL, "true"));
         assertThat(service.get("spec"))
-                .isEqualTo(LocalRegistry.parsed(
+                .isEqualTo(LocalRegistry.parse(
                         "{'group':'example.com','groupPriorityMinimum':1000,'version':'v1','versionPriority':100}"));
         assertThat(service.at("/status/conditions/0/reason").asString()).isEqualTo("Local");
         assertThat(service.at("/metadata/managedFields/0/manager").asString()).isEqualTo("kube-apiserver");
@@ -51,7 +51,7 @@ class ApiServiceRegistrationTest {
     }
 
     @Test
-    void aVersionThatTwoDefinitionsServeKeepsItsOwnUntilBothAreGone() throws InterruptedException {
+    void keepsASharedApiServiceUntilBothCrdsAreDeleted() throws InterruptedException {
         definition("boats", "v1");
         definition("ships", "v1", "v2");
         until(() -> has("v1") && has("v2"));
@@ -64,7 +64,7 @@ class ApiServiceRegistrationTest {
     }
 
     @Test
-    void aVersionThatIsNoLongerServedLosesIt() throws InterruptedException {
+    void unregistersAnUnservedVersion() throws InterruptedException {
         definition("boats", "v1", "v2");
         until(() -> has("v1") && has("v2"));
         local.patch(
@@ -75,7 +75,7 @@ class ApiServiceRegistrationTest {
     }
 
     @Test
-    void whatSomebodyChangesOrDeletesIsMadeAgain() throws InterruptedException {
+    void repairsAModifiedOrDeletedApiService() throws InterruptedException {
         definition("boats", "v1");
         until(() -> has("v1"));
         local.patch(target("v1"), "{'spec':{'versionPriority':7},'metadata':{'annotations':{'kept':'yes'}}}");
@@ -87,7 +87,7 @@ class ApiServiceRegistrationTest {
     }
 
     @Test
-    void withoutItsLabelItIsNobodysBusiness() throws InterruptedException {
+    void ignoresAnApiServiceWithoutTheLabel() throws InterruptedException {
         definition("boats", "v1");
         until(() -> has("v1"));
         local.patch(target("v1"), "{'spec':{'versionPriority':7},'metadata':{'labels':{'" + LABEL + "':'onstart'}}}");
@@ -102,7 +102,7 @@ class ApiServiceRegistrationTest {
     }
 
     @Test
-    void aStartMakesUpForWhatACrashLeftUndone() throws InterruptedException {
+    void completesRegistrationAfterACrash() throws InterruptedException {
         definition("boats", "v1");
         definition("ships", "v2");
         until(() -> has("v1") && has("v2"));
@@ -111,11 +111,11 @@ class ApiServiceRegistrationTest {
         remove(definitionTarget("ships").key());
         try (Registry again = Registry.open(local.store(), Clock.fixed(LocalRegistry.NOW, ZoneOffset.UTC))) {
             ResourceTarget served = ResourceTarget.of(
-                    Objects.requireNonNull(
-                            again.catalog().find(any.served().definition().resource())),
+                    Objects.requireNonNull(again.catalog()
+                            .find(any.servedVersion().definition().resource())),
                     "",
                     "");
-            WatchCache restarted = served.served().stored().cache();
+            WatchCache restarted = served.servedVersion().stored().cache();
             try (CacheWatcher ignored = restarted.watch(restarted.revision(), changed::release)) {
                 until(() -> restarted.get(target("v1").key()) != null
                         && restarted.get(target("v2").key()) == null);
@@ -154,18 +154,18 @@ class ApiServiceRegistrationTest {
     }
 
     private ResourceTarget target(String version) {
-        return any.named(version + ".example.com");
+        return any.withName(version + ".example.com");
     }
 
     private boolean has(String version) {
-        return found(version) != null;
+        return find(version) != null;
     }
 
     private ObjectNode service(String version) {
-        return Objects.requireNonNull(found(version), version);
+        return Objects.requireNonNull(find(version), version);
     }
 
-    private @Nullable ObjectNode found(String version) {
+    private @Nullable ObjectNode find(String version) {
         return local.get(target(version));
     }
 

@@ -43,7 +43,7 @@ class ConversionTest {
     private final List<ObjectNode> reviews = new ArrayList<>();
 
     /** What the webhook does beside converting. */
-    private Consumer<ObjectNode> also = object -> {};
+    private Consumer<ObjectNode> sideEffect = object -> {};
 
     private final WebhookClient webhook = (endpoint, review, timeout) -> {
         reviews.add(review);
@@ -89,7 +89,7 @@ class ConversionTest {
     }
 
     @Test
-    void asksOnceForAListAndNeverAgain() {
+    void convertsAListInOneCallAndCachesIt() {
         for (int i = 0; i < 20; i++) {
             create(resource("v1"), route("v1", "r" + i, "{\"hostPort\":\"h:" + i + "\"}"));
         }
@@ -107,8 +107,8 @@ class ConversionTest {
     }
 
     @Test
-    void letsTheWebhookChangeNothingOfTheMetadataButLabelsAndAnnotations() {
-        also = object -> {
+    void allowsOnlyLabelAndAnnotationChangesInMetadata() {
+        sideEffect = object -> {
             ObjectNode metadata = (ObjectNode) object.path("metadata");
             metadata.put("generation", 77).putArray("finalizers").add("example.com/x");
             metadata.putObject("labels").put("converted", "yes");
@@ -122,18 +122,18 @@ class ConversionTest {
     }
 
     @Test
-    void tellsWhatTheWebhookDidWrong() {
+    void reportsInvalidWebhookResponses() {
         create(resource("v1"), route("v1", "a", "{\"hostPort\":\"h:1\"}"));
-        also = object -> ((ObjectNode) object.path("metadata")).put("name", "other");
+        sideEffect = object -> ((ObjectNode) object.path("metadata")).put("name", "other");
         assertThatThrownBy(() -> read("v2", "a"))
                 .isInstanceOf(ApiException.class)
                 .hasMessage("conversion webhook for example.com/v1, Kind=Route returned invalid object:"
                         + " must have the same name: a != other");
-        also = object -> object.put("apiVersion", "example.com/v9");
+        sideEffect = object -> object.put("apiVersion", "example.com/v9");
         assertThatThrownBy(() -> read("v2", "a"))
                 .hasMessage("conversion webhook for example.com/v1, Kind=Route returned invalid object at index 0:"
                         + " invalid groupVersion (expected example.com/v2, received example.com/v9)");
-        also = object -> {
+        sideEffect = object -> {
             throw new WebhookCallException("no answer");
         };
         assertThatThrownBy(() -> read("v2", "a"))
@@ -144,7 +144,7 @@ class ConversionTest {
     @Test
     void deletesTheObjectsOfADefinitionWhoseWebhookIsGone() throws InterruptedException {
         create(resource("v1"), route("v1", "a", "{\"hostPort\":\"h:1\"}"));
-        also = object -> {
+        sideEffect = object -> {
             throw new WebhookCallException("gone");
         };
         ServedVersion definitions = served(DEFINITIONS);
@@ -162,7 +162,7 @@ class ConversionTest {
 
     /** What was written in one version comes back from the other and is the same. */
     @Test
-    void roundTripsWhateverIsWritten() {
+    void roundTripsAnyObject() {
         Random random = new Random(11);
         for (int i = 0; i < 200; i++) {
             String name = "r" + i;
@@ -183,12 +183,12 @@ class ConversionTest {
             ObjectNode here = read(first ? "v1" : "v2", name);
             assertThat(here).isEqualTo(answered);
             VersionConverter converter = converter();
-            ObjectNode there = converter
+            ObjectNode existing = converter
                     .fromStored(List.of(converter.toStored(here.deepCopy())), "example.com/" + (first ? "v2" : "v1"))
                     .getFirst();
             ObjectNode back = converter
                     .fromStored(
-                            List.of(converter.toStored(there)),
+                            List.of(converter.toStored(existing)),
                             here.path("apiVersion").asString())
                     .getFirst();
             assertThat(back).isEqualTo(here);
@@ -202,15 +202,15 @@ class ConversionTest {
 
     private ObjectNode convert(ObjectNode review) {
         JsonNode request = review.path("request");
-        String wanted = request.path("desiredAPIVersion").asString();
+        String desired = request.path("desiredAPIVersion").asString();
         ObjectNode response = Json.object().put("uid", request.path("uid").asString());
         response.putObject("result").put("status", "Success");
         ArrayNode converted = response.putArray("convertedObjects");
         for (JsonNode each : request.path("objects")) {
             ObjectNode object = (ObjectNode) each.deepCopy();
             ObjectNode spec = (ObjectNode) object.path("spec");
-            object.put("apiVersion", wanted);
-            if (wanted.endsWith("v2")) {
+            object.put("apiVersion", desired);
+            if (desired.endsWith("v2")) {
                 String[] parts = spec.remove("hostPort").asString().split(":", 2);
                 spec.put("host", parts[0]).put("port", parts[1]);
             } else {
@@ -219,14 +219,14 @@ class ConversionTest {
                         spec.remove("host").asString() + ":"
                                 + spec.remove("port").asString());
             }
-            also.accept(object);
+            sideEffect.accept(object);
             converted.add(object);
         }
-        ObjectNode answer = Json.object()
+        ObjectNode result = Json.object()
                 .put("kind", "ConversionReview")
                 .put("apiVersion", review.path("apiVersion").asString());
-        answer.set("response", response);
-        return answer;
+        result.set("response", response);
+        return result;
     }
 
     private static GroupVersionResource resource(String version) {
@@ -241,8 +241,8 @@ class ConversionTest {
         return Objects.requireNonNull(registry.catalog().find(resource), "served");
     }
 
-    private static CachedObject stored(ServedVersion served, String key) {
-        return Objects.requireNonNull(served.stored().cache().get(key), key);
+    private static CachedObject stored(ServedVersion servedVersion, String key) {
+        return Objects.requireNonNull(servedVersion.stored().cache().get(key), key);
     }
 
     private static String key(String name) {
@@ -250,8 +250,8 @@ class ConversionTest {
     }
 
     private ObjectNode read(String version, String name) {
-        ServedVersion served = served(version);
-        return Json.parseObject(served.bytes(stored(served, key(name))));
+        ServedVersion servedVersion = served(version);
+        return Json.parseObject(servedVersion.bytes(stored(servedVersion, key(name))));
     }
 
     private static ObjectNode route(String version, String name, String spec) {
@@ -263,10 +263,10 @@ class ConversionTest {
     }
 
     private JsonNode create(GroupVersionResource resource, ObjectNode object) {
-        ServedVersion served = served(resource);
-        String namespace = served.definition().namespaced() ? "default" : "";
+        ServedVersion servedVersion = served(resource);
+        String namespace = servedVersion.definition().namespaced() ? "default" : "";
         return Json.parse(registry.writer()
-                .create(ResourceTarget.of(served, namespace, ""), Body.of(object), WriteOptions.system())
+                .create(ResourceTarget.of(servedVersion, namespace, ""), Body.of(object), WriteOptions.system())
                 .json());
     }
 }

@@ -19,7 +19,7 @@ class DefinitionWarningsTest {
     }
 
     @Test
-    void tellsOfAnUnknownFormatOnce() {
+    void reportsAnUnknownFormatOnce() {
         registry.create(definition, crd("'a':{'type':'string','format':'colour'}"));
         assertThat(registry.warnings()).containsExactly("unrecognized format \"colour\"");
         registry.warnings().clear();

@@ -53,7 +53,7 @@ class EventExpiryTest {
 
     /** Also where restarts come more often than Events expire. */
     @Test
-    void knowsHowOldEventsAreAfterARestart() {
+    void preservesEventAgeAcrossRestarts() {
         open(HOUR).close();
         create("a", "");
         create("counted", ",'lastTimestamp':'" + LocalRegistry.NOW.plus(Duration.ofMinutes(50)) + "'");
@@ -68,7 +68,7 @@ class EventExpiryTest {
     }
 
     @Test
-    void givesEventsOfEarlierReleasesTheirHour() {
+    void givesEventsOfEarlierReleasesAFullTtl() {
         create("old", "");
         pass(Duration.ofDays(30));
         open(HOUR).close();
@@ -84,7 +84,7 @@ class EventExpiryTest {
     }
 
     @Test
-    void sweepsByItself() throws InterruptedException {
+    void sweepsPeriodically() throws InterruptedException {
         create("a", "");
         try (EventExpiry expiry = EventExpiry.start(
                 local.store(), local.registry().catalog(), Duration.ofMillis(100), Clock.systemUTC())) {
@@ -94,8 +94,8 @@ class EventExpiryTest {
         }
     }
 
-    private EventExpiry open(Duration keep) {
-        return EventExpiry.start(local.store(), local.registry().catalog(), keep, clock);
+    private EventExpiry open(Duration retention) {
+        return EventExpiry.start(local.store(), local.registry().catalog(), retention, clock);
     }
 
     private void create(String name, String more) {
@@ -108,7 +108,13 @@ class EventExpiryTest {
     }
 
     private java.util.List<String> names() {
-        return events.served().stored().cache().list(events.served().stored().prefix()).objects().stream()
+        return events
+                .servedVersion()
+                .stored()
+                .cache()
+                .list(events.servedVersion().stored().prefix())
+                .objects()
+                .stream()
                 .map(each -> each.name())
                 .toList();
     }

@@ -26,8 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 class PluginSettingsTest {
 
-    private static final String BARE = "'containers':[{'name':'c','image':'i'}]";
-    private static final String USUAL = "{'key':'usual','operator':'Exists'}";
+    private static final String MINIMAL_SPEC = "'containers':[{'name':'c','image':'i'}]";
+    private static final String DEFAULT_TOLERATION = "{'key':'usual','operator':'Exists'}";
     private static final String OF_ALL_PODS = "{'key':'node.kubernetes.io/not-ready','operator':'Exists'},"
             + "{'key':'node.kubernetes.io/unreachable','operator':'Exists'}";
 
@@ -38,8 +38,8 @@ class PluginSettingsTest {
                     Set.of("kube-system"),
                     Set.of("sandbox")),
             new PodNodeSelector.Settings(Map.of("zone", "a"), Map.of("kept", Map.of("zone", "a", "disk", "fast"))),
-            new PodTolerationRestriction.Settings(
-                    (ArrayNode) json("[" + USUAL + "]"), (ArrayNode) json("[" + USUAL + "," + OF_ALL_PODS + "]")),
+            new PodTolerationRestriction.Settings((ArrayNode) json("[" + DEFAULT_TOLERATION + "]"), (ArrayNode)
+                    json("[" + DEFAULT_TOLERATION + "," + OF_ALL_PODS + "]")),
             List.of(new EventLimit(EventLimit.Type.NAMESPACE, 1, 2, 10)),
             List.of(new LimitedResource(
                     new GroupResource("", "pods"),
@@ -50,7 +50,7 @@ class PluginSettingsTest {
 
     @BeforeAll
     static void start() {
-        local = new LocalRegistry(new Extensions(usual -> usual, List.of(), ImagePolicy.MISSING, SETTINGS));
+        local = new LocalRegistry(new Extensions(delegate -> delegate, List.of(), ImagePolicy.MISSING, SETTINGS));
         for (String plugin : List.of("PodNodeSelector", "PodTolerationRestriction", "EventRateLimit")) {
             local.registry().enableAdmission(plugin);
         }
@@ -66,8 +66,8 @@ class PluginSettingsTest {
     }
 
     @Test
-    void podSecurityHoldsWithoutLabels() {
-        String host = "'hostPID':true," + BARE;
+    void podSecurityDefaultsApplyWithoutLabels() {
+        String host = "'hostPID':true," + MINIMAL_SPEC;
         assertThatThrownBy(() -> pod("default", host)).hasMessageContaining("violates PodSecurity \"baseline:latest\"");
         pod("kube-system", host);
         local.create(local.target("node.k8s.io/v1/runtimeclasses", "", ""), """
@@ -76,28 +76,29 @@ class PluginSettingsTest {
     }
 
     @Test
-    void podsGoWhereTheirNamespaceWants() {
-        assertThat(pod("default", BARE).path("spec").path("nodeSelector")).isEqualTo(json("{'zone':'a'}"));
-        assertThat(pod("own", BARE).path("spec").path("nodeSelector")).isEqualTo(json("{'zone':'b'}"));
-        assertThatThrownBy(() -> pod("own", "'nodeSelector':{'zone':'a'}," + BARE))
+    void appliesTheNamespacesNodeSelector() {
+        assertThat(pod("default", MINIMAL_SPEC).path("spec").path("nodeSelector"))
+                .isEqualTo(json("{'zone':'a'}"));
+        assertThat(pod("own", MINIMAL_SPEC).path("spec").path("nodeSelector")).isEqualTo(json("{'zone':'b'}"));
+        assertThatThrownBy(() -> pod("own", "'nodeSelector':{'zone':'a'}," + MINIMAL_SPEC))
                 .hasMessageContaining("pod node label selector conflicts with its namespace node label selector");
-        pod("kept", "'nodeSelector':{'disk':'fast'}," + BARE);
-        assertThatThrownBy(() -> pod("kept", "'nodeSelector':{'gpu':'any'}," + BARE))
+        pod("kept", "'nodeSelector':{'disk':'fast'}," + MINIMAL_SPEC);
+        assertThatThrownBy(() -> pod("kept", "'nodeSelector':{'gpu':'any'}," + MINIMAL_SPEC))
                 .hasMessageContaining("pod node label selector labels conflict with its namespace whitelist");
     }
 
     @Test
-    void podsTolerateWhatTheirNamespaceWants() {
-        assertThat(tolerated(pod("default", BARE)))
+    void appliesTheNamespacesTolerations() {
+        assertThat(tolerated(pod("default", MINIMAL_SPEC)))
                 .containsExactly("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable", "usual");
-        String other = "'tolerations':[{'key':'other','operator':'Exists'}]," + BARE;
+        String other = "'tolerations':[{'key':'other','operator':'Exists'}]," + MINIMAL_SPEC;
         assertThatThrownBy(() -> pod("default", other)).hasMessageContaining("conflict with its cluster whitelist");
         assertThat(tolerated(pod("own", other))).contains("other").doesNotContain("usual");
     }
 
     @Test
-    void importantPodsNeedQuota() {
-        String important = "'priorityClassName':'system-node-critical'," + BARE;
+    void highPriorityPodsNeedACoveringQuota() {
+        String important = "'priorityClassName':'system-node-critical'," + MINIMAL_SPEC;
         assertThatThrownBy(() -> pod("default", important))
                 .hasMessageContaining(
                         "insufficient quota to match these scopes: [{PriorityClass In [system-node-critical]}]");
@@ -108,7 +109,7 @@ class PluginSettingsTest {
     }
 
     @Test
-    void eventsAreLimited() {
+    void eventsAreRateLimited() {
         ResourceTarget events = local.target("v1/events", "default", "");
         String event = """
                 {'apiVersion':'v1','kind':'Event','metadata':{'generateName':'e'},'involvedObject':{'namespace':'default'}}""";

@@ -30,52 +30,52 @@ class AllocationRepairControllerTest {
     }
 
     @Test
-    void freesWhatADeletedServiceHeldAfterSomeRounds() {
+    void releasesLeakedAllocationsAfterSeveralRounds() {
         createAndLose();
-        unused.look();
-        unused.look();
+        unused.runOnce();
+        unused.runOnce();
         assertThat(addresses()).contains("10.0.7.7");
-        assertThat(ports.isTaken(30777)).isTrue();
+        assertThat(ports.isAllocated(30777)).isTrue();
 
-        unused.look();
+        unused.runOnce();
         assertThat(addresses()).doesNotContain("10.0.7.7");
-        assertThat(ports.isTaken(30777)).isFalse();
+        assertThat(ports.isAllocated(30777)).isFalse();
         local.create(service(), SPEC);
     }
 
     @Test
-    void leavesWhatServicesHave() {
+    void keepsAllocationsInUse() {
         local.create(service(), SPEC);
         List<String> before = addresses();
         for (int i = 0; i < 5; i++) {
-            unused.look();
+            unused.runOnce();
         }
         assertThat(addresses()).isEqualTo(before);
-        assertThat(ports.isTaken(30777)).isTrue();
+        assertThat(ports.isAllocated(30777)).isTrue();
     }
 
     @Test
-    void countsAnewWhatWasTakenAnew() {
+    void resetsTheLeakCountOnReallocation() {
         createAndLose();
-        unused.look();
-        unused.look();
+        unused.runOnce();
+        unused.runOnce();
         ports.release(30777);
-        assertThat(ports.take(30777)).isTrue();
+        assertThat(ports.allocate(30777)).isTrue();
 
-        unused.look();
-        assertThat(ports.isTaken(30777)).isTrue();
-        unused.look();
-        unused.look();
-        assertThat(ports.isTaken(30777)).isFalse();
+        unused.runOnce();
+        assertThat(ports.isAllocated(30777)).isTrue();
+        unused.runOnce();
+        unused.runOnce();
+        assertThat(ports.isAllocated(30777)).isFalse();
     }
 
     @Test
-    void leavesAddressesThatOthersHaveMade() {
+    void keepsForeignIpAddresses() {
         local.create(
                 local.target("networking.k8s.io/v1/ipaddresses", "", "10.0.9.9"),
                 "{'metadata':{'name':'10.0.9.9'},'spec':{'parentRef':{'group':'example.com','resource':'gateways','name':'g'}}}");
         for (int i = 0; i < 5; i++) {
-            unused.look();
+            unused.runOnce();
         }
         assertThat(addresses()).contains("10.0.9.9");
     }

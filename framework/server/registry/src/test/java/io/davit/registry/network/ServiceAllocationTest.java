@@ -43,13 +43,13 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void aServiceGetsAnAddressOfTheRangeThatNamesIt() {
+    void allocatesAnIpAddressThatReferencesTheService() {
         ObjectNode service = registry.create(service("a"), spec("a", "'ports':[{'port':80}]"));
         String address = service.at("/spec/clusterIP").asString();
 
         assertThat(RANGE.contains(address)).isTrue();
         assertThat(service.at("/spec/clusterIPs/0").asString()).isEqualTo(address);
-        ObjectNode holder = Objects.requireNonNull(registry.get(addresses.named(address)));
+        ObjectNode holder = Objects.requireNonNull(registry.get(addresses.withName(address)));
         assertThat(holder.at("/spec/parentRef/name").asString()).isEqualTo("a");
         assertThat(holder.at("/spec/parentRef/namespace").asString()).isEqualTo("default");
     }
@@ -65,11 +65,11 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void aServiceWhoseWriteWasNotAnsweredKeepsWhatItHolds() {
-        String wanted = "'type':'NodePort','clusterIP':'10.0.7.7','ports':[{'port':80,'nodePort':30777}]";
-        registry.store().loseNextAnswer("/registry/services/");
+    void keepsAllocationsIfTheWriteOutcomeIsUnknown() {
+        String desired = "'type':'NodePort','clusterIP':'10.0.7.7','ports':[{'port':80,'nodePort':30777}]";
+        registry.store().loseNextResponse("/registry/services/");
 
-        assertThatThrownBy(() -> registry.create(service("a"), spec("a", wanted)))
+        assertThatThrownBy(() -> registry.create(service("a"), spec("a", desired)))
                 .isInstanceOf(UnknownOutcomeException.class);
 
         assertThat(registry.get(service("a"))).isNotNull();
@@ -80,7 +80,7 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void anAddressOutsideOfTheRangeIsRefused() {
+    void anAddressOutsideOfTheRangeIsRejected() {
         assertThatThrownBy(() ->
                         registry.create(service("a"), spec("a", "'clusterIP':'192.168.0.1','ports':[{'port':80}]")))
                 .isInstanceOf(ApiException.class)
@@ -88,7 +88,7 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void aHeadlessServiceHoldsNothing() {
+    void aHeadlessServiceAllocatesNothing() {
         Set<String> before = held();
         registry.create(service("a"), spec("a", "'clusterIP':'None','ports':[{'port':80}]"));
 
@@ -96,7 +96,7 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void aDeletedServiceLetsGoOfEverything() {
+    void deletionReleasesAllAllocations() {
         Set<String> before = held();
         registry.create(service("a"), spec("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]"));
         assertThat(held()).hasSize(before.size() + 1);
@@ -107,7 +107,7 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void aServiceLetsGoOfWhatItsNewTypeHasNoUseFor() {
+    void aTypeChangeReleasesUnneededAllocations() {
         Set<String> before = held();
         registry.create(service("a"), spec("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]"));
         registry.patch(service("a"), "{'spec':{'type':'ClusterIP','ports':[{'port':80}]}}");
@@ -120,7 +120,7 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void aNodePortIsOfTheRangeAndHeldByOneServiceOnly() {
+    void nodePortsAreInRangeAndUnique() {
         ObjectNode first = registry.create(service("a"), spec("a", "'type':'NodePort','ports':[{'port':80}]"));
         int port = first.at("/spec/ports/0/nodePort").asInt();
 
@@ -137,7 +137,7 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void aDryRunHoldsNothing() {
+    void aDryRunAllocatesNothing() {
         Set<String> before = held();
         long revision = registry.store().revision();
         registry.create(
@@ -150,7 +150,7 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void aRefusedServiceHoldsNothing() {
+    void aRejectedServiceAllocatesNothing() {
         Set<String> before = held();
         assertThatThrownBy(() -> registry.create(
                         service("a"),
@@ -164,7 +164,7 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void aServiceWhoseNameIsTakenHoldsNothing() {
+    void aNameConflictAllocatesNothing() {
         registry.create(service("a"), spec("a", "'ports':[{'port':80}]"));
         Set<String> before = held();
         assertThatThrownBy(() -> registry.create(
@@ -176,8 +176,8 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void aRefusedUpdateLeavesWhatIsHeld() {
-        ObjectNode made =
+    void aRejectedUpdateKeepsAllocations() {
+        ObjectNode created =
                 registry.create(service("a"), spec("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]"));
         Set<String> before = held();
         assertThatThrownBy(() -> registry.patch(
@@ -187,11 +187,11 @@ class ServiceAllocationTest {
         assertThat(held()).isEqualTo(before);
         assertThat(isFree(30123)).isFalse();
         assertThat(isFree(30124)).isTrue();
-        assertThat(registry.get(service("a"))).isEqualTo(made);
+        assertThat(registry.get(service("a"))).isEqualTo(created);
     }
 
     @Test
-    void servicesMadeAtTheSameTimeShareNothing() throws Exception {
+    void concurrentServicesGetDistinctAllocations() throws Exception {
         int services = 64;
         List<Callable<ObjectNode>> creations = new ArrayList<>();
         for (int i = 0; i < services; i++) {
@@ -201,9 +201,9 @@ class ServiceAllocationTest {
         Set<String> given = new HashSet<>();
         Set<Integer> ports = new HashSet<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(8)) {
-            for (Future<ObjectNode> made : threads.invokeAll(creations)) {
-                given.add(made.get().at("/spec/clusterIP").asString());
-                ports.add(made.get().at("/spec/ports/0/nodePort").asInt());
+            for (Future<ObjectNode> created : threads.invokeAll(creations)) {
+                given.add(created.get().at("/spec/clusterIP").asString());
+                ports.add(created.get().at("/spec/ports/0/nodePort").asInt());
             }
         }
         assertThat(given).hasSize(services);
@@ -211,19 +211,19 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void theLastNodePortIsFoundAndThenNoneIsLeft() {
+    void allocatesNodePortsUntilTheRangeIsFull() {
         try (MemoryStore store = MemoryStore.create()) {
             NodePortAllocator ports = new NodePortAllocator(store, new Random(1));
-            Set<Integer> taken = new HashSet<>();
-            for (int i = NodePortAllocator.FIRST; i <= NodePortAllocator.LAST; i++) {
-                taken.add(ports.takeAny());
+            Set<Integer> used = new HashSet<>();
+            for (int i = NodePortAllocator.MIN_PORT; i <= NodePortAllocator.MAX_PORT; i++) {
+                used.add(ports.allocateNext());
             }
-            assertThat(taken)
-                    .hasSize(NodePortAllocator.LAST - NodePortAllocator.FIRST + 1)
+            assertThat(used)
+                    .hasSize(NodePortAllocator.MAX_PORT - NodePortAllocator.MIN_PORT + 1)
                     .allMatch(NodePortAllocator::inRange);
-            assertThat(ports.takeAny()).isZero();
+            assertThat(ports.allocateNext()).isZero();
             ports.release(31000);
-            assertThat(ports.takeAny()).isEqualTo(31000);
+            assertThat(ports.allocateNext()).isEqualTo(31000);
         }
     }
 
@@ -232,8 +232,9 @@ class ServiceAllocationTest {
         try (MemoryStore store = MemoryStore.create()) {
             NodePortAllocator ports = new NodePortAllocator(store, new Random(1));
 
-            assertThat(IntStream.generate(ports::takeAny).limit(2682).min()).hasValue(30086);
-            assertThat(ports.takeAny()).isBetween(30000, 30085);
+            assertThat(IntStream.generate(ports::allocateNext).limit(2682).min())
+                    .hasValue(30086);
+            assertThat(ports.allocateNext()).isBetween(30000, 30085);
         }
     }
 
@@ -259,12 +260,12 @@ class ServiceAllocationTest {
         RandomGenerator lowest = () -> 0;
         ClusterIpAllocator allocator = new ClusterIpAllocator(local.catalog(), local.writer(), local.deleter(), lowest);
 
-        assertThat(allocator.takeAny("default", "a")).isEqualTo("10.0.1.1");
-        assertThat(allocator.takeAny("default", "b")).isEqualTo("10.0.1.2");
+        assertThat(allocator.allocateNext("default", "a")).isEqualTo("10.0.1.1");
+        assertThat(allocator.allocateNext("default", "b")).isEqualTo("10.0.1.2");
     }
 
     @Test
-    void aRangeLeavesOutItsFirstAndLastAddress() {
+    void aRangeOmitsItsFirstAndLastAddress() {
         AddressRange small = AddressRange.parse("10.1.2.0/30");
 
         assertThat(small.size()).isEqualTo(2);
@@ -294,7 +295,7 @@ class ServiceAllocationTest {
     /** Whether a service can have the port, tried without keeping it. */
     private boolean isFree(int port) {
         NodePortAllocator ports = new NodePortAllocator(registry.store(), new Random());
-        boolean free = ports.take(port);
+        boolean free = ports.allocate(port);
         if (free) {
             ports.release(port);
         }

@@ -38,14 +38,14 @@ class ConstraintTest {
     }
 
     @Test
-    void exactlyMeansThatVersionOnly() {
+    void exactPolicyMatchesOnlyThatVersion() {
         MatchConstraints exact = constraint("Exact", "{}", "{}", "[]");
         assertThat(exact.match(autoscaler("v1", object("")))).isNotNull();
         assertThat(exact.match(autoscaler("v2", object("")))).isNull();
     }
 
     @Test
-    void equivalentMeansAllVersionsAndShowsTheOneOfTheRule() {
+    void equivalentPolicyConvertsToTheRulesVersion() {
         MatchedVersion match = Objects.requireNonNull(
                 constraint("Equivalent", "{}", "{}", "[]").match(autoscaler("v2", object(""))));
         assertThat(match.resource().version()).isEqualTo("v1");
@@ -61,7 +61,7 @@ class ConstraintTest {
     }
 
     @Test
-    void theObjectIsSelectedBeforeOrAfterTheWrite() {
+    void theObjectSelectorMatchesTheOldOrNewObject() {
         MatchConstraints constraint = constraint("Exact", "{}", "{\"matchLabels\":{\"use\":\"me\"}}", "[]");
         assertThat(constraint.match(autoscaler("v1", object("")))).isNull();
         assertThat(constraint.match(autoscaler("v1", object("\"use\":\"me\"")))).isNotNull();
@@ -77,8 +77,8 @@ class ConstraintTest {
                 "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"blue\",\"labels\":{\"team\":\"blue\"}}}");
         MatchConstraints constraint = constraint("Exact", "{\"matchLabels\":{\"team\":\"blue\"}}", "{}", "[]");
         assertThat(constraint.match(autoscaler("v1", object("")))).isNull();
-        ServedVersion served = served("autoscaling", "v1", "horizontalpodautoscalers");
-        assertThat(constraint.match(subject(Operation.CREATE, served, "blue", object(""), null)))
+        ServedVersion servedVersion = served("autoscaling", "v1", "horizontalpodautoscalers");
+        assertThat(constraint.match(subject(Operation.CREATE, servedVersion, "blue", object(""), null)))
                 .isNotNull();
     }
 
@@ -98,11 +98,11 @@ class ConstraintTest {
 
     private AdmittedRequest subject(
             Operation operation,
-            ServedVersion served,
+            ServedVersion servedVersion,
             String namespace,
             @Nullable ObjectNode object,
             @Nullable ObjectNode old) {
-        ResourceTarget target = ResourceTarget.of(served, namespace, "a");
+        ResourceTarget target = ResourceTarget.of(servedVersion, namespace, "a");
         return new AdmittedRequest(
                 WriteOptions.system().attributes(operation, target, object, old),
                 registry.catalog(),

@@ -71,7 +71,7 @@ class PolicyIndexTest {
         bind("a", "a");
         index.bound(PODS);
         ResourceTarget status =
-                new ResourceTarget(target("validatingadmissionpolicies", "a").served(), "", "a", "status");
+                new ResourceTarget(target("validatingadmissionpolicies", "a").servedVersion(), "", "a", "status");
         local.patch(status, "{'status':{'observedGeneration':1}}");
         local.patch(target("validatingadmissionpolicies", "a"), "{'metadata':{'labels':{'new':'label'}}}");
         index.bound(PODS);
@@ -86,7 +86,7 @@ class PolicyIndexTest {
     }
 
     private StoredResource storedResource(String resource) {
-        return target(resource, "").served().stored();
+        return target(resource, "").servedVersion().stored();
     }
 
     private ResourceTarget target(String resource, String name) {

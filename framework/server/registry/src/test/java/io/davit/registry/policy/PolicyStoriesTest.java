@@ -31,7 +31,7 @@ class PolicyStoriesTest {
     }
 
     @Test
-    void aPolicyHoldsFromItsBindingToItsUnbinding() {
+    void aPolicyAppliesOnlyWhileBound() {
         validating("small", "object.data.size() < 2", "too many");
         config("before", "{a: x, b: z}");
         bind("small", "Deny");
@@ -45,7 +45,7 @@ class PolicyStoriesTest {
     }
 
     @Test
-    void whatRefusesEverythingCanStillBeTakenBack() {
+    void aDenyAllPolicyCanStillBeDeleted() {
         policy("ValidatingAdmissionPolicy", "none", """
                 matchConstraints:
                   resourceRules:
@@ -63,7 +63,7 @@ class PolicyStoriesTest {
     }
 
     @Test
-    void anExpressionThatCostsTooMuchIsStoppedAndOthersGoOn() {
+    void anOverBudgetExpressionDoesNotStopOthers() {
         validating(
                 "dear",
                 "object.data.all(a, object.data.all(b, object.data.all(c, object.data.all(d, a.contains(b + c + d)"
@@ -81,7 +81,7 @@ class PolicyStoriesTest {
     }
 
     @Test
-    void aBindingMayOnlyWarnOrOnlyTellTheAudit() {
+    void supportsWarnAndAuditActions() {
         validating("small", "object.data.size() < 2", "too many");
         bind("small", "Warn");
         config("warned", "{a: x, b: z}");
@@ -113,7 +113,7 @@ class PolicyStoriesTest {
     }
 
     @Test
-    void aMutationComesBeforeTheValidationThatAsksForIt() {
+    void mutationRunsBeforeValidation() {
         mutating("label", """
                 - patchType: ApplyConfiguration
                   applyConfiguration: {expression: "Object{metadata: Object.metadata{labels: {'team': 'blue'}}}"}
@@ -123,13 +123,14 @@ class PolicyStoriesTest {
         bindMutating("label");
         validating("labelled", "object.metadata.labels.team == 'blue' && object.data['a.b'] == 'c'", "");
         bind("labelled", "Deny");
-        ObjectNode made = config("a", "{x: z}");
-        assertThat(made.path("metadata").path("labels").path("team").asString()).isEqualTo("blue");
-        assertThat(made.path("data").path("x").asString()).isEqualTo("z");
+        ObjectNode created = config("a", "{x: z}");
+        assertThat(created.path("metadata").path("labels").path("team").asString())
+                .isEqualTo("blue");
+        assertThat(created.path("data").path("x").asString()).isEqualTo("z");
     }
 
     @Test
-    void anEarlierPolicyThatWantsToSeesWhatALaterOneHasChanged() {
+    void reinvokesAnEarlierPolicyIfNeeded() {
         mutating("first", """
                 - patchType: ApplyConfiguration
                   applyConfiguration:
@@ -145,7 +146,7 @@ class PolicyStoriesTest {
     }
 
     @Test
-    void aMutationThatFailsRefusesUnlessItsPolicySaysOtherwise() {
+    void aFailedMutationFollowsTheFailurePolicy() {
         mutating("wrong", """
                 - patchType: ApplyConfiguration
                   applyConfiguration: {expression: "Object{spec: Object.spec{a: 1}}"}
@@ -207,15 +208,15 @@ class PolicyStoriesTest {
                 """);
         bindMutating("scale");
         ResourceTarget scale = new ResourceTarget(
-                local.target("apps/v1/deployments", "default", "a").served(), "default", "a", "scale");
-        ObjectNode wanted = LocalRegistry.parsed(
+                local.target("apps/v1/deployments", "default", "a").servedVersion(), "default", "a", "scale");
+        ObjectNode desired = LocalRegistry.parse(
                 "{'apiVersion':'autoscaling/v1','kind':'Scale','metadata':{'name':'a','namespace':'default'},'spec':{'replicas':3}}");
-        assertThatThrownBy(() -> local.registry().scales().replace(scale, Body.of(wanted), local.options("")))
+        assertThatThrownBy(() -> local.registry().scales().replace(scale, Body.of(desired), local.options("")))
                 .hasMessageEndingWith("no corresponding type for autoscaling/v1, Kind=Scale");
     }
 
     @Test
-    void whatHasNoJsonCannotBePatchedIn() {
+    void rejectsPatchValuesWithoutAJsonForm() {
         mutating("types", """
                 - patchType: JSONPatch
                   jsonPatch: {expression: "[JSONPatch{op: 'add', path: '/metadata/annotations', value: {1: 'x'}}]"}
@@ -227,7 +228,7 @@ class PolicyStoriesTest {
     }
 
     @Test
-    void aParameterStaysAsItIsWhenItIsCopiedIntoAnObjectThatChanges() {
+    void mutationsDoNotModifyParameters() {
         create("v1/configmaps", "default", """
                 apiVersion: v1
                 kind: ConfigMap
@@ -249,24 +250,24 @@ class PolicyStoriesTest {
                 matchResources: {objectSelector: {matchLabels: {copy: 'yes'}}}
                 """);
         for (String name : List.of("a", "b")) {
-            ObjectNode made = create(
+            ObjectNode created = create(
                     "v1/configmaps",
                     "default",
                     "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + name + ", labels: {copy: 'yes'}}\n");
-            assertThat(Meta.of(made).annotations()).isEqualTo(Map.of("from", "params", "name", name));
+            assertThat(Meta.of(created).annotations()).isEqualTo(Map.of("from", "params", "name", name));
         }
         local.patch(
                 local.target("v1/configmaps", "default", "params"),
                 "{'metadata':{'annotations':{'from':'elsewhere'}}}");
-        ObjectNode made = create(
+        ObjectNode created = create(
                 "v1/configmaps",
                 "default",
                 "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c, labels: {copy: 'yes'}}\n");
-        assertThat(Meta.of(made).annotations()).containsEntry("from", "elsewhere");
+        assertThat(Meta.of(created).annotations()).containsEntry("from", "elsewhere");
     }
 
     @Test
-    void whoNamesNoVersionReplacesThePresentOne() {
+    void anUpdateWithoutAVersionIsUnconditional() {
         config("a", "{x: z}");
         policy("ValidatingAdmissionPolicy", "version", CONFIG_MAPS + """
                 validations:
@@ -279,7 +280,7 @@ class PolicyStoriesTest {
     }
 
     @Test
-    void nothingIsMergedIntoWhatIsOwnedAsAWhole() {
+    void rejectsMergingIntoAtomicFields() {
         policy("MutatingAdmissionPolicy", "atomic", """
                 matchConstraints:
                   resourceRules:
@@ -324,7 +325,7 @@ class PolicyStoriesTest {
     }
 
     @Test
-    void aDeletionIsJudgedByWhatIsDeleted() {
+    void validatesADeletionAgainstTheOldObject() {
         policy("ValidatingAdmissionPolicy", "keep", """
                 matchConstraints:
                   resourceRules:
@@ -425,7 +426,7 @@ class PolicyStoriesTest {
                 local.warnings()::add,
                 audited::put);
         Body body = new Body(yaml.getBytes(StandardCharsets.UTF_8), Body.Format.YAML);
-        return LocalRegistry.parsed(local.registry()
+        return LocalRegistry.parse(local.registry()
                 .writer()
                 .create(local.target(resource, namespace, ""), body, options)
                 .json());

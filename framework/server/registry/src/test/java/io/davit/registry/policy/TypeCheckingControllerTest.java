@@ -30,7 +30,7 @@ class TypeCheckingControllerTest {
     }
 
     @Test
-    void tellsWhatTheTypesMakeOfAnExpression() {
+    void reportsTypeErrorsOfAnExpression() {
         policy(DEPLOYMENTS, "{'expression':'object.spec.replicas > 1'},{'expression':'object.replicas > 1'}");
         JsonNode warnings = warnings();
         assertThat(warnings).hasSize(1);
@@ -43,7 +43,7 @@ class TypeCheckingControllerTest {
     }
 
     @Test
-    void tellsOfEachKindOnItsOwnAndOfMessages() {
+    void reportsPerKindAndChecksMessageExpressions() {
         policy(
                 rule("", "v1", "pods", "configmaps"),
                 "{'expression':'object.spec.nodeName != oldObject.spec.nodeName',"
@@ -77,7 +77,7 @@ class TypeCheckingControllerTest {
     }
 
     @Test
-    void aVariableHasTheTypeOfItsExpressionAndOneWithAFaultHasAny() {
+    void infersVariableTypesAndUsesDynOnErrors() {
         policy(DEPLOYMENTS, """
                 {'expression':'variables.count.size() > 1'},{'expression':'variables.wrong.size() > 1'},
                 {'expression':'variables.object.anything == 1'}""", """
@@ -88,7 +88,7 @@ class TypeCheckingControllerTest {
     }
 
     @Test
-    void quantitiesCannotBeReached() {
+    void quantityFieldsAreInaccessible() {
         policy(rule("", "v1", "pods"), "{'expression':'object.spec.containers[0].resources.limits.size() > 0'}");
         assertThat(warning(0)).contains("undefined field 'limits'");
     }
@@ -104,7 +104,7 @@ class TypeCheckingControllerTest {
     }
 
     @Test
-    void parametersOfAnUnknownKindMayBeAnything() {
+    void parametersOfAnUnknownKindAreDynamic() {
         policy(
                 DEPLOYMENTS,
                 "{'expression':'object.spec.replicas > params.data.most'}",
@@ -113,7 +113,7 @@ class TypeCheckingControllerTest {
     }
 
     @Test
-    void waitsUntilAPolicyIsLeftAlone() {
+    void debouncesPolicyChanges() {
         policy(DEPLOYMENTS, "{'expression':'true'}");
         assertThat(checks.checkAll()).isTrue();
         pass();
@@ -135,11 +135,11 @@ class TypeCheckingControllerTest {
         assertThat(checks.checkAll()).isTrue();
         pass();
         assertThat(checks.checkAll()).isFalse();
-        assertThat(status()).isEqualTo(LocalRegistry.parsed("{'observedGeneration':2}"));
+        assertThat(status()).isEqualTo(LocalRegistry.parse("{'observedGeneration':2}"));
     }
 
     @Test
-    void appliesTheStatusUnderItsOwnName() {
+    void appliesTheStatusWithItsOwnFieldManager() {
         policy(DEPLOYMENTS, "{'expression':'true'}");
         warnings();
         JsonNode manager = Objects.requireNonNull(local.get(target()))
@@ -152,7 +152,7 @@ class TypeCheckingControllerTest {
     }
 
     @Test
-    void losesToWhoeverWritesThePolicyMeanwhile() {
+    void yieldsToAConcurrentUpdate() {
         policy(DEPLOYMENTS, "{'expression':'object.replicas > 1'}");
         checks.checkAll();
         pass();
@@ -164,7 +164,7 @@ class TypeCheckingControllerTest {
     }
 
     @Test
-    void knowsWhatTheDefinitionOfACustomResourceSaysAndItsMetadata() throws InterruptedException {
+    void usesTheCrdSchemaAndMetadata() throws InterruptedException {
         CountDownLatch served = new CountDownLatch(1);
         Catalog catalog = local.registry().catalog();
         catalog.onChange(() -> {
@@ -195,15 +195,15 @@ class TypeCheckingControllerTest {
     }
 
     private String warning(int index) {
-        JsonNode present = status().path("typeChecking").path("expressionWarnings");
-        return (present.isMissingNode() ? warnings() : present)
+        JsonNode existing = status().path("typeChecking").path("expressionWarnings");
+        return (existing.isMissingNode() ? warnings() : existing)
                 .path(index)
                 .path("warning")
                 .asString("");
     }
 
     private void pass() {
-        now = now.plus(TypeCheckingController.REST);
+        now = now.plus(TypeCheckingController.DEBOUNCE_DELAY);
     }
 
     private ObjectNode status() {
@@ -219,7 +219,7 @@ class TypeCheckingControllerTest {
     }
 
     private void policy(String rules, String validations, String more) {
-        local.create(target().named(""), """
+        local.create(target().withName(""), """
                 {'apiVersion':'admissionregistration.k8s.io/v1','kind':'ValidatingAdmissionPolicy','metadata':{'name':'p'},
                  'spec':{'matchConstraints':{'resourceRules':[%s]},'validations':[%s]%s}}""".formatted(rules, validations, more));
     }

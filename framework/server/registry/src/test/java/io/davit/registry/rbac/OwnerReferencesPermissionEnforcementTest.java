@@ -33,7 +33,7 @@ class OwnerReferencesPermissionEnforcementTest {
     }
 
     @Test
-    void whoeverLetsAnOwnerWaitNeedsTheRightToItsFinalizers() {
+    void blockOwnerDeletionRequiresFinalizersPermission() {
         assertThat(create("free", "")).isNotNull();
         assertThatThrownBy(() -> create("blocking", ",'blockOwnerDeletion':true"))
                 .hasMessageContaining(
@@ -45,7 +45,7 @@ class OwnerReferencesPermissionEnforcementTest {
     }
 
     @Test
-    void nobodyHasAnObjectDeletedThatSheMayNotDelete() {
+    void settingAnOwnerRequiresDeletePermission() {
         local.create(map("plain"), "{'metadata':{'name':'plain'}}");
         assertThatThrownBy(() -> local.patch(map("plain"), OWNED.formatted("plain", ""), Precondition.NONE, by(JANE)))
                 .hasMessageContaining("cannot set an ownerRef on a resource you can't delete");

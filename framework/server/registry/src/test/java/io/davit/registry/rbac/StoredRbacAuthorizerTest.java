@@ -25,37 +25,38 @@ class StoredRbacAuthorizerTest {
     }
 
     @Test
-    void holdFromTheBindingToItsEnd() {
-        assertThat(may(JANE, "get", "", "pods", "default")).isFalse();
+    void permissionsApplyOnlyWhileBound() {
+        assertThat(isAllowed(JANE, "get", "", "pods", "default")).isFalse();
         create("roles", "default", "reader", "'rules':[{'apiGroups':[''],'resources':['pods'],'verbs':['get']}]");
         create(
                 "rolebindings",
                 "default",
                 "jane",
                 "'roleRef':{'kind':'Role','name':'reader'},'subjects':[{'kind':'User','name':'jane'}]");
-        assertThat(may(JANE, "get", "", "pods", "default")).isTrue();
-        assertThat(may(JANE, "get", "", "pods", "kube-system")).isFalse();
+        assertThat(isAllowed(JANE, "get", "", "pods", "default")).isTrue();
+        assertThat(isAllowed(JANE, "get", "", "pods", "kube-system")).isFalse();
 
         local.patch(rbac("roles", "default", "reader"), "{'rules':[]}");
-        assertThat(may(JANE, "get", "", "pods", "default")).isFalse();
+        assertThat(isAllowed(JANE, "get", "", "pods", "default")).isFalse();
         local.delete(rbac("rolebindings", "default", "jane"));
-        assertThat(may(JANE, "get", "", "pods", "default")).isFalse();
+        assertThat(isAllowed(JANE, "get", "", "pods", "default")).isFalse();
     }
 
     @Test
-    void controllersMayDoTheirWorkFromTheBeginning() {
+    void controllersAreAuthorizedFromStartup() {
         Caller namespaces = Caller.serviceAccount("kube-system", "namespace-controller");
 
-        assertThat(may(namespaces, "update", "", "namespaces/finalize", "")).isTrue();
-        assertThat(may(namespaces, "deletecollection", "example.io", "boats", "default"))
+        assertThat(isAllowed(namespaces, "update", "", "namespaces/finalize", ""))
                 .isTrue();
-        assertThat(may(namespaces, "create", "", "pods", "default")).isFalse();
-        assertThat(may(Caller.serviceAccount("default", "namespace-controller"), "update", "", "namespaces", ""))
+        assertThat(isAllowed(namespaces, "deletecollection", "example.io", "boats", "default"))
+                .isTrue();
+        assertThat(isAllowed(namespaces, "create", "", "pods", "default")).isFalse();
+        assertThat(isAllowed(Caller.serviceAccount("default", "namespace-controller"), "update", "", "namespaces", ""))
                 .isFalse();
     }
 
     @Test
-    void nobodyGivesAwayWhatSheHasNot() {
+    void preventsPrivilegeEscalation() {
         assertThatThrownBy(() -> create(
                         "roles",
                         "default",
@@ -75,14 +76,14 @@ class StoredRbacAuthorizerTest {
     }
 
     @Test
-    void whoMakesByUpdatingNeedsTheRightToCreate() {
+    void createOnUpdateRequiresCreatePermission() {
         assertThatThrownBy(() -> create("leases", "default", "l", "'spec':{}", JANE))
                 .hasMessage("leases.coordination.k8s.io \"l\" is forbidden: User \"jane\" cannot create resource"
                         + " \"leases\" in API group \"coordination.k8s.io\" in the namespace \"default\"");
     }
 
-    private boolean may(Caller caller, String verb, String group, String what, String namespace) {
-        String[] resource = what.split("/", 2);
+    private boolean isAllowed(Caller caller, String verb, String group, String description, String namespace) {
+        String[] resource = description.split("/", 2);
         return local.registry()
                 .authorizer()
                 .decide(
@@ -98,8 +99,9 @@ class StoredRbacAuthorizerTest {
 
     private void create(String resource, String namespace, String name, String fields, Caller caller) {
         ResourceTarget target = rbac(resource, namespace, name);
-        String json = "{'apiVersion':'" + target.served().definition().groupVersion() + "','kind':'"
-                + target.served().definition().kind().kind() + "','metadata':{'name':'" + name + "'}," + fields + "}";
+        String json = "{'apiVersion':'" + target.servedVersion().definition().groupVersion() + "','kind':'"
+                + target.servedVersion().definition().kind().kind() + "','metadata':{'name':'" + name + "'}," + fields
+                + "}";
         local.create(target, json, new WriteOptions(false, FieldValidation.WARN, "", caller, warning -> {}));
     }
 

@@ -18,20 +18,20 @@ class RetryLoopTest {
     private final BlockingQueue<Long> steps = new LinkedBlockingQueue<>();
 
     @Test
-    void makesAStepWheneverItIsWoken() throws InterruptedException {
+    void runsWheneverTriggered() throws InterruptedException {
         try (RetryLoop loop = loop(() -> false)) {
-            loop.wake();
+            loop.trigger();
             next();
             assertThat(steps.poll(200, TimeUnit.MILLISECONDS)).isNull();
-            loop.wake();
+            loop.trigger();
             next();
         }
     }
 
     @Test
-    void waitsLongerBeforeEachFurtherTry() throws InterruptedException {
+    void backsOffBetweenRetries() throws InterruptedException {
         try (RetryLoop loop = loop(() -> true)) {
-            loop.wake();
+            loop.trigger();
             List<Long> waits = new ArrayList<>();
             long last = next();
             for (int i = 0; i < 5; i++) {
@@ -48,7 +48,7 @@ class RetryLoopTest {
     }
 
     @Test
-    void isNotHeldUpByAWaitWhenItIsWoken() throws InterruptedException {
+    void aTriggerSkipsTheBackoff() throws InterruptedException {
         try (RetryLoop loop = new RetryLoop(
                 "test",
                 () -> {
@@ -57,9 +57,9 @@ class RetryLoopTest {
                 },
                 Duration.ofHours(1),
                 Duration.ofHours(1))) {
-            loop.wake();
+            loop.trigger();
             next();
-            loop.wake();
+            loop.trigger();
             next();
         }
     }
@@ -73,7 +73,7 @@ class RetryLoopTest {
             }
             return false;
         })) {
-            loop.wake();
+            loop.trigger();
             next();
             next();
             assertThat(failed).isTrue();
@@ -81,7 +81,7 @@ class RetryLoopTest {
     }
 
     private interface Step {
-        boolean make();
+        boolean attempt();
     }
 
     private RetryLoop loop(Step step) {
@@ -89,7 +89,7 @@ class RetryLoopTest {
                 "test",
                 () -> {
                     steps.add(System.nanoTime());
-                    return step.make();
+                    return step.attempt();
                 },
                 Duration.ofMillis(20),
                 Duration.ofMillis(160));

@@ -26,9 +26,9 @@ class InvalidRequestsTest {
 
     @BeforeAll
     void create() {
-        local.create(pod.named(""), "{'metadata':{'name':'a'},'spec':%s}".formatted(POD_SPEC));
+        local.create(pod.withName(""), "{'metadata':{'name':'a'},'spec':%s}".formatted(POD_SPEC));
         local.create(
-                controller.named(""),
+                controller.withName(""),
                 "{'metadata':{'name':'a'},'spec':{'template':{'metadata':{'labels':{'a':'b'}},'spec':%s}}}"
                         .formatted(POD_SPEC));
     }
@@ -48,10 +48,10 @@ class InvalidRequestsTest {
             scale    | 'name':'a','namespace':'b'    | 'spec':{'replicas':2}                         | 400 | does not match the namespace
             scale    | 'name':'a','labels':{'!':'a'} | 'spec':{'replicas':2}                         | 422 | metadata.labels: Invalid value
             """)
-    void rejects(String subresource, String metadata, String fields, int code, String message) {
+    void rejectsInvalidRequests(String subresource, String metadata, String fields, int code, String message) {
         ResourceTarget owner = subresource.equals("scale") ? controller : pod;
-        ResourceTarget target = new ResourceTarget(owner.served(), "default", "a", subresource);
-        Body body = Body.of(LocalRegistry.parsed("{'metadata':{%s},%s}".formatted(metadata, fields)));
+        ResourceTarget target = new ResourceTarget(owner.servedVersion(), "default", "a", subresource);
+        Body body = Body.of(LocalRegistry.parse("{'metadata':{%s},%s}".formatted(metadata, fields)));
         var before = local.get(owner);
 
         assertThatThrownBy(() -> {
@@ -74,7 +74,7 @@ class InvalidRequestsTest {
                 claims,
                 "{'metadata':{'name':'a'},'spec':{'devices':{'requests':[{'name':'a','exactly':{'deviceClassName':'a'}}]}}}");
 
-        assertThatThrownBy(() -> local.patch(new ResourceTarget(claims.served(), "default", "a", "status"), """
+        assertThatThrownBy(() -> local.patch(new ResourceTarget(claims.servedVersion(), "default", "a", "status"), """
                         {'status':{'allocation':{'devices':{'results':[{'request':'a','driver':'a','pool':'a','device':'a','adminAccess':true}]}}}}"""))
                 .hasMessageContaining("status.allocation.devices.results[0].adminAccess: Forbidden");
     }
@@ -83,7 +83,7 @@ class InvalidRequestsTest {
     void rejectsAnEmptyPreemptionPolicy() {
         assertThatThrownBy(
                         () -> local.create(
-                                pod.named(""),
+                                pod.withName(""),
                                 "{'metadata':{'name':'b'},'spec':{'preemptionPolicy':'','containers':[{'name':'c','image':'i'}]}}"))
                 .hasMessageContaining("PreemptionPolicy () must not be provided");
     }

@@ -26,10 +26,10 @@ class PodSubresourcesTest {
         local.create(pod(""), """
                 {'apiVersion':'v1','kind':'Pod','metadata':{'name':'p','labels':{'a':'old','own':'label'}},
                  'spec':{'containers':[{'name':'c','image':'i'}]}}""");
-        ResourceTarget binding = new ResourceTarget(pod("p").served(), "default", "p", "binding");
+        ResourceTarget binding = new ResourceTarget(pod("p").servedVersion(), "default", "p", "binding");
         local.registry()
                 .binding()
-                .bind(binding, pod("p"), Body.of(LocalRegistry.parsed("""
+                .bind(binding, pod("p"), Body.of(LocalRegistry.parse("""
                 {'apiVersion':'v1','kind':'Binding','metadata':{'name':'p','labels':{'a':'new'},'annotations':{'b':'c'}},
                  'target':{'kind':'Node','name':'n'}}""")), local.options("scheduler"));
     }
@@ -40,25 +40,25 @@ class PodSubresourcesTest {
     }
 
     @Test
-    void aBindingHandsOnItsLabelsAndAnnotationsAndWhereTheNodeIs() {
-        Meta meta = Meta.of(present());
+    void aBindingCopiesLabelsAnnotationsAndNodeTopology() {
+        Meta meta = Meta.of(livePod());
         assertThat(meta.labels()).isEqualTo(Map.of("a", "new", "own", "label", "topology.kubernetes.io/zone", "z1"));
         assertThat(meta.annotations()).isEqualTo(Map.of("b", "c"));
     }
 
     @Test
-    void anEvictedPodSaysWhyItGoesAlsoWithoutABudget() {
-        ResourceTarget eviction = new ResourceTarget(pod("p").served(), "default", "p", "eviction");
-        local.registry().eviction().evict(eviction, Body.of(LocalRegistry.parsed("""
+    void evictionSetsDisruptionTargetWithoutABudget() {
+        ResourceTarget eviction = new ResourceTarget(pod("p").servedVersion(), "default", "p", "eviction");
+        local.registry().eviction().evict(eviction, Body.of(LocalRegistry.parse("""
                 {'apiVersion':'policy/v1','kind':'Eviction','metadata':{'name':'p'}}""")), local.options(""));
-        assertThat(Meta.of(present()).isTerminating()).isTrue();
-        assertThat(present().path("status").path("conditions")).anySatisfy(condition -> {
+        assertThat(Meta.of(livePod()).isTerminating()).isTrue();
+        assertThat(livePod().path("status").path("conditions")).anySatisfy(condition -> {
             assertThat(condition.path("type").asString()).isEqualTo("DisruptionTarget");
             assertThat(condition.path("reason").asString()).isEqualTo("EvictionByEvictionAPI");
         });
     }
 
-    private ObjectNode present() {
+    private ObjectNode livePod() {
         return Objects.requireNonNull(local.get(pod("p")));
     }
 

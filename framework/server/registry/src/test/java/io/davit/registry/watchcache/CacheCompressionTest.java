@@ -18,29 +18,29 @@ class CacheCompressionTest {
 
     @Test
     void largeCachesCompressAndAllThreadsReadTheSameBytes() {
-        List<CachedObject> kept = fill();
+        List<CachedObject> retained = fill();
 
-        assertThat(isCompressed(kept.getFirst())).isFalse();
-        assertThat(isCompressed(kept.getLast())).isTrue();
+        assertThat(isCompressed(retained.getFirst())).isFalse();
+        assertThat(isCompressed(retained.getLast())).isTrue();
         assertThat(IntStream.range(0, MANY).parallel().boxed())
-                .allSatisfy(
-                        i -> assertThat(kept.get(i).json()).isEqualTo(object(i).json()));
-        assertThat(kept.getLast().size()).isEqualTo(kept.getLast().json().length);
-        assertThat(kept.getLast().labels()).containsEntry("n", Integer.toString(MANY - 1));
+                .allSatisfy(i ->
+                        assertThat(retained.get(i).json()).isEqualTo(object(i).json()));
+        assertThat(retained.getLast().size()).isEqualTo(retained.getLast().json().length);
+        assertThat(retained.getLast().labels()).containsEntry("n", Integer.toString(MANY - 1));
     }
 
     @Test
     void aCacheThatHasShrunkCompressesNoMore() {
-        List<CachedObject> kept = fill();
+        List<CachedObject> retained = fill();
 
-        kept.subList(0, MANY - 1).forEach(compression::remove);
+        retained.subList(0, MANY - 1).forEach(compression::remove);
 
         assertThat(isCompressed(compression.add(object(0)))).isFalse();
-        assertThat(kept.getLast().json()).isEqualTo(object(MANY - 1).json());
+        assertThat(retained.getLast().json()).isEqualTo(object(MANY - 1).json());
     }
 
     @Test
-    void aFewHugeObjectsAreEnoughToLearnFrom() {
+    void trainsOnAFewHugeObjects() {
         CachedObject last = object(0);
         for (int i = 0; i < 60; i++) {
             last = compression.add(object(i, 1_000_000));
@@ -51,9 +51,9 @@ class CacheCompressionTest {
     }
 
     private List<CachedObject> fill() {
-        List<CachedObject> kept = new ArrayList<>();
-        IntStream.range(0, MANY).forEach(i -> kept.add(compression.add(object(i))));
-        return kept;
+        List<CachedObject> retained = new ArrayList<>();
+        IntStream.range(0, MANY).forEach(i -> retained.add(compression.add(object(i))));
+        return retained;
     }
 
     /** Only a compressed object makes its bytes anew for each call. */

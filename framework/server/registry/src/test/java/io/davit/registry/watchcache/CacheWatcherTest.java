@@ -22,7 +22,7 @@ class CacheWatcherTest {
             "{\"apiVersion\":\"v1\",\"kind\":\"Thing\",\"metadata\":{\"name\":\"a\"}}".getBytes(StandardCharsets.UTF_8);
 
     @Test
-    void readsWhatHappenedBeforeTheEnd() {
+    void deliversPendingEventsBeforeTermination() {
         try (MemoryStore store = MemoryStore.create();
                 WatchCache cache = WatchCache.open(store, "/registry/things/")) {
             CacheWatcher watcher = cache.watch(cache.revision(), () -> {});
@@ -31,7 +31,7 @@ class CacheWatcherTest {
 
             cache.close();
 
-            assertThat(watcher.isOver()).isTrue();
+            assertThat(watcher.isTerminated()).isTrue();
             assertThat(watcher.fellBehind()).isFalse();
             assertThat(watcher.hasNext()).isTrue();
             assertThat(watcher.next()).isNotNull();
@@ -40,39 +40,39 @@ class CacheWatcherTest {
     }
 
     @Test
-    void tellsWhetherLittleIsUnread() {
+    void reportsWhetherTheBacklogIsSmall() {
         try (MemoryStore store = MemoryStore.create();
                 WatchCache cache = WatchCache.open(store, "/registry/things/")) {
             CacheWatcher watcher = cache.watch(cache.revision(), () -> {});
             store.compareAndSet("/registry/things/a", 0, OBJECT);
-            assertThat(watcher.hasAtMost(500)).isTrue();
+            assertThat(watcher.isBacklogWithin(500)).isTrue();
 
             store.compareAndSet("/registry/things/b", 0, OBJECT);
-            assertThat(watcher.hasAtMost(500)).isFalse();
+            assertThat(watcher.isBacklogWithin(500)).isFalse();
 
             assertThat(watcher.next()).isNotNull();
-            assertThat(watcher.hasAtMost(500)).isTrue();
+            assertThat(watcher.isBacklogWithin(500)).isTrue();
         }
     }
 
     @Test
     void anEventKeepsItsFirstThreeFrames() {
         CacheEvent event = new CacheEvent(1, "/registry/things/a", null, null, 0, 1);
-        List<String> made = new ArrayList<>();
+        List<String> created = new ArrayList<>();
 
         for (String kind : List.of("a", "b", "a", "c", "d", "b", "c", "d")) {
             byte[] frame = event.frame(kind, () -> {
-                made.add(kind);
+                created.add(kind);
                 return kind.getBytes(StandardCharsets.UTF_8);
             });
             assertThat(frame).asString(StandardCharsets.UTF_8).isEqualTo(kind);
         }
 
-        assertThat(made).containsExactly("a", "b", "c", "d", "d");
+        assertThat(created).containsExactly("a", "b", "c", "d", "d");
     }
 
     @Test
-    void endsWhenObjectsLookDifferentAndGoesOnOnlyFromThere() {
+    void terminatesOnAViewChangeAndResumesOnlyAfterIt() {
         try (MemoryStore store = MemoryStore.create();
                 WatchCache cache = WatchCache.open(store, "/registry/things/")) {
             long before = cache.revision();
@@ -81,15 +81,15 @@ class CacheWatcherTest {
 
             cache.restart(store.revision());
 
-            assertThat(watcher.isOver()).isTrue();
+            assertThat(watcher.isTerminated()).isTrue();
             assertThatThrownBy(() -> cache.watch(before, () -> {}))
                     .hasMessage("too old resource version: " + before + " (" + store.revision() + ")");
-            assertThat(cache.watch(cache.revision(), () -> {}).isOver()).isFalse();
+            assertThat(cache.watch(cache.revision(), () -> {}).isTerminated()).isFalse();
         }
     }
 
     @Test
-    void endsForAReaderThatFallsBehindAndLetsItResumeWithoutAGap() {
+    void terminatesASlowWatcherWhichResumesWithoutAGap() {
         try (MemoryStore store = MemoryStore.create();
                 WatchCache cache = WatchCache.open(store, "/registry/things/")) {
             long start = cache.revision();
@@ -101,7 +101,7 @@ class CacheWatcherTest {
                 }
                 written = done.revision();
             }
-            assertThat(slow.isOver()).isTrue();
+            assertThat(slow.isTerminated()).isTrue();
             assertThat(slow.fellBehind()).isTrue();
 
             CacheWatcher resumed = cache.watch(start, () -> {});
@@ -115,10 +115,10 @@ class CacheWatcherTest {
     }
 
     @Test
-    void endsForAReaderThatWouldHoldTooManyBytesAndGoesOnForOthers() {
-        ChangeLogBudget memory = new ChangeLogBudget(1_000_000);
+    void terminatesOnlyTheWatcherOverTheByteLimit() {
+        ChangeLogBudget budget = new ChangeLogBudget(1_000_000);
         try (MemoryStore store = MemoryStore.create();
-                WatchCache cache = WatchCache.open(store, "/registry/things/", memory)) {
+                WatchCache cache = WatchCache.open(store, "/registry/things/", budget)) {
             CacheWatcher stopped = cache.watch(cache.revision(), () -> {});
             CacheWatcher reading = cache.watch(cache.revision(), () -> {});
             long before = Metrics.TERMINATED_WATCHERS.total();
@@ -130,17 +130,17 @@ class CacheWatcherTest {
             }
 
             assertThat(stopped.fellBehind()).isTrue();
-            assertThat(reading.isOver()).isFalse();
+            assertThat(reading.isTerminated()).isFalse();
             assertThat(Metrics.TERMINATED_WATCHERS.total()).isEqualTo(before + 1);
         }
     }
 
     @Test
-    void aLogThatIsLongForgetsForOneThatIsShort() {
-        ChangeLogBudget memory = new ChangeLogBudget(1_000_000);
+    void evictsFromTheLongestLogFirst() {
+        ChangeLogBudget budget = new ChangeLogBudget(1_000_000);
         try (MemoryStore store = MemoryStore.create();
-                WatchCache many = WatchCache.open(store, "/registry/many/", memory);
-                WatchCache few = WatchCache.open(store, "/registry/few/", memory)) {
+                WatchCache many = WatchCache.open(store, "/registry/many/", budget);
+                WatchCache few = WatchCache.open(store, "/registry/few/", budget)) {
             CacheWatcher ofMany = many.watch(many.revision(), () -> {});
             for (int i = 0; i < 9; i++) {
                 store.compareAndSet("/registry/many/" + i, 0, large());
@@ -155,7 +155,7 @@ class CacheWatcherTest {
     }
 
     @Test
-    void resumesAfterOneReplayThoughTheLogMovesOnMeanwhile() {
+    void resumesAfterOneReplayWhileTheLogAdvances() {
         AtomicInteger watches = new AtomicInteger();
         try (MemoryStore inner = MemoryStore.create();
                 WatchCache cache = WatchCache.open(writingAtEachWatch(inner, watches), "/registry/things/")) {

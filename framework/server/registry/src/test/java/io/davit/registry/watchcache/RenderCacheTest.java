@@ -12,7 +12,7 @@ class RenderCacheTest {
     private static final ObjectView OTHER = object -> new byte[1];
 
     @Test
-    void keepsWhatEachViewShows() {
+    void cachesPerView() {
         RenderCache renderCache = new RenderCache(10_000);
         CachedObject object = object("a");
         renderCache.put(object, ONE, new byte[10]);
@@ -23,7 +23,7 @@ class RenderCacheTest {
     }
 
     @Test
-    void letsGoWhatWasNotAskedForLongest() {
+    void evictsTheLeastRecentlyUsed() {
         RenderCache renderCache = new RenderCache(3_000);
         CachedObject first = object("first");
         CachedObject second = object("second");
@@ -38,7 +38,7 @@ class RenderCacheTest {
     }
 
     @Test
-    void neverKeepsMoreThanThereIsRoom() {
+    void neverExceedsItsCapacity() {
         RenderCache renderCache = new RenderCache(3_000);
         CachedObject object = object("large");
         renderCache.put(object, ONE, new byte[5_000]);

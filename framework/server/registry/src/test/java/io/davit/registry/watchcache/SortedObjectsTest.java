@@ -16,7 +16,7 @@ class SortedObjectsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void isASortedMapWhateverIsPutAndRemoved(int seed) {
+    void behavesLikeASortedMap(int seed) {
         Random random = new Random(seed);
         TreeMap<String, CachedObject> model = new TreeMap<>();
         SortedObjects objects = SortedObjects.EMPTY;
@@ -43,7 +43,7 @@ class SortedObjectsTest {
     }
 
     @Test
-    void anEarlierStateStaysAsItWas() {
+    void earlierVersionsAreImmutable() {
         SortedObjects before = SortedObjects.EMPTY;
         for (int i = 0; i < 200; i++) {
             before = before.with(object("/k/" + i, i + 1));
@@ -55,7 +55,7 @@ class SortedObjectsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 64, 65, 4096, 4097, 10_000})
-    void isMadeOfAListAtOnce(int size) {
+    void bulkLoadsFromAList(int size) {
         TreeMap<String, CachedObject> model = new TreeMap<>();
         for (int i = 0; i < size; i++) {
             CachedObject object = object("/k/" + i, i + 1);

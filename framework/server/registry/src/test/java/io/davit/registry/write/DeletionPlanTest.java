@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 class DeletionPlanTest {
 
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05.678Z");
-    private static final DeletionRules PLAIN = DeletionRules.USUAL;
+    private static final DeletionRules PLAIN = DeletionRules.DEFAULT;
 
     /** Waits as long as it is asked to, else 30 seconds. */
     private static final DeletionRules GRACEFUL = new DeletionRules() {
@@ -26,12 +26,12 @@ class DeletionPlanTest {
     };
 
     @Test
-    void whatNobodyHoldsGoesAtOnce() {
+    void deletesImmediatelyWithoutFinalizers() {
         assertThat(plan(object(), PLAIN, null, null)).isInstanceOf(DeletionPlan.Remove.class);
     }
 
     @Test
-    void whatAFinalizerHoldsIsMarked() {
+    void setsTheDeletionTimestampWithFinalizers() {
         Meta marked = marked(plan(object("example.com/f"), PLAIN, null, null));
 
         assertThat(marked.deletionTimestamp()).isEqualTo("2026-01-02T03:04:05Z");
@@ -41,7 +41,7 @@ class DeletionPlanTest {
     }
 
     @Test
-    void theGivenObjectIsLeftAlone() {
+    void doesNotModifyItsInput() {
         ObjectNode object = object("example.com/f");
         ObjectNode copy = object.deepCopy();
         plan(object, GRACEFUL, null, Propagation.FOREGROUND);
@@ -57,7 +57,7 @@ class DeletionPlanTest {
     }
 
     @Test
-    void dependentsAreWaitedFor() {
+    void foregroundDeletionWaitsForDependents() {
         assertThat(marked(plan(object(), PLAIN, null, Propagation.FOREGROUND)).finalizers())
                 .containsExactly("foregroundDeletion");
         assertThat(marked(plan(object("example.com/f"), PLAIN, null, Propagation.ORPHAN))
@@ -66,14 +66,14 @@ class DeletionPlanTest {
     }
 
     @Test
-    void inTheBackgroundNobodyIsWaitedFor() {
+    void backgroundDeletionDoesNotWait() {
         assertThat(plan(object("orphan"), PLAIN, null, Propagation.BACKGROUND)).isInstanceOf(DeletionPlan.Remove.class);
         assertThat(plan(object("foregroundDeletion"), PLAIN, null, Propagation.BACKGROUND))
                 .isInstanceOf(DeletionPlan.Remove.class);
     }
 
     @Test
-    void aSecondThoughtTakesThePlaceOfTheFirst() {
+    void aLaterPropagationPolicyReplacesTheFirst() {
         ObjectNode first = tree(plan(object("example.com/f"), PLAIN, null, Propagation.FOREGROUND));
 
         assertThat(marked(plan(first, PLAIN, null, Propagation.ORPHAN)).finalizers())
@@ -81,7 +81,7 @@ class DeletionPlanTest {
     }
 
     @Test
-    void whoSaysNothingKeepsWhatTheObjectSays() {
+    void keepsExistingFinalizersWithoutAPolicy() {
         assertThat(marked(plan(object("orphan"), PLAIN, null, null)).finalizers())
                 .containsExactly("orphan");
         assertThat(marked(plan(object("foregroundDeletion"), PLAIN, null, null)).finalizers())
@@ -89,7 +89,7 @@ class DeletionPlanTest {
     }
 
     @Test
-    void oldKindsOrphanUnlessTheyAreToldOtherwise() {
+    void legacyKindsOrphanByDefault() {
         DeletionRules old = new DeletionRules() {
             @Override
             public boolean orphansByDefault() {
@@ -102,7 +102,7 @@ class DeletionPlanTest {
     }
 
     @Test
-    void graceIsGivenTime() {
+    void honorsTheGracePeriod() {
         DeletionPlan plan = plan(object(), GRACEFUL, null, null);
 
         assertThat(plan).isInstanceOf(DeletionPlan.Mark.class);
@@ -111,7 +111,7 @@ class DeletionPlanTest {
     }
 
     @Test
-    void withoutGraceItIsMarkedAndGoes() {
+    void aZeroGracePeriodMarksAndDeletes() {
         DeletionPlan plan = plan(object(), GRACEFUL, 0L, null);
 
         assertThat(plan).isInstanceOf(DeletionPlan.MarkAndRemove.class);
@@ -119,12 +119,12 @@ class DeletionPlanTest {
     }
 
     @Test
-    void withoutGraceAFinalizerStillHolds() {
+    void aFinalizerBlocksDespiteAZeroGracePeriod() {
         assertThat(plan(object("example.com/f"), GRACEFUL, 0L, null)).isInstanceOf(DeletionPlan.Mark.class);
     }
 
     @Test
-    void graceIsShortenedButNeverProlonged() {
+    void theGracePeriodCanOnlyBeShortened() {
         ObjectNode going = tree(plan(object(), GRACEFUL, null, null));
 
         assertThat(plan(going, GRACEFUL, 60L, null)).isInstanceOf(DeletionPlan.Leave.class);
@@ -140,7 +140,7 @@ class DeletionPlanTest {
     }
 
     private static ObjectNode object(String... finalizers) {
-        ObjectNode object = LocalRegistry.parsed("{'metadata':{'name':'m','generation':1}}");
+        ObjectNode object = LocalRegistry.parse("{'metadata':{'name':'m','generation':1}}");
         Meta.of(object).finalizers(List.of(finalizers));
         return object;
     }

@@ -22,7 +22,7 @@ class SizeLimitsTest {
     }
 
     @Test
-    void warnsOfObjectsThatClustersOnEtcdRefuse() {
+    void warnsOfObjectsThatClustersOnEtcdReject() {
         registry.create(template, object(14 * MIB / 10));
         assertThat(registry.warnings()).isEmpty();
 
@@ -34,14 +34,14 @@ class SizeLimitsTest {
     }
 
     @Test
-    void refusesThemInEtcdsWordsWhereAsked() {
+    void rejectsOversizedObjectsLikeEtcdIfConfigured() {
         registry.registry().writer().enforceEtcdSizeLimit();
         String large = object(16 * MIB / 10);
 
         assertThatThrownBy(() -> registry.create(template, large))
                 .isInstanceOfSatisfying(
                         ApiException.class,
-                        refusal -> assertThat(refusal.code()).isEqualTo(500))
+                        rejection -> assertThat(rejection.code()).isEqualTo(500))
                 .hasMessage("etcdserver: request is too large");
         registry.create(template, object(14 * MIB / 10));
         assertThatThrownBy(() -> registry.replace(template, large)).hasMessage("etcdserver: request is too large");

@@ -32,91 +32,92 @@ class WriterTest {
     }
 
     @Test
-    void aNewObjectGetsItsIdentity() {
-        ObjectNode made = registry.create(
+    void createPopulatesSystemMetadata() {
+        ObjectNode created = registry.create(
                 map, "{'metadata':{'name':'m','uid':'mine','creationTimestamp':'1999-01-01T00:00:00Z'}}");
 
-        Meta meta = Meta.of(made);
+        Meta meta = Meta.of(created);
         assertThat(meta.uid()).hasSize(36).isNotEqualTo("mine");
         assertThat(meta.creationTimestamp()).isEqualTo(LocalRegistry.NOW.toString());
         assertThat(meta.namespace()).isEqualTo("default");
-        assertThat(LocalRegistry.revision(made)).isEqualTo(registry.store().revision());
-        assertThat(registry.get(map)).isEqualTo(made);
+        assertThat(LocalRegistry.revision(created)).isEqualTo(registry.store().revision());
+        assertThat(registry.get(map)).isEqualTo(created);
     }
 
     @Test
-    void aNewObjectTellsWhoMadeIt() {
-        ObjectNode made = registry.create(map, "{'metadata':{'name':'m'},'data':{'a':'1'}}", registry.options("maker"));
+    void createRecordsTheFieldManager() {
+        ObjectNode created =
+                registry.create(map, "{'metadata':{'name':'m'},'data':{'a':'1'}}", registry.options("maker"));
 
-        assertThat(made.at("/metadata/managedFields/0/manager").asString()).isEqualTo("maker");
-        assertThat(made.at("/metadata/managedFields/0/fieldsV1/f:data/f:a").isObject())
+        assertThat(created.at("/metadata/managedFields/0/manager").asString()).isEqualTo("maker");
+        assertThat(created.at("/metadata/managedFields/0/fieldsV1/f:data/f:a").isObject())
                 .isTrue();
     }
 
     @Test
-    void aTakenNameIsRefused() {
+    void rejectsAnExistingName() {
         registry.create(map, "{'metadata':{'name':'m'}}");
 
-        refused(() -> registry.create(map, "{'metadata':{'name':'m'}}"), Reason.ALREADY_EXISTS)
+        rejected(() -> registry.create(map, "{'metadata':{'name':'m'}}"), Reason.ALREADY_EXISTS)
                 .hasMessage("configmaps \"m\" already exists");
     }
 
     @Test
-    void aNameThatIsStillOnItsWayOutIsRefusedInOtherWords() {
+    void reportsThatAnExistingObjectIsBeingDeleted() {
         registry.create(map, "{'metadata':{'name':'m','finalizers':['example.com/f']}}");
         registry.delete(map);
 
-        refused(() -> registry.create(map, "{'metadata':{'name':'m'}}"), Reason.ALREADY_EXISTS)
+        rejected(() -> registry.create(map, "{'metadata':{'name':'m'}}"), Reason.ALREADY_EXISTS)
                 .hasMessage("object is being deleted: configmaps \"m\" already exists");
     }
 
     @Test
-    void aNameIsMadeUpFromItsPrefix() {
-        ObjectNode made = registry.create(map.named(""), "{'metadata':{'generateName':'box-'}}");
+    void generatesANameFromItsPrefix() {
+        ObjectNode created = registry.create(map.withName(""), "{'metadata':{'generateName':'box-'}}");
 
-        assertThat(Meta.of(made).name()).startsWith("box-").hasSize("box-".length() + 5);
-        assertThat(Meta.of(made).generateName()).isEqualTo("box-");
+        assertThat(Meta.of(created).name()).startsWith("box-").hasSize("box-".length() + 5);
+        assertThat(Meta.of(created).generateName()).isEqualTo("box-");
     }
 
     @Test
-    void aMadeUpNameThatIsTakenIsMadeUpAnew() {
-        ResourceTarget any = map.named("");
-        registry.store().takeNames(2);
-        ObjectNode made = registry.create(any, "{'metadata':{'generateName':'box-'}}");
+    void retriesAGeneratedNameOnCollision() {
+        ResourceTarget any = map.withName("");
+        registry.store().collideOnNextCreates(2);
+        ObjectNode created = registry.create(any, "{'metadata':{'generateName':'box-'}}");
 
         assertThat(registry.list(any).stream()
                         .map(each -> Meta.of(each).name())
                         .filter(name -> name.startsWith("box-")))
                 .hasSize(3)
-                .contains(Meta.of(made).name());
+                .contains(Meta.of(created).name());
     }
 
     @Test
-    void whoFindsNoFreeNameIsToldToTryAgain() {
-        registry.store().takeNames(1000);
+    void suggestsARetryWhenGeneratedNamesKeepColliding() {
+        registry.store().collideOnNextCreates(1000);
 
-        assertThatThrownBy(() -> registry.create(map.named(""), "{'metadata':{'generateName':'box-'}}"))
+        assertThatThrownBy(() -> registry.create(map.withName(""), "{'metadata':{'generateName':'box-'}}"))
                 .hasMessageEndingWith(
                         "already exists, the server was not able to generate a unique name for the object")
-                .isInstanceOfSatisfying(ApiException.class, refusal -> {
-                    assertThat(refusal.reason()).isEqualTo(Reason.ALREADY_EXISTS);
-                    assertThat(refusal.details().retryAfterSeconds()).isEqualTo(1);
+                .isInstanceOfSatisfying(ApiException.class, rejection -> {
+                    assertThat(rejection.reason()).isEqualTo(Reason.ALREADY_EXISTS);
+                    assertThat(rejection.details().retryAfterSeconds()).isEqualTo(1);
                 });
     }
 
     @Test
-    void whatIsNewHasNoVersion() {
-        refused(() -> registry.create(map, "{'metadata':{'name':'m','resourceVersion':'5'}}"), Reason.BAD_REQUEST)
+    void createRejectsAResourceVersion() {
+        rejected(() -> registry.create(map, "{'metadata':{'name':'m','resourceVersion':'5'}}"), Reason.BAD_REQUEST)
                 .hasMessage("resourceVersion should not be set on objects to be created");
     }
 
     @Test
-    void problemsAreToldBeforeTheVersion() {
-        refused(() -> registry.create(map, "{'metadata':{'name':'M_','resourceVersion':'5'}}"), Reason.INVALID);
+    void validatesBeforeCheckingTheResourceVersion() {
+        rejected(() -> registry.create(map, "{'metadata':{'name':'M_','resourceVersion':'5'}}"), Reason.INVALID);
     }
 
     @Test
-    void aDryRunMayBringTheVersionOfAnExport() {
+    void aDryRunCreateAcceptsAResourceVersion() {
         ObjectNode shown = registry.create(
                 map,
                 "{'metadata':{'name':'m','resourceVersion':'5'}}",
@@ -126,21 +127,21 @@ class WriterTest {
     }
 
     @Test
-    void nobodyOwnsWhatTheServerDropsOfAnExport() {
-        ObjectNode made = registry.create(
+    void droppedFieldsHaveNoManager() {
+        ObjectNode created = registry.create(
                 map,
                 "{'metadata':{'name':'m','uid':'u','selfLink':'/m','creationTimestamp':'1999-01-01T00:00:00Z',"
                         + "'deletionTimestamp':'1999-01-01T00:00:00Z','deletionGracePeriodSeconds':0},'data':{'a':'1'}}",
                 registry.options("maker"));
 
-        assertThat(made.at("/metadata/managedFields/0/fieldsV1"))
-                .isEqualTo(LocalRegistry.parsed("{'f:data':{'.':{},'f:a':{}}}"));
-        assertThat(Meta.of(made).isTerminating()).isFalse();
+        assertThat(created.at("/metadata/managedFields/0/fieldsV1"))
+                .isEqualTo(LocalRegistry.parse("{'f:data':{'.':{},'f:a':{}}}"));
+        assertThat(Meta.of(created).isTerminating()).isFalse();
     }
 
     @Test
-    void anotherNamespaceThanThePathsIsRefused() {
-        refused(() -> registry.create(map, "{'metadata':{'name':'m','namespace':'other'}}"), Reason.BAD_REQUEST)
+    void rejectsANamespaceThatDiffersFromThePath() {
+        rejected(() -> registry.create(map, "{'metadata':{'name':'m','namespace':'other'}}"), Reason.BAD_REQUEST)
                 .hasMessage("the namespace of the provided object does not match the namespace sent on the request");
     }
 
@@ -148,19 +149,19 @@ class WriterTest {
     void everyProblemIsReportedAtOnce() {
         assertThatThrownBy(
                         () -> registry.create(map, "{'metadata':{'name':'M_','labels':{'-':'x'}},'data':{'a/b':'1'}}"))
-                .isInstanceOfSatisfying(ApiException.class, refusal -> {
-                    assertThat(refusal.reason()).isEqualTo(Reason.INVALID);
-                    assertThat(refusal.details().causes())
+                .isInstanceOfSatisfying(ApiException.class, rejection -> {
+                    assertThat(rejection.reason()).isEqualTo(Reason.INVALID);
+                    assertThat(rejection.details().causes())
                             .extracting(Cause::field)
                             .contains("metadata.name", "metadata.labels", "data[a/b]");
                 });
     }
 
     @Test
-    void aRefusedObjectIsNotStored() {
+    void aRejectedObjectIsNotStored() {
         long before = registry.store().revision();
 
-        refused(() -> registry.create(map, "{'metadata':{'name':'M_'}}"), Reason.INVALID);
+        rejected(() -> registry.create(map, "{'metadata':{'name':'M_'}}"), Reason.INVALID);
         assertThat(registry.store().revision()).isEqualTo(before);
     }
 
@@ -179,55 +180,56 @@ class WriterTest {
     }
 
     @Test
-    void aDryRunKnowsWhatIsTaken() {
+    void aDryRunDetectsNameConflicts() {
         registry.create(map, "{'metadata':{'name':'m'}}");
 
-        refused(
+        rejected(
                 () -> registry.create(
                         map, "{'metadata':{'name':'m'}}", registry.options("").dryRun(true)),
                 Reason.ALREADY_EXISTS);
     }
 
     @Test
-    void aReplacementKeepsTheIdentity() {
-        ObjectNode made = registry.create(map, "{'metadata':{'name':'m'},'data':{'a':'1'}}");
+    void updateKeepsSystemMetadata() {
+        ObjectNode created = registry.create(map, "{'metadata':{'name':'m'},'data':{'a':'1'}}");
         ObjectNode replaced = registry.replace(map, "{'metadata':{'name':'m'},'data':{'b':'2'}}");
 
-        assertThat(replaced.get("data")).isEqualTo(LocalRegistry.parsed("{'b':'2'}"));
-        assertThat(Meta.of(replaced).uid()).isEqualTo(Meta.of(made).uid());
+        assertThat(replaced.get("data")).isEqualTo(LocalRegistry.parse("{'b':'2'}"));
+        assertThat(Meta.of(replaced).uid()).isEqualTo(Meta.of(created).uid());
         assertThat(Meta.of(replaced).creationTimestamp())
-                .isEqualTo(Meta.of(made).creationTimestamp());
-        assertThat(LocalRegistry.revision(replaced)).isGreaterThan(LocalRegistry.revision(made));
+                .isEqualTo(Meta.of(created).creationTimestamp());
+        assertThat(LocalRegistry.revision(replaced)).isGreaterThan(LocalRegistry.revision(created));
     }
 
     @Test
-    void aReplacementOfAnOldVersionIsRefused() {
-        ObjectNode made = registry.create(map, "{'metadata':{'name':'m'}}");
+    void updateRejectsAStaleResourceVersion() {
+        ObjectNode created = registry.create(map, "{'metadata':{'name':'m'}}");
         registry.patch(map, "{'data':{'a':'1'}}");
 
-        refused(
+        rejected(
                         () -> registry.replace(
                                 map,
-                                "{'metadata':{'name':'m','resourceVersion':'" + LocalRegistry.revision(made) + "'}}"),
+                                "{'metadata':{'name':'m','resourceVersion':'" + LocalRegistry.revision(created)
+                                        + "'}}"),
                         Reason.CONFLICT)
                 .hasMessage("Operation cannot be fulfilled on configmaps \"m\": " + MODIFIED);
     }
 
     @Test
-    void aReplacementOfAnotherObjectOfTheNameIsRefused() {
+    void updateRejectsADifferentUid() {
         registry.create(map, "{'metadata':{'name':'m'}}");
 
-        refused(() -> registry.replace(map, "{'metadata':{'name':'m','uid':'another'}}"), Reason.CONFLICT)
+        rejected(() -> registry.replace(map, "{'metadata':{'name':'m','uid':'another'}}"), Reason.CONFLICT)
                 .hasMessageContaining("UID in precondition: another, UID in object meta: ");
     }
 
     @Test
-    void whatIsNotThereCannotBeReplaced() {
-        refused(() -> registry.replace(map, "{'metadata':{'name':'m'}}"), Reason.NOT_FOUND);
+    void updateOfAMissingObjectIsNotFound() {
+        rejected(() -> registry.replace(map, "{'metadata':{'name':'m'}}"), Reason.NOT_FOUND);
     }
 
     @Test
-    void someKindsAreMadeByReplacing() {
+    void someKindsAllowCreateOnUpdate() {
         ResourceTarget lease = registry.target("coordination.k8s.io/v1/leases", "default", "l");
 
         assertThat(registry.put(lease, "{'metadata':{'name':'l'}}").created()).isTrue();
@@ -235,89 +237,90 @@ class WriterTest {
     }
 
     @Test
-    void someKindsWantToKnowWhichVersionIsReplaced() {
+    void someKindsRejectUnconditionalUpdates() {
         ResourceTarget lease = registry.target("coordination.k8s.io/v1/leases", "default", "l");
         registry.create(lease, "{'metadata':{'name':'l'}}");
 
-        refused(() -> registry.replace(lease, "{'metadata':{'name':'l'}}"), Reason.INVALID)
+        rejected(() -> registry.replace(lease, "{'metadata':{'name':'l'}}"), Reason.INVALID)
                 .hasMessageContaining("metadata.resourceVersion: Invalid value: 0: must be specified for an update");
     }
 
     @Test
-    void whatChangesNothingIsNotWritten() {
-        ObjectNode made = registry.create(map, "{'metadata':{'name':'m'},'data':{'a':'1'}}");
+    void skipsNoOpUpdates() {
+        ObjectNode created = registry.create(map, "{'metadata':{'name':'m'},'data':{'a':'1'}}");
         long before = registry.store().revision();
 
-        assertThat(registry.patch(map, "{'data':{'a':'1'}}")).isEqualTo(made);
+        assertThat(registry.patch(map, "{'data':{'a':'1'}}")).isEqualTo(created);
         assertThat(registry.replace(map, "{'metadata':{'name':'m'},'data':{'a':'1'}}"))
-                .isEqualTo(made);
+                .isEqualTo(created);
         assertThat(registry.store().revision()).isEqualTo(before);
     }
 
     @Test
-    void aPatchThatLostARaceIsAppliedToWhatIsThereNow() {
+    void retriesAPatchOnConflict() {
         registry.create(map, "{'metadata':{'name':'m'}}");
         registry.store().beforeNextWrite(() -> registry.patch(map, "{'data':{'theirs':'1'}}"));
 
         ObjectNode patched = registry.patch(map, "{'data':{'ours':'1'}}");
-        assertThat(patched.get("data")).isEqualTo(LocalRegistry.parsed("{'theirs':'1','ours':'1'}"));
+        assertThat(patched.get("data")).isEqualTo(LocalRegistry.parse("{'theirs':'1','ours':'1'}"));
     }
 
     @Test
-    void aReplacementThatLostARaceIsRefusedIfItNamedItsVersion() {
-        ObjectNode made = registry.create(map, "{'metadata':{'name':'m'}}");
+    void aConditionalUpdateFailsOnConflict() {
+        ObjectNode created = registry.create(map, "{'metadata':{'name':'m'}}");
         registry.store().beforeNextWrite(() -> registry.patch(map, "{'data':{'theirs':'1'}}"));
 
-        String version = "'resourceVersion':'" + LocalRegistry.revision(made) + "'";
-        refused(
+        String version = "'resourceVersion':'" + LocalRegistry.revision(created) + "'";
+        rejected(
                 () -> registry.replace(map, "{'metadata':{'name':'m'," + version + "},'data':{'ours':'1'}}"),
                 Reason.CONFLICT);
     }
 
     @Test
-    void aReplacementThatNamedNoVersionWinsTheNextRace() {
+    void retriesAnUnconditionalUpdateOnConflict() {
         registry.create(map, "{'metadata':{'name':'m'}}");
         registry.store().beforeNextWrite(() -> registry.patch(map, "{'data':{'theirs':'1'}}"));
 
         ObjectNode replaced = registry.replace(map, "{'metadata':{'name':'m'},'data':{'ours':'1'}}");
-        assertThat(replaced.get("data")).isEqualTo(LocalRegistry.parsed("{'ours':'1'}"));
+        assertThat(replaced.get("data")).isEqualTo(LocalRegistry.parse("{'ours':'1'}"));
     }
 
     @Test
-    void anObjectThatGoesDuringAPatchIsNotFound() {
+    void anObjectDeletedDuringAPatchIsNotFound() {
         registry.create(map, "{'metadata':{'name':'m'}}");
         registry.store().beforeNextWrite(() -> registry.delete(map));
 
-        refused(() -> registry.patch(map, "{'data':{'a':'1'}}"), Reason.NOT_FOUND);
+        rejected(() -> registry.patch(map, "{'data':{'a':'1'}}"), Reason.NOT_FOUND);
     }
 
     @Test
-    void whoLosesEveryRaceIsToldToTryAgain() {
+    void suggestsARetryAfterRepeatedConflicts() {
         registry.create(map, "{'metadata':{'name':'m'}}");
         int[] writes = new int[1];
         registry.store().beforeEachWrite(() -> registry.patch(map, "{'data':{'theirs':'" + writes[0]++ + "'}}"));
 
-        refused(() -> registry.patch(map, "{'data':{'ours':'1'}}"), Reason.CONFLICT)
+        rejected(() -> registry.patch(map, "{'data':{'ours':'1'}}"), Reason.CONFLICT)
                 .hasMessageEndingWith(MODIFIED);
         assertThat(writes[0]).isGreaterThan(1);
     }
 
     @Test
     void anUnmetPreconditionIsAConflict() {
-        ObjectNode made = registry.create(map, "{'metadata':{'name':'m'}}");
+        ObjectNode created = registry.create(map, "{'metadata':{'name':'m'}}");
 
-        refused(
+        rejected(
                         () -> registry.patch(
                                 map, "{'data':{'a':'1'}}", new Precondition("other", ""), registry.options("")),
                         Reason.CONFLICT)
                 .hasMessageContaining("the UID in the precondition (other) does not match the UID in record ("
-                        + Meta.of(made).uid() + "). The object might have been deleted and then recreated");
-        refused(
+                        + Meta.of(created).uid() + "). The object might have been deleted and then recreated");
+        rejected(
                         () -> registry.patch(
                                 map, "{'data':{'a':'1'}}", new Precondition("", "7"), registry.options("")),
                         Reason.CONFLICT)
                 .hasMessageContaining("The object might have been modified");
-        Precondition met = new Precondition(Meta.of(made).uid(), Meta.of(made).resourceVersion());
+        Precondition met =
+                new Precondition(Meta.of(created).uid(), Meta.of(created).resourceVersion());
         assertThat(registry.patch(map, "{'data':{'a':'1'}}", met, registry.options(""))
                         .at("/data/a")
                         .asString())
@@ -335,19 +338,19 @@ class WriterTest {
     }
 
     @Test
-    void theStatusIsNotWrittenBesideTheSpec() {
+    void aMainResourceUpdateIgnoresStatus() {
         registry.create(deployment, deployment(1, "i"));
         ObjectNode patched = registry.patch(deployment, "{'status':{'replicas':7},'spec':{'replicas':2}}");
         assertThat(patched.at("/status/replicas").isMissingNode()).isTrue();
 
-        ResourceTarget status = new ResourceTarget(deployment.served(), "default", "web", "status");
+        ResourceTarget status = new ResourceTarget(deployment.servedVersion(), "default", "web", "status");
         ObjectNode written = registry.patch(status, "{'status':{'replicas':7},'spec':{'replicas':9}}");
         assertThat(written.at("/status/replicas").asInt()).isEqualTo(7);
         assertThat(written.at("/spec/replicas").asInt()).isEqualTo(2);
     }
 
     @Test
-    void losingTheLastFinalizerLetsGoOfWhatIsBeingDeleted() {
+    void removingTheLastFinalizerCompletesDeletion() {
         registry.create(map, "{'metadata':{'name':'m','finalizers':['example.com/a','example.com/b']}}");
         registry.delete(map);
         registry.patch(map, "{'metadata':{'finalizers':['example.com/b']}}");
@@ -358,25 +361,25 @@ class WriterTest {
     }
 
     @Test
-    void whatIsBeingDeletedGetsNoNewFinalizers() {
+    void rejectsNewFinalizersDuringDeletion() {
         registry.create(map, "{'metadata':{'name':'m','finalizers':['example.com/a']}}");
         registry.delete(map);
 
-        refused(
+        rejected(
                         () -> registry.patch(map, "{'metadata':{'finalizers':['example.com/a','example.com/b']}}"),
                         Reason.INVALID)
                 .hasMessageContaining("no new finalizers can be added if the object is being deleted");
     }
 
     @Test
-    void aPatchOfTheVersionIsACondition() {
+    void aPatchedResourceVersionIsAPrecondition() {
         registry.create(map, "{'metadata':{'name':'m'}}");
 
-        refused(() -> registry.patch(map, "{'metadata':{'resourceVersion':'1'},'data':{'a':'1'}}"), Reason.CONFLICT);
+        rejected(() -> registry.patch(map, "{'metadata':{'resourceVersion':'1'},'data':{'a':'1'}}"), Reason.CONFLICT);
     }
 
     @Test
-    void unknownFieldsAreWarnedOfOnceHoweverOftenAPatchIsTried() {
+    void warnsOfUnknownFieldsOnceAcrossRetries() {
         registry.create(map, "{'metadata':{'name':'m'}}");
         registry.store().beforeNextWrite(() -> registry.patch(map, "{'data':{'theirs':'1'}}"));
         registry.patch(map, "{'data':{'ours':'1'},'bogus':1}");
@@ -394,10 +397,10 @@ class WriterTest {
                 + "'}]}}}}";
     }
 
-    private static AbstractThrowableAssert<?, ?> refused(ThrowingCallable write, Reason reason) {
+    private static AbstractThrowableAssert<?, ?> rejected(ThrowingCallable write, Reason reason) {
         return assertThatThrownBy(write)
                 .isInstanceOfSatisfying(
                         ApiException.class,
-                        refusal -> assertThat(refusal.reason()).isEqualTo(reason));
+                        rejection -> assertThat(rejection.reason()).isEqualTo(reason));
     }
 }

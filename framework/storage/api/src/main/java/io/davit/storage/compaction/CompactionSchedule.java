@@ -33,19 +33,19 @@ public final class CompactionSchedule implements AutoCloseable {
 
     private final Store store;
     private final Clock clock;
-    private final Duration keep;
+    private final Duration retention;
     private final RevisionTimeline revisionTimeline;
 
     private @Nullable Future<?> running;
-    private @Nullable ScheduledExecutorService own;
-    private boolean begun;
+    private @Nullable ScheduledExecutorService ownedExecutor;
+    private boolean started;
     private boolean closed;
 
-    private CompactionSchedule(Store store, Clock clock, InstantSource passing, Duration keep) {
+    private CompactionSchedule(Store store, Clock clock, InstantSource passing, Duration retention) {
         this.store = store;
         this.clock = clock;
         this.revisionTimeline = new RevisionTimeline(passing);
-        this.keep = keep;
+        this.retention = retention;
     }
 
     /** Starts compacting every 5 minutes with a retention of 5 minutes, on a dedicated thread. */
@@ -53,14 +53,14 @@ public final class CompactionSchedule implements AutoCloseable {
         return start(store, DEFAULT_KEEP);
     }
 
-    /** Starts compacting on a dedicated thread, every 5 minutes or every {@code keep}, whichever is shorter. */
-    public static CompactionSchedule start(Store store, Duration keep) {
-        Duration every = keep.compareTo(DEFAULT_EVERY) < 0 ? keep : DEFAULT_EVERY;
+    /** Starts compacting on a dedicated thread, every 5 minutes or every {@code retention}, whichever is shorter. */
+    public static CompactionSchedule start(Store store, Duration retention) {
+        Duration every = retention.compareTo(DEFAULT_EVERY) < 0 ? retention : DEFAULT_EVERY;
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("davit-compaction").factory());
         InstantSource steady = () -> Instant.EPOCH.plusNanos(System.nanoTime());
-        CompactionSchedule schedule = new CompactionSchedule(store, Clock.systemUTC(), steady, keep);
-        schedule.own = thread;
+        CompactionSchedule schedule = new CompactionSchedule(store, Clock.systemUTC(), steady, retention);
+        schedule.ownedExecutor = thread;
         return schedule.every(every, thread);
     }
 
@@ -68,8 +68,8 @@ public final class CompactionSchedule implements AutoCloseable {
      * @param scheduler runs the compactions; {@link #close()} does not shut it down
      */
     public static CompactionSchedule start(
-            Store store, Duration every, Duration keep, Clock clock, ScheduledExecutorService scheduler) {
-        return new CompactionSchedule(store, clock, clock, keep).every(every, scheduler);
+            Store store, Duration every, Duration retention, Clock clock, ScheduledExecutorService scheduler) {
+        return new CompactionSchedule(store, clock, clock, retention).every(every, scheduler);
     }
 
     private CompactionSchedule every(Duration every, ScheduledExecutorService scheduler) {
@@ -84,8 +84,8 @@ public final class CompactionSchedule implements AutoCloseable {
         if (running != null) {
             running.cancel(false);
         }
-        if (own != null) {
-            own.shutdown();
+        if (ownedExecutor != null) {
+            ownedExecutor.shutdown();
         }
     }
 
@@ -94,12 +94,12 @@ public final class CompactionSchedule implements AutoCloseable {
             return;
         }
         try {
-            if (!begun) {
+            if (!started) {
                 revisionTimeline.read(store.remembered(), clock.instant(), store.revision());
-                begun = true;
+                started = true;
             }
             revisionTimeline.add(store.revision());
-            Long old = revisionTimeline.takeOlderThan(keep);
+            Long old = revisionTimeline.pollOlderThan(retention);
             if (old != null) {
                 // The recorded revision was the latest at that time, so it was still current within the retention
                 // period.

@@ -18,26 +18,26 @@ final class RevisionTimeline {
 
     private static final int SIZE = 2 * Long.BYTES;
 
-    private final InstantSource passing;
-    private final Deque<Note> notes = new ArrayDeque<>();
-    private Instant looked;
-    private Duration passed = Duration.ZERO;
+    private final InstantSource clock;
+    private final Deque<Sample> samples = new ArrayDeque<>();
+    private Instant lastReading;
+    private Duration elapsed = Duration.ZERO;
 
     /**
      * @param at the elapsed time when the revision was recorded
      */
-    private record Note(Duration at, long revision) {}
+    private record Sample(Duration at, long revision) {}
 
     /**
-     * @param passing the time source; only its forward movement counts
+     * @param clock the time source; only its forward movement counts
      */
-    RevisionTimeline(InstantSource passing) {
-        this.passing = passing;
-        this.looked = passing.instant();
+    RevisionTimeline(InstantSource clock) {
+        this.clock = clock;
+        this.lastReading = clock.instant();
     }
 
     void add(long revision) {
-        notes.addLast(new Note(passed(), revision));
+        samples.addLast(new Sample(elapsed(), revision));
     }
 
     /**
@@ -45,20 +45,21 @@ final class RevisionTimeline {
      * up to it.
      */
     @Nullable
-    Long takeOlderThan(Duration age) {
-        Duration limit = passed().minus(age);
+    Long pollOlderThan(Duration age) {
+        Duration limit = elapsed().minus(age);
         Long found = null;
-        while (!notes.isEmpty() && notes.getFirst().at().compareTo(limit) <= 0) {
-            found = notes.removeFirst().revision();
+        while (!samples.isEmpty() && samples.getFirst().at().compareTo(limit) <= 0) {
+            found = samples.removeFirst().revision();
         }
         return found;
     }
 
     /** Serializes the records with wall-clock times, for the next process. */
     byte[] write(Instant now) {
-        ByteBuffer bytes = ByteBuffer.allocate(notes.size() * SIZE);
-        for (Note note : notes) {
-            bytes.putLong(now.minus(passed().minus(note.at())).toEpochMilli()).putLong(note.revision());
+        ByteBuffer bytes = ByteBuffer.allocate(samples.size() * SIZE);
+        for (Sample sample : samples) {
+            bytes.putLong(now.minus(elapsed().minus(sample.at())).toEpochMilli())
+                    .putLong(sample.revision());
         }
         return bytes.array();
     }
@@ -70,17 +71,17 @@ final class RevisionTimeline {
             Duration age = Duration.between(Instant.ofEpochMilli(bytes.getLong()), now);
             long revision = bytes.getLong();
             if (revision <= newest) {
-                notes.addLast(new Note(passed().minus(age.isNegative() ? Duration.ZERO : age), revision));
+                samples.addLast(new Sample(elapsed().minus(age.isNegative() ? Duration.ZERO : age), revision));
             }
         }
     }
 
-    private Duration passed() {
-        Instant now = passing.instant();
-        if (now.isAfter(looked)) {
-            passed = passed.plus(Duration.between(looked, now));
+    private Duration elapsed() {
+        Instant now = clock.instant();
+        if (now.isAfter(lastReading)) {
+            elapsed = elapsed.plus(Duration.between(lastReading, now));
         }
-        looked = now;
-        return passed;
+        lastReading = now;
+        return elapsed;
     }
 }

@@ -10,29 +10,29 @@ final class KeyVersions {
 
     static final KeyVersions NONE = new KeyVersions();
 
-    private final Version[] kept;
+    private final Version[] versions;
 
-    private KeyVersions(Version... kept) {
-        this.kept = kept;
+    private KeyVersions(Version... versions) {
+        this.versions = versions;
     }
 
     /** @param entry null when the key was deleted at this revision */
     record Version(long revision, @Nullable Entry entry) {}
 
     KeyVersions with(long revision, @Nullable Entry entry) {
-        Version[] more = Arrays.copyOf(kept, kept.length + 1);
-        more[kept.length] = new Version(revision, entry);
+        Version[] more = Arrays.copyOf(versions, versions.length + 1);
+        more[versions.length] = new Version(revision, entry);
         return new KeyVersions(more);
     }
 
     @Nullable
     Entry newest() {
-        return kept.length == 0 ? null : kept[kept.length - 1].entry();
+        return versions.length == 0 ? null : versions[versions.length - 1].entry();
     }
 
     Optional<Entry> at(long revision) {
         int index = indexAt(revision);
-        return index < 0 ? Optional.empty() : Optional.ofNullable(kept[index].entry());
+        return index < 0 ? Optional.empty() : Optional.ofNullable(versions[index].entry());
     }
 
     /** Returns a copy without the versions that only revisions up to and including this one need. */
@@ -41,17 +41,17 @@ final class KeyVersions {
         if (index < 0) {
             return this;
         }
-        int from = kept[index].entry() == null ? index + 1 : index;
-        return from == 0 ? this : new KeyVersions(Arrays.copyOfRange(kept, from, kept.length));
+        int from = versions[index].entry() == null ? index + 1 : index;
+        return from == 0 ? this : new KeyVersions(Arrays.copyOfRange(versions, from, versions.length));
     }
 
     boolean isEmpty() {
-        return kept.length == 0;
+        return versions.length == 0;
     }
 
     private int indexAt(long revision) {
-        int index = kept.length - 1;
-        while (index >= 0 && kept[index].revision() > revision) {
+        int index = versions.length - 1;
+        while (index >= 0 && versions[index].revision() > revision) {
             index--;
         }
         return index;

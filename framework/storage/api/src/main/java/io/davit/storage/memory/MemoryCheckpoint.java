@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 record MemoryCheckpoint(long revision, long compacted, List<Entry> before, List<Change> log) {
 
     private static final String FILE = "davit-memory-store";
-    private static final int FORMAT = 1;
+    private static final int FORMAT_VERSION = 1;
 
     void write(Path directory) {
         try {
             Files.createDirectory(directory);
             try (var out =
                     new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(directory.resolve(FILE))))) {
-                out.writeInt(FORMAT);
+                out.writeInt(FORMAT_VERSION);
                 out.writeLong(revision);
                 out.writeLong(compacted);
                 out.writeInt(before.size());
@@ -56,8 +56,9 @@ record MemoryCheckpoint(long revision, long compacted, List<Entry> before, List<
     static MemoryCheckpoint read(Path directory) {
         try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(directory.resolve(FILE))))) {
             int format = in.readInt();
-            if (format != FORMAT) {
-                throw new StoreException(directory + " has format " + format + "; this version reads format " + FORMAT);
+            if (format != FORMAT_VERSION) {
+                throw new StoreException(
+                        directory + " has format " + format + "; this version reads format " + FORMAT_VERSION);
             }
             long revision = in.readLong();
             long compacted = in.readLong();

@@ -32,25 +32,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryStore implements Store {
 
-    private static final long MOST_PAST =
+    private static final long MAX_PAST =
             Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8);
 
-    private final ReentrantLock turn = new ReentrantLock();
+    private final ReentrantLock lock = new ReentrantLock();
     private final ConcurrentNavigableMap<String, KeyVersions> keys =
             new ConcurrentSkipListMap<>(KeyOrder.BY_UTF8_BYTES);
     private final ConcurrentNavigableMap<Long, Change> log = new ConcurrentSkipListMap<>();
     private final Watches watches;
-    private final long mostPast;
+    private final long maxHistoryBytes;
 
     /** The total size in bytes of retained values that have been replaced or deleted. */
-    private long past;
+    private long historyBytes;
 
     private volatile long revision;
     private volatile long compacted;
     private volatile boolean closed;
 
-    private MemoryStore(long revision, long compacted, long mostPast) {
-        this.mostPast = mostPast;
+    private MemoryStore(long revision, long compacted, long maxHistoryBytes) {
+        this.maxHistoryBytes = maxHistoryBytes;
         this.revision = revision;
         this.compacted = compacted;
         this.watches = new Watches(revision, this::replay);
@@ -58,25 +58,25 @@ public final class MemoryStore implements Store {
 
     /** Creates an empty store at revision 1. */
     public static MemoryStore create() {
-        return withPast(MOST_PAST);
+        return withHistoryLimit(MAX_PAST);
     }
 
     /**
-     * @param most the maximum total size in bytes of retained replaced values
+     * @param max the maximum total size in bytes of retained replaced values
      */
-    static MemoryStore withPast(long most) {
-        return new MemoryStore(1, 0, most);
+    static MemoryStore withHistoryLimit(long max) {
+        return new MemoryStore(1, 0, max);
     }
 
     /** Opens the store that {@link #checkpoint} wrote to this directory. */
     public static MemoryStore open(Path checkpoint) {
         MemoryCheckpoint memoryCheckpoint = MemoryCheckpoint.read(checkpoint);
-        MemoryStore store = new MemoryStore(memoryCheckpoint.revision(), memoryCheckpoint.compacted(), MOST_PAST);
-        memoryCheckpoint.before().forEach(entry -> store.keep(entry.key(), entry.modRevision(), entry));
+        MemoryStore store = new MemoryStore(memoryCheckpoint.revision(), memoryCheckpoint.compacted(), MAX_PAST);
+        memoryCheckpoint.before().forEach(entry -> store.putVersion(entry.key(), entry.modRevision(), entry));
         memoryCheckpoint.log().forEach(change -> {
             store.log.put(change.revision(), change);
-            store.keep(change.key(), change.revision(), change.entry());
-            store.past += replaced(change);
+            store.putVersion(change.key(), change.revision(), change.entry());
+            store.historyBytes += supersededBytes(change);
         });
         return store;
     }
@@ -112,7 +112,7 @@ public final class MemoryStore implements Store {
     @Override
     public Outcome compareAndSet(String key, long expected, byte @Nullable [] value) {
         watches.requireNotTelling();
-        turn.lock();
+        lock.lock();
         try {
             requireOpen();
             Entry previous = versions(key).newest();
@@ -122,7 +122,7 @@ public final class MemoryStore implements Store {
             }
             return new Outcome.Committed(write(key, previous, value));
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
@@ -137,7 +137,7 @@ public final class MemoryStore implements Store {
 
     @Override
     public void compact(long revision) {
-        turn.lock();
+        lock.lock();
         try {
             requireOpen();
             if (revision > this.revision) {
@@ -145,41 +145,41 @@ public final class MemoryStore implements Store {
             }
             if (revision > compacted) {
                 compacted = revision;
-                past -= log.headMap(revision, true).values().stream()
-                        .mapToLong(MemoryStore::replaced)
+                historyBytes -= log.headMap(revision, true).values().stream()
+                        .mapToLong(MemoryStore::supersededBytes)
                         .sum();
                 log.headMap(revision, true).clear();
                 keys.replaceAll((key, versions) -> versions.compacted(revision));
                 keys.values().removeIf(KeyVersions::isEmpty);
             }
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
     @Override
     public void checkpoint(Path directory) {
-        turn.lock();
+        lock.lock();
         try {
             requireOpen();
             List<Entry> before = new ArrayList<>();
             keys.values().forEach(versions -> versions.at(compacted).ifPresent(before::add));
             new MemoryCheckpoint(revision, compacted, before, List.copyOf(log.values())).write(directory);
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
     @Override
     public void close() {
-        turn.lock();
+        lock.lock();
         try {
             if (!closed) {
                 closed = true;
                 watches.end(closedException());
             }
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
@@ -189,10 +189,10 @@ public final class MemoryStore implements Store {
         Entry entry = value == null ? null : new Entry(key, value, created, next);
         Change change = new Change(key, next, entry, previous);
         log.put(next, change);
-        keep(key, next, entry);
-        watches.publish(List.of(change), told -> revision = told);
-        past += replaced(change);
-        if (past > mostPast) {
+        putVersion(key, next, entry);
+        watches.publish(List.of(change), publishedRevision -> revision = publishedRevision);
+        historyBytes += supersededBytes(change);
+        if (historyBytes > maxHistoryBytes) {
             forgetOlderHalf();
         }
         return next;
@@ -201,8 +201,8 @@ public final class MemoryStore implements Store {
     private void forgetOlderHalf() {
         long older = 0;
         for (Change change : log.values()) {
-            older += replaced(change);
-            if (older >= past / 2) {
+            older += supersededBytes(change);
+            if (older >= historyBytes / 2) {
                 compact(Math.min(change.revision(), revision - 1));
                 return;
             }
@@ -210,12 +210,12 @@ public final class MemoryStore implements Store {
     }
 
     /** Returns the number of bytes that this change turns into history. */
-    private static long replaced(Change change) {
+    private static long supersededBytes(Change change) {
         Entry previous = change.previous();
         return previous == null ? 0 : previous.value().length;
     }
 
-    private void keep(String key, long revision, @Nullable Entry entry) {
+    private void putVersion(String key, long revision, @Nullable Entry entry) {
         keys.put(key, versions(key).with(revision, entry));
     }
 
@@ -261,14 +261,14 @@ public final class MemoryStore implements Store {
         }
     }
 
-    private <T> T asOf(long asked, LongFunction<T> read) {
+    private <T> T asOf(long requested, LongFunction<T> read) {
         requireOpen();
-        if (asked > revision) {
-            throw new FutureRevisionException(asked, revision);
+        if (requested > revision) {
+            throw new FutureRevisionException(requested, revision);
         }
-        T result = read.apply(asked);
-        if (asked <= compacted) {
-            throw new CompactedException(asked, compacted);
+        T result = read.apply(requested);
+        if (requested <= compacted) {
+            throw new CompactedException(requested, compacted);
         }
         return result;
     }

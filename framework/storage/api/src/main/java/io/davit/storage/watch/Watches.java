@@ -24,18 +24,18 @@ public final class Watches {
 
     private static final Logger LOG = System.getLogger(Watches.class.getName());
 
-    private final ReentrantLock telling = new ReentrantLock();
+    private final ReentrantLock deliveryLock = new ReentrantLock();
     private final CopyOnWriteArrayList<Watch> running = new CopyOnWriteArrayList<>();
     private final History history;
 
-    private long told;
-    private @Nullable StoreException ended;
+    private long publishedRevision;
+    private @Nullable StoreException failure;
 
     /**
-     * @param told the current revision; {@link #publish} will be called for all later ones
+     * @param publishedRevision the current revision; {@link #publish} will be called for all later ones
      */
-    public Watches(long told, History history) {
-        this.told = told;
+    public Watches(long publishedRevision, History history) {
+        this.publishedRevision = publishedRevision;
         this.history = history;
     }
 
@@ -57,41 +57,41 @@ public final class Watches {
      * @param reached the revision up to which {@code changes} is complete
      */
     public void publish(List<Change> changes, long reached, LongConsumer visible) {
-        telling.lock();
+        deliveryLock.lock();
         try {
-            told = reached;
-            visible.accept(told);
+            publishedRevision = reached;
+            visible.accept(publishedRevision);
             for (Watch watch : running) {
-                watch.tell(changes);
-                watch.reach(told);
+                watch.deliver(changes);
+                watch.reach(publishedRevision);
             }
         } finally {
-            telling.unlock();
+            deliveryLock.unlock();
         }
     }
 
     /** Starts a watch, first replaying the history after {@code revision}. */
     public Subscription start(String prefix, long revision, WatchListener listener) {
         Watch watch = new Watch(prefix, revision, listener);
-        watch.catchUp(told());
-        telling.lock();
+        watch.catchUp(publishedRevision());
+        deliveryLock.lock();
         try {
-            if (ended != null) {
-                throw ended;
+            if (failure != null) {
+                throw failure;
             }
-            watch.catchUp(told);
+            watch.catchUp(publishedRevision);
             if (watch.open) {
                 running.add(watch);
             }
         } finally {
-            telling.unlock();
+            deliveryLock.unlock();
         }
         return watch;
     }
 
     /** Fails if called from a listener, because a write during a delivery would overtake the change being delivered. */
     public void requireNotTelling() {
-        if (telling.isHeldByCurrentThread()) {
+        if (deliveryLock.isHeldByCurrentThread()) {
             throw new StoreException(
                     "a watch listener must not write to the store that it watches; write from another thread");
         }
@@ -99,21 +99,21 @@ public final class Watches {
 
     /** Fails every watch with this cause, and rejects new ones. */
     public void end(StoreException cause) {
-        telling.lock();
+        deliveryLock.lock();
         try {
-            ended = cause;
+            failure = cause;
             running.forEach(watch -> watch.fail(cause));
         } finally {
-            telling.unlock();
+            deliveryLock.unlock();
         }
     }
 
-    private long told() {
-        telling.lock();
+    private long publishedRevision() {
+        deliveryLock.lock();
         try {
-            return told;
+            return publishedRevision;
         } finally {
-            telling.unlock();
+            deliveryLock.unlock();
         }
     }
 
@@ -132,29 +132,29 @@ public final class Watches {
 
         void catchUp(long upTo) {
             if (last < upTo && open) {
-                history.replay(last, upTo, this::tell);
+                history.replay(last, upTo, this::deliver);
                 reach(upTo);
             }
         }
 
-        void tell(List<Change> changes) {
+        void deliver(List<Change> changes) {
             for (Change change : changes) {
                 if (change.revision() > last) {
-                    tell(change);
+                    deliver(change);
                 }
             }
         }
 
-        private void tell(Change change) {
+        private void deliver(Change change) {
             if (open && change.key().startsWith(prefix)) {
-                guarded(() -> listener.changed(change));
+                runGuarded(() -> listener.changed(change));
             }
         }
 
         void reach(long revision) {
             if (open && revision >= last) {
                 last = revision;
-                guarded(() -> listener.progress(revision));
+                runGuarded(() -> listener.progress(revision));
             }
         }
 
@@ -173,9 +173,9 @@ public final class Watches {
             }
         }
 
-        private void guarded(Runnable telling) {
+        private void runGuarded(Runnable delivery) {
             try {
-                telling.run();
+                delivery.run();
             } catch (RuntimeException e) {
                 fail(new StoreException("the watch of " + prefix + " ended because its listener failed: " + e, e));
             }

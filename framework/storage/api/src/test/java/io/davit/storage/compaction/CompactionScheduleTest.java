@@ -33,14 +33,14 @@ class CompactionScheduleTest {
     }
 
     @Test
-    void theDefaultIsEveryFiveMinutesKeepingFive() {
+    void intervalAndRetentionDefaultToFiveMinutes() {
         assertThat(CompactionSchedule.DEFAULT_EVERY).isEqualTo(Duration.ofMinutes(5));
         assertThat(CompactionSchedule.DEFAULT_KEEP).isEqualTo(Duration.ofMinutes(5));
         CompactionSchedule.start(store).close();
     }
 
     @Test
-    void forgetsWhatWasOldFiveMinutesAgo() {
+    void compactsRevisionsOlderThanFiveMinutes() {
         time.passes(Duration.ZERO);
         long first = write("/a");
         long second = write("/b");
@@ -65,7 +65,7 @@ class CompactionScheduleTest {
     }
 
     @Test
-    void forgetsAlsoAfterTheClockWasSetBack() {
+    void compactsAfterTheClockIsSetBack() {
         time.passes(Duration.ZERO);
         write("/a");
         time.passes(Duration.ofDays(-365));
@@ -76,7 +76,7 @@ class CompactionScheduleTest {
     }
 
     @Test
-    void notesOutliveTheProcess() {
+    void theTimelineSurvivesARestart() {
         RevisionTimeline revisionTimeline = new RevisionTimeline(time.clock);
         revisionTimeline.add(7);
         time.passes(Duration.ofMinutes(3));
@@ -86,27 +86,27 @@ class CompactionScheduleTest {
         time.passes(Duration.ofMinutes(2));
         RevisionTimeline next = new RevisionTimeline(time.clock);
         next.read(written, time.now, 100);
-        assertThat(next.takeOlderThan(Duration.ofMinutes(5))).isEqualTo(7);
-        assertThat(next.takeOlderThan(Duration.ofMinutes(5))).isNull();
+        assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isEqualTo(7);
+        assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isNull();
         time.passes(Duration.ofMinutes(3));
-        assertThat(next.takeOlderThan(Duration.ofMinutes(5))).isEqualTo(8);
+        assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isEqualTo(8);
     }
 
     @Test
-    void notesOfALaterTimeCountAsNew() {
+    void treatsFutureSamplesAsNew() {
         RevisionTimeline revisionTimeline = new RevisionTimeline(time.clock);
         revisionTimeline.add(7);
         byte[] written = revisionTimeline.write(time.now.plus(Duration.ofDays(365)));
 
         RevisionTimeline next = new RevisionTimeline(time.clock);
         next.read(written, time.now, 100);
-        assertThat(next.takeOlderThan(Duration.ofMinutes(5))).isNull();
+        assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isNull();
         time.passes(Duration.ofMinutes(5));
-        assertThat(next.takeOlderThan(Duration.ofMinutes(5))).isEqualTo(7);
+        assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isEqualTo(7);
     }
 
     @Test
-    void notesOfRevisionsThatAreGoneDoNotCount() {
+    void ignoresSamplesOfLostRevisions() {
         RevisionTimeline revisionTimeline = new RevisionTimeline(time.clock);
         revisionTimeline.add(7);
         byte[] written = revisionTimeline.write(time.now);
@@ -114,7 +114,7 @@ class CompactionScheduleTest {
         time.passes(Duration.ofMinutes(5));
         RevisionTimeline next = new RevisionTimeline(time.clock);
         next.read(written, time.now, 6);
-        assertThat(next.takeOlderThan(Duration.ofMinutes(5))).isNull();
+        assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isNull();
     }
 
     @Test
@@ -128,7 +128,7 @@ class CompactionScheduleTest {
     }
 
     @Test
-    void goesOnAfterAFailure() {
+    void continuesAfterAFailure() {
         time.passes(Duration.ZERO);
         store.close();
         time.passes(Duration.ofMinutes(5));

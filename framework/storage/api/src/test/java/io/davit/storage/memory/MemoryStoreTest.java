@@ -22,8 +22,8 @@ class MemoryStoreTest extends StoreContract {
     }
 
     @Test
-    void forgetsThePastThatTakesTooMuchMemory() {
-        try (MemoryStore store = MemoryStore.withPast(10_000)) {
+    void compactsHistoryOverTheMemoryLimit() {
+        try (MemoryStore store = MemoryStore.withHistoryLimit(10_000)) {
             for (int i = 0; i < 100; i++) {
                 store.compareAndSet("a", i == 0 ? 0 : store.revision(), new byte[1_000]);
             }
@@ -35,7 +35,7 @@ class MemoryStoreTest extends StoreContract {
     }
 
     @Test
-    void refusesADirectoryWithoutACheckpoint() {
+    void rejectsADirectoryWithoutACheckpoint() {
         assertThatThrownBy(() -> MemoryStore.open(scratch))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining(scratch.toString())

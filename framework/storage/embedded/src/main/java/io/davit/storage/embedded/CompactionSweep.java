@@ -14,7 +14,7 @@ import org.rocksdb.WriteBatch;
  */
 final class CompactionSweep {
 
-    private static final int STEP = 1000;
+    private static final int BATCH_SIZE = 1000;
 
     private final RocksDatabase rocks;
 
@@ -23,24 +23,24 @@ final class CompactionSweep {
     }
 
     /** Sweeps up to and including this revision, which readers already treat as compacted. */
-    void upTo(long revision) {
+    void sweepUpTo(long revision) {
         long swept = rocks.use(db -> RowFormat.number(db.get(RowFormat.SWEPT)));
         while (swept < revision) {
-            List<RowFormat.Logged> step = logged(swept, revision);
-            swept = step.size() < STEP ? revision : step.getLast().revision();
+            List<RowFormat.Logged> step = readLog(swept, revision);
+            swept = step.size() < BATCH_SIZE ? revision : step.getLast().revision();
             remove(step, swept);
         }
     }
 
-    private List<RowFormat.Logged> logged(long after, long upTo) {
+    private List<RowFormat.Logged> readLog(long after, long upTo) {
         return rocks.iterate(rows -> {
-            List<RowFormat.Logged> step = new ArrayList<>(STEP);
-            for (rows.seek(RowFormat.logKey(after + 1)); rows.isValid() && step.size() < STEP; rows.next()) {
+            List<RowFormat.Logged> step = new ArrayList<>(BATCH_SIZE);
+            for (rows.seek(RowFormat.logKey(after + 1)); rows.isValid() && step.size() < BATCH_SIZE; rows.next()) {
                 byte[] row = rows.key();
                 if (!RowFormat.isLogKey(row) || RowFormat.logRevision(row) > upTo) {
                     break;
                 }
-                step.add(RowFormat.logged(row, rows.value()));
+                step.add(RowFormat.decodeLogEntry(row, rows.value()));
             }
             return step;
         });

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 final class DataDirectory implements AutoCloseable {
 
-    static final int FORMAT = 1;
+    static final int FORMAT_VERSION = 1;
 
     /** The name prefix of temporary directories. */
     static final String UNFINISHED = "unfinished";
@@ -57,18 +57,18 @@ final class DataDirectory implements AutoCloseable {
      * @throws StoreException if it cannot be created or written to, belongs to another program, has a newer format, or
      *     is in use
      */
-    static DataDirectory take(Path directory) {
-        Path path = existing(directory);
+    static DataDirectory acquire(Path directory) {
+        Path path = ensureExists(directory);
         if (!IN_USE.add(path)) {
-            throw inUse(path);
+            throw inUseError(path);
         }
         FileChannel lock = null;
         try {
-            refuseForeign(path);
+            rejectForeign(path);
             lock = FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             FileLock held = lock.tryLock();
             if (held == null) {
-                throw inUse(path);
+                throw inUseError(path);
             }
             if (Files.notExists(path.resolve("format"))) {
                 writeFormat(path);
@@ -139,7 +139,7 @@ final class DataDirectory implements AutoCloseable {
                 e);
     }
 
-    private static Path existing(Path directory) {
+    private static Path ensureExists(Path directory) {
         try {
             Files.createDirectories(directory);
             return directory.toRealPath();
@@ -153,10 +153,10 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void refuseForeign(Path path) throws IOException {
+    private static void rejectForeign(Path path) throws IOException {
         Path format = path.resolve("format");
         if (Files.exists(format)) {
-            refuseOtherFormats(path, Files.readString(format).strip());
+            rejectOtherFormats(path, Files.readString(format).strip());
             return;
         }
         try (Stream<Path> content = Files.list(path)) {
@@ -179,17 +179,17 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void refuseOtherFormats(Path path, String found) {
+    private static void rejectOtherFormats(Path path, String found) {
         if (!found.matches(NAME + "\\d{1,9}")) {
             throw new StoreException(
                     path
                             + " is not a Davit data directory: its 'format' file was not written by Davit; specify another directory");
         }
         int format = Integer.parseInt(found.substring(NAME.length()));
-        if (format != FORMAT) {
+        if (format != FORMAT_VERSION) {
             throw new StoreException(
-                    path + " has data of format " + format + ", but this version of Davit reads format " + FORMAT
-                            + "; use the version that wrote it, or a newer one");
+                    path + " has data of format " + format + ", but this version of Davit reads format "
+                            + FORMAT_VERSION + "; use the version that wrote it, or a newer one");
         }
     }
 
@@ -197,7 +197,7 @@ final class DataDirectory implements AutoCloseable {
         Path fresh = path.resolve("format.new");
         try (FileChannel channel = FileChannel.open(
                 fresh, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            channel.write(java.nio.charset.StandardCharsets.UTF_8.encode(NAME + FORMAT + "\n"));
+            channel.write(java.nio.charset.StandardCharsets.UTF_8.encode(NAME + FORMAT_VERSION + "\n"));
             channel.force(true);
         }
         Files.move(fresh, path.resolve("format"), StandardCopyOption.ATOMIC_MOVE);
@@ -215,7 +215,7 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static StoreException inUse(Path path) {
+    private static StoreException inUseError(Path path) {
         return new StoreException(path + " is in use by another Davit process; stop it, or specify another directory");
     }
 

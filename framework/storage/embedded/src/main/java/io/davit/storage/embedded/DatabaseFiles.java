@@ -40,7 +40,7 @@ final class DatabaseFiles {
     }
 
     /** Returns the next unused directory of {@code name-1}, {@code name-2} and so on. */
-    static Path numbered(Path directory, String name) throws IOException {
+    static Path nextNumbered(Path directory, String name) throws IOException {
         int number = 1;
         while (Files.exists(directory.resolve(name + "-" + number))) {
             number++;

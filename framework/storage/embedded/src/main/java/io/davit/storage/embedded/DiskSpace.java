@@ -21,7 +21,7 @@ final class DiskSpace implements WriteSequencer.Space {
     private volatile Merge merge = new Merge(-1, 0);
 
     /** The maximum output size of a RocksDB compaction, valid for one generation of SST files. */
-    private record Merge(long generation, long most) {}
+    private record Merge(long generation, long max) {}
 
     private DiskSpace(DataDirectory directory, FileStore disk, RocksDatabase rocks) {
         this.directory = directory;
@@ -37,7 +37,7 @@ final class DiskSpace implements WriteSequencer.Space {
     public @Nullable StoreException shortage() {
         try {
             long free = disk.getUsableSpace();
-            long merge = mostMerged();
+            long merge = maxMerged();
             return free >= rocks.unwritten() + merge ? null : shortage(free, merge);
         } catch (IOException | RocksDBException e) {
             return new StoreException(
@@ -48,21 +48,21 @@ final class DiskSpace implements WriteSequencer.Space {
     /* A merge that is under way takes its space out of the reserve, which was kept for it. */
     private @Nullable StoreException shortage(long free, long merge) throws IOException, RocksDBException {
         long tables = rocks.tables();
-        long merging = Math.max(0, written() - tables);
+        long merging = Math.max(0, sstBytes() - tables);
         long reserve = rocks.unwritten() + Math.max(0, Math.min(merge, tables) - merging);
         return free >= reserve ? null : full(free, reserve);
     }
 
-    private long mostMerged() throws RocksDBException {
+    private long maxMerged() throws RocksDBException {
         long generation = rocks.generation();
         if (merge.generation() != generation) {
-            merge = new Merge(generation, rocks.mostMerged());
+            merge = new Merge(generation, rocks.maxMerged());
         }
-        return merge.most();
+        return merge.max();
     }
 
     /** Returns the total size of all SST files, including those that are still being written. */
-    private long written() throws IOException {
+    private long sstBytes() throws IOException {
         long size = 0;
         try (DirectoryStream<Path> tables = Files.newDirectoryStream(directory.database(), "*.sst")) {
             for (Path table : tables) {

@@ -18,22 +18,22 @@ import java.nio.file.StandardOpenOption;
  */
 final class DurabilityMarker implements AutoCloseable {
 
-    private static final int REVISION = 0;
+    private static final int REVISION_OFFSET = 0;
     private static final int CONTENTS_NUMBER = 8;
     private static final int CONTENTS_SIZE = 16;
     private static final int SIZE = 24;
 
-    private final MappedByteBuffer mapped;
+    private final MappedByteBuffer buffer;
 
-    private DurabilityMarker(MappedByteBuffer mapped) {
-        this.mapped = mapped;
+    private DurabilityMarker(MappedByteBuffer buffer) {
+        this.buffer = buffer;
     }
 
     /** Creates the file and syncs it to disk. */
     static void create(Path file, long revision) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            channel.write(ByteBuffer.allocate(SIZE).putLong(REVISION, revision));
+            channel.write(ByteBuffer.allocate(SIZE).putLong(REVISION_OFFSET, revision));
             channel.force(true);
         }
     }
@@ -52,28 +52,28 @@ final class DurabilityMarker implements AutoCloseable {
     }
 
     long revision() {
-        return mapped.getLong(REVISION);
+        return buffer.getLong(REVISION_OFFSET);
     }
 
     ManifestPosition contents() {
-        return new ManifestPosition(mapped.getLong(CONTENTS_NUMBER), mapped.getLong(CONTENTS_SIZE));
+        return new ManifestPosition(buffer.getLong(CONTENTS_NUMBER), buffer.getLong(CONTENTS_SIZE));
     }
 
     void advance(long revision) {
-        mapped.putLong(REVISION, revision);
+        buffer.putLong(REVISION_OFFSET, revision);
     }
 
     /* In this order a process that ends in between leaves a claim that is too small, never one that is too large. */
     void advance(ManifestPosition manifestPosition) {
-        if (manifestPosition.number() != mapped.getLong(CONTENTS_NUMBER)) {
-            mapped.putLong(CONTENTS_SIZE, 0);
-            mapped.putLong(CONTENTS_NUMBER, manifestPosition.number());
+        if (manifestPosition.number() != buffer.getLong(CONTENTS_NUMBER)) {
+            buffer.putLong(CONTENTS_SIZE, 0);
+            buffer.putLong(CONTENTS_NUMBER, manifestPosition.number());
         }
-        mapped.putLong(CONTENTS_SIZE, manifestPosition.size());
+        buffer.putLong(CONTENTS_SIZE, manifestPosition.size());
     }
 
     @Override
     public void close() {
-        mapped.force();
+        buffer.force();
     }
 }

@@ -39,7 +39,7 @@ import org.rocksdb.RocksIterator;
 public final class EmbeddedStore implements Store {
 
     /* More writes than fit into the buffers that are not yet in sorted tables. Only those can have holes that RocksDB does not notice. */
-    private static final long MOST_UNFLUSHED = 500_000;
+    private static final long MAX_UNFLUSHED = 500_000;
 
     private final DataDirectory directory;
     private final RocksDatabase rocks;
@@ -50,7 +50,7 @@ public final class EmbeddedStore implements Store {
     private final WriteSequencer sequencer;
     private final CompactionSweep sweep;
     private final WriteSequencer.Space space;
-    private final Object compacting = new Object();
+    private final Object compactionLock = new Object();
 
     private volatile boolean closed;
     private long markedGeneration;
@@ -66,7 +66,7 @@ public final class EmbeddedStore implements Store {
         this.sweep = new CompactionSweep(rocks);
         this.space = seams.space(directory, rocks);
         this.sequencer = new WriteSequencer(
-                reader, revisions, watches, this::reached, seams.commit(rocks), space, this::failedWrite);
+                reader, revisions, watches, this::markDurable, seams.commit(rocks), space, this::failedWrite);
         markContents();
     }
 
@@ -95,14 +95,14 @@ public final class EmbeddedStore implements Store {
      * Opens the store, and if it is corrupt, recovers it up to the last revision with complete data. Later revisions
      * are lost; the corrupt files are preserved in the data directory.
      *
-     * @param tell receives a one-line summary if a recovery took place
+     * @param reporter receives a one-line summary if a recovery took place
      * @throws StoreException if no revision can be recovered, or the directory cannot be used for another reason
      */
-    public static EmbeddedStore openReadable(Path directory, Consumer<String> tell) {
+    public static EmbeddedStore openReadable(Path directory, Consumer<String> reporter) {
         try {
             return open(directory);
         } catch (DamagedException e) {
-            tell.accept(Salvage.of(directory));
+            reporter.accept(Salvage.of(directory));
             return open(directory);
         }
     }
@@ -141,7 +141,7 @@ public final class EmbeddedStore implements Store {
      * @param before the last revision of the store that this one succeeds; 0 for none
      */
     private static EmbeddedStore open(Path path, Seams seams, long before) {
-        DataDirectory directory = DataDirectory.take(path);
+        DataDirectory directory = DataDirectory.acquire(path);
         RocksDatabase rocks = null;
         try {
             boolean create = directory.isNew();
@@ -149,7 +149,7 @@ public final class EmbeddedStore implements Store {
                 throw new StoreException(path + " already contains a store; specify a new directory");
             }
             if (!create) {
-                refuseShortened(directory);
+                rejectShortened(directory);
             }
             Files.createDirectories(directory.database());
             rocks = RocksDatabase.open(directory.database(), create);
@@ -162,7 +162,7 @@ public final class EmbeddedStore implements Store {
                 directory.sync();
             }
             EmbeddedStore store = new EmbeddedStore(directory, rocks, DurabilityMarker.open(directory.mark()), seams);
-            rocks.flushSoon();
+            rocks.flushAsync();
             store.sequencer.start();
             return store;
         } catch (RocksDBException | IOException | RuntimeException e) {
@@ -236,13 +236,13 @@ public final class EmbeddedStore implements Store {
         if (revision > revisions.visible) {
             throw new FutureRevisionException(revision, revisions.visible);
         }
-        synchronized (compacting) {
+        synchronized (compactionLock) {
             if (revision <= revisions.compacted) {
                 return;
             }
-            rememberCompacted(revision);
+            saveCompactedRevision(revision);
             revisions.compacted = revision;
-            sweep.upTo(revision);
+            sweep.sweepUpTo(revision);
             if (space.shortage() != null) {
                 rocks.reclaim();
             }
@@ -250,15 +250,15 @@ public final class EmbeddedStore implements Store {
     }
 
     @Override
-    public void remember(byte[] few) {
+    public void remember(byte[] value) {
         requireOpen();
-        rocks.putLazily(RowFormat.REMEMBERED, few);
+        rocks.putLazily(RowFormat.METADATA_KEY, value);
     }
 
     @Override
     public byte[] remembered() {
         requireOpen();
-        byte[] found = rocks.use(db -> db.get(RowFormat.REMEMBERED));
+        byte[] found = rocks.use(db -> db.get(RowFormat.METADATA_KEY));
         return found == null ? new byte[0] : found;
     }
 
@@ -283,18 +283,18 @@ public final class EmbeddedStore implements Store {
     @Override
     public void checkpoint(OutputStream out) throws IOException {
         requireOpen();
-        Path place = Files.createTempDirectory(directory.path(), DataDirectory.UNFINISHED);
+        Path temporary = Files.createTempDirectory(directory.path(), DataDirectory.UNFINISHED);
         try {
-            Archive.write(this, place.resolve("copy"), out);
+            Archive.write(this, temporary.resolve("copy"), out);
         } finally {
-            Archive.delete(place);
+            Archive.delete(temporary);
         }
     }
 
     @Override
     public void close() {
         watches.requireNotTelling();
-        synchronized (compacting) {
+        synchronized (compactionLock) {
             if (closed) {
                 return;
             }
@@ -313,7 +313,7 @@ public final class EmbeddedStore implements Store {
         }
     }
 
-    void rememberCompacted(long revision) {
+    void saveCompactedRevision(long revision) {
         rocks.putLazily(RowFormat.COMPACTED, RowFormat.number(revision));
     }
 
@@ -327,7 +327,7 @@ public final class EmbeddedStore implements Store {
                     damagedLog(directory) + " ends at revision " + newest + ", but " + mark.revision()
                             + " was acknowledged");
         }
-        long complete = Math.max(Math.max(1, compacted), newest - MOST_UNFLUSHED);
+        long complete = Math.max(Math.max(1, compacted), newest - MAX_UNFLUSHED);
         long missing = rocks.iterate(rows -> firstMissing(rows, complete + 1, newest));
         if (missing != 0) {
             throw damaged(directory, "revision " + missing + " is missing, although revision " + newest + " exists");
@@ -337,10 +337,10 @@ public final class EmbeddedStore implements Store {
     }
 
     /* RocksDB removes tables that its manifest does not name, so this is asked before it opens the database. */
-    private static void refuseShortened(DataDirectory directory) throws IOException {
+    private static void rejectShortened(DataDirectory directory) throws IOException {
         try (DurabilityMarker mark = DurabilityMarker.open(directory.mark())) {
-            ManifestPosition found = ManifestPosition.in(directory.database());
-            if (found.isBehind(mark.contents())) {
+            ManifestPosition position = ManifestPosition.in(directory.database());
+            if (position.isBehind(mark.contents())) {
                 throw damaged(directory, ManifestPosition.file(directory.database()) + " is missing or truncated");
             }
         }
@@ -348,7 +348,7 @@ public final class EmbeddedStore implements Store {
 
     private static String damagedLog(DataDirectory directory) {
         try {
-            Path log = WalScanner.damaged(directory.database());
+            Path log = WalScanner.findCorruptLog(directory.database());
             return log == null ? "the write-ahead log is missing, and the remaining data" : log.toString();
         } catch (IOException e) {
             return "the write-ahead log cannot be read (" + e + "), and the remaining data";
@@ -367,8 +367,8 @@ public final class EmbeddedStore implements Store {
         return 0;
     }
 
-    private static DamagedException damaged(DataDirectory directory, String how) {
-        return new DamagedException("the data in " + directory.path() + " is damaged: " + how);
+    private static DamagedException damaged(DataDirectory directory, String problem) {
+        return new DamagedException("the data in " + directory.path() + " is damaged: " + problem);
     }
 
     static long newestLogged(RocksIterator rows) {
@@ -377,14 +377,14 @@ public final class EmbeddedStore implements Store {
     }
 
     private StoreException failedWrite(RocksDBException e) {
-        String what = RocksDatabase.isDiskFull(e)
+        String description = RocksDatabase.isDiskFull(e)
                 ? "the disk of " + directory.path() + " is full: " + e.getMessage()
                 : "cannot write to " + directory.path() + ": " + e.getMessage();
         String until = RocksDatabase.isDiskFull(e)
                 ? "shortly after space is freed"
                 : "after the disk is repaired and the store is reopened";
         return new StoreException(
-                what + "; no acknowledged write is lost and reads still work; writes resume " + until, e);
+                description + "; no acknowledged write is lost and reads still work; writes resume " + until, e);
     }
 
     private static StoreException unopenable(DataDirectory directory, RocksDBException e) {
@@ -395,7 +395,7 @@ public final class EmbeddedStore implements Store {
                         "the data in " + directory.path() + " is damaged or cannot be read: " + e.getMessage(), e);
     }
 
-    private void reached(long revision) throws RocksDBException {
+    private void markDurable(long revision) throws RocksDBException {
         mark.advance(revision);
         if (rocks.generation() != markedGeneration) {
             markContents();

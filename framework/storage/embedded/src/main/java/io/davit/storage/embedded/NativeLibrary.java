@@ -48,7 +48,7 @@ public final class NativeLibrary {
     static void load() {
         RocksDB.loadLibrary();
         try {
-            for (Path unpacked : unpacked()) {
+            for (Path unpacked : extractedFiles()) {
                 Files.deleteIfExists(unpacked);
             }
         } catch (IOException e) {
@@ -56,7 +56,7 @@ public final class NativeLibrary {
         }
     }
 
-    private static List<Path> unpacked() throws IOException {
+    private static List<Path> extractedFiles() throws IOException {
         if (Files.notExists(MAPS)) {
             return List.of();
         }

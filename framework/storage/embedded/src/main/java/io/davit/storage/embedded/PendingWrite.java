@@ -50,12 +50,12 @@ final class PendingWrite {
         return versionValue.length;
     }
 
-    void end(Outcome outcome) {
+    void complete(Outcome outcome) {
         this.outcome = outcome;
         LockSupport.unpark(writer);
     }
 
-    void end(StoreException failure) {
+    void complete(StoreException failure) {
         this.failure = failure;
         LockSupport.unpark(writer);
     }
@@ -70,16 +70,16 @@ final class PendingWrite {
         if (interrupted) {
             writer.interrupt();
         }
-        Outcome known = outcome;
-        if (known != null) {
-            return known;
+        Outcome result = outcome;
+        if (result != null) {
+            return result;
         }
         StoreException cause = failure;
-        throw cause == null ? new IllegalStateException("a write ended without an outcome") : again(cause);
+        throw cause == null ? new IllegalStateException("a write ended without an outcome") : copyOf(cause);
     }
 
     /* Each writer gets an exception with its own stack. */
-    private static StoreException again(StoreException cause) {
+    private static StoreException copyOf(StoreException cause) {
         return new StoreException(String.valueOf(cause.getMessage()), cause);
     }
 }

@@ -13,7 +13,7 @@ import org.rocksdb.RocksDBException;
  * Replaces a store with a snapshot. The snapshot is opened first to verify it; the previous database is moved to {@code
  * replaced-N}.
  *
- * <p>The revision is {@linkplain Salvage#LEAP advanced} far beyond the snapshot's, so that no client sees a known
+ * <p>The revision is {@linkplain Salvage#REVISION_BUMP advanced} far beyond the snapshot's, so that no client sees a known
  * revision reused for a different object.
  */
 final class Restore {
@@ -31,7 +31,7 @@ final class Restore {
             throw new StoreException(
                     copy + " is not a snapshot of the embedded store; specify a directory that contains one");
         }
-        try (DataDirectory directory = DataDirectory.take(into)) {
+        try (DataDirectory directory = DataDirectory.acquire(into)) {
             return new Restore(copy, directory).run();
         } catch (IOException e) {
             throw new StoreException("cannot restore " + copy + " into " + into + ": " + e, e);
@@ -42,7 +42,7 @@ final class Restore {
         Path prepared = directory.path().resolve(DataDirectory.UNFINISHED);
         try {
             long revision = prepare(prepared);
-            Path replaced = Files.exists(directory.database()) ? setAside() : null;
+            Path replaced = Files.exists(directory.database()) ? moveAside() : null;
             // A crash in between leaves a marker without a database, which is reported as corruption and never opened
             // as an empty store.
             Files.move(prepared.resolve("db"), directory.database(), StandardCopyOption.ATOMIC_MOVE);
@@ -77,8 +77,8 @@ final class Restore {
     }
 
     /** Moves the current store aside, in a form that can be restored. */
-    private @Nullable Path setAside() throws IOException {
-        Path replaced = DatabaseFiles.numbered(directory.path(), "replaced");
+    private @Nullable Path moveAside() throws IOException {
+        Path replaced = DatabaseFiles.nextNumbered(directory.path(), "replaced");
         Files.copy(directory.path().resolve("format"), replaced.resolve("format"));
         if (Files.exists(directory.mark())) {
             Files.copy(directory.mark(), replaced.resolve("newest"));

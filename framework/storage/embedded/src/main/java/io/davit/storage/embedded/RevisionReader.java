@@ -24,7 +24,7 @@ import org.rocksdb.RocksIterator;
 final class RevisionReader {
 
     /* A key's other versions lie beside each other: stepping over a few is cheaper than seeking. */
-    private static final int STEPS = 6;
+    private static final int MAX_STEPS = 6;
 
     private final RocksDatabase rocks;
     private final ReadableRevisions revisions;
@@ -111,7 +111,7 @@ final class RevisionReader {
                 if (!RowFormat.isLogKey(row) || RowFormat.logRevision(row) > upTo) {
                     break;
                 }
-                to.accept(change(db, at, RowFormat.logged(row, rows.value())));
+                to.accept(change(db, at, RowFormat.decodeLogEntry(row, rows.value())));
             }
             return true;
         });
@@ -144,10 +144,10 @@ final class RevisionReader {
     private long each(String prefix, @Nullable String after, int limit, long at, Consumer<Entry> to) {
         byte[] start = RowFormat.versionsOf(prefix);
         byte[] from = after != null && KeyOrder.BY_UTF8_BYTES.compare(after, prefix) >= 0
-                ? RowFormat.pastVersionsOf(after)
+                ? RowFormat.upperBoundOf(after)
                 : start;
         return rocks.iterate(rows -> {
-            int taken = 0;
+            int count = 0;
             long remaining = 0;
             byte[] kind = new byte[1];
             rows.seek(from);
@@ -160,11 +160,11 @@ final class RevisionReader {
                     skip(rows, row, at);
                     continue;
                 }
-                if (limit == 0 || taken < limit) {
+                if (limit == 0 || count < limit) {
                     Entry entry = RowFormat.version(row, rows.value()).entry();
                     if (entry != null) {
                         to.accept(entry);
-                        taken++;
+                        count++;
                     }
                 } else {
                     rows.value(ByteBuffer.wrap(kind));
@@ -178,7 +178,7 @@ final class RevisionReader {
 
     /** Advances to the first version of the same key at or before {@code at}, or else to the next key. */
     private static void skip(RocksIterator rows, byte[] row, long at) {
-        for (int step = 0; step < STEPS; step++) {
+        for (int step = 0; step < MAX_STEPS; step++) {
             rows.next();
             if (!rows.isValid()) {
                 return;
@@ -188,7 +188,7 @@ final class RevisionReader {
                 return;
             }
         }
-        rows.seek(at < 0 ? RowFormat.pastVersionsOf(row) : RowFormat.versionKey(row, at));
+        rows.seek(at < 0 ? RowFormat.upperBoundOf(row) : RowFormat.versionKey(row, at));
     }
 
     /* A compaction may overtake a read. What is compacted beyond the revision that was read may be torn, so it is read again. */
@@ -202,13 +202,13 @@ final class RevisionReader {
         }
     }
 
-    private <T> T asOf(long asked, LongFunction<T> read) {
-        if (asked > revisions.visible) {
-            throw new FutureRevisionException(asked, revisions.visible);
+    private <T> T asOf(long requested, LongFunction<T> read) {
+        if (requested > revisions.visible) {
+            throw new FutureRevisionException(requested, revisions.visible);
         }
-        T result = read.apply(asked);
-        if (asked <= revisions.compacted) {
-            throw new CompactedException(asked, revisions.compacted);
+        T result = read.apply(requested);
+        if (requested <= revisions.compacted) {
+            throw new CompactedException(requested, revisions.compacted);
         }
         return result;
     }

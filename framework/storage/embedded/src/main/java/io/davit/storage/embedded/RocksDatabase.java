@@ -36,9 +36,9 @@ import org.rocksdb.WriteOptions;
  */
 final class RocksDatabase implements AutoCloseable {
 
-    private static final long LEAST_BUFFER = 1L << 20;
-    private static final long MOST_BUFFER = 16L << 20;
-    private static final int BUFFERS = 3;
+    private static final long MIN_BUFFER = 1L << 20;
+    private static final long MAX_BUFFER = 16L << 20;
+    private static final int WRITE_BUFFERS = 3;
 
     /* A small disk has small buffers, tables and logs, so that the room that is kept for them is a small part of it. */
     private static final long DISK_FOR_EACH = 128;
@@ -59,24 +59,24 @@ final class RocksDatabase implements AutoCloseable {
     private final BloomFilter filter = new BloomFilter(10);
     private final Options options = new Options();
     private final WriteOptions durable = new WriteOptions().setSync(true);
-    private final CompactRangeOptions reclaiming = new CompactRangeOptions();
+    private final CompactRangeOptions reclaimOptions = new CompactRangeOptions();
     private final WriteOptions lazy = new WriteOptions();
     private final RocksDB db;
     private final Path directory;
     private final long buffer;
     private boolean closed;
 
-    private RocksDatabase(Path directory, boolean create, boolean whatIsLeft, long disk) throws RocksDBException {
+    private RocksDatabase(Path directory, boolean create, boolean bestEffort, long disk) throws RocksDBException {
         this.directory = directory;
-        this.buffer = Math.clamp(disk / DISK_FOR_EACH, LEAST_BUFFER, MOST_BUFFER);
+        this.buffer = Math.clamp(disk / DISK_FOR_EACH, MIN_BUFFER, MAX_BUFFER);
         options.setCreateIfMissing(create)
                 .setWriteBufferSize(buffer)
-                .setMaxWriteBufferNumber(BUFFERS)
+                .setMaxWriteBufferNumber(WRITE_BUFFERS)
                 .setRecycleLogFileNum(3)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 // Leaves a corrupt log unmodified.
                 .setAvoidFlushDuringRecovery(true)
-                .setBestEffortsRecovery(whatIsLeft)
+                .setBestEffortsRecovery(bestEffort)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setMaxBackgroundJobs(2)
                 .setLevel0FileNumCompactionTrigger(FLUSHED_TABLES)
@@ -100,7 +100,7 @@ final class RocksDatabase implements AutoCloseable {
      * Opens a database with missing files at the latest state that the remaining files support. The write-ahead log is
      * lost.
      */
-    static RocksDatabase openWhatIsLeft(Path directory) throws RocksDBException {
+    static RocksDatabase openBestEffort(Path directory) throws RocksDBException {
         return new RocksDatabase(directory, false, true, disk(directory));
     }
 
@@ -204,9 +204,10 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /** Flushes the recovered log to an SST file in the background, so that the next start need not replay it. */
-    void flushSoon() throws RocksDBException {
-        try (FlushOptions soon = new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
-            db.flush(soon);
+    void flushAsync() throws RocksDBException {
+        try (FlushOptions flushOptions =
+                new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
+            db.flush(flushOptions);
         }
     }
 
@@ -217,7 +218,7 @@ final class RocksDatabase implements AutoCloseable {
     void reclaim() {
         use(db -> {
             try {
-                db.compactRange(db.getDefaultColumnFamily(), null, null, reclaiming);
+                db.compactRange(db.getDefaultColumnFamily(), null, null, reclaimOptions);
             } catch (RocksDBException e) {
                 if (!isDiskFull(e) && !isMergeTooLarge(e)) {
                     throw e;
@@ -244,7 +245,7 @@ final class RocksDatabase implements AutoCloseable {
 
     /** Returns an upper bound on the bytes needed to flush the memtables and start a new log file. */
     long unwritten() {
-        return (BUFFERS + 1) * buffer;
+        return (WRITE_BUFFERS + 1) * buffer;
     }
 
     /**
@@ -252,7 +253,7 @@ final class RocksDatabase implements AutoCloseable {
      * are limited in size, except that all level 0 files are compacted at once with the next level, and these
      * accumulate if compaction is slower than writing.
      */
-    long mostMerged() {
+    long maxMerged() {
         long newest = 0;
         for (LevelMetaData level : db.getColumnFamilyMetaData().levels()) {
             newest += level.size();
@@ -279,8 +280,8 @@ final class RocksDatabase implements AutoCloseable {
 
     @Override
     public void close() {
-        if (reclaiming.isOwningHandle()) {
-            reclaiming.setCanceled(true);
+        if (reclaimOptions.isOwningHandle()) {
+            reclaimOptions.setCanceled(true);
         }
         use.writeLock().lock();
         try {
@@ -291,7 +292,7 @@ final class RocksDatabase implements AutoCloseable {
             db.close();
             durable.close();
             lazy.close();
-            reclaiming.close();
+            reclaimOptions.close();
             options.close();
             filter.close();
             cache.close();

@@ -38,11 +38,11 @@ final class RowFormat {
     static final byte[] SWEPT = {META, 's'};
 
     /** The row for {@link EmbeddedStore#remember}, whose value is not a number. */
-    static final byte[] REMEMBERED = {META, 'r'};
+    static final byte[] METADATA_KEY = {META, 'r'};
 
-    private static final int NUMBER = Long.BYTES;
-    private static final int END = 2;
-    private static final int HEADER = 1 + NUMBER;
+    private static final int NUMBER_BYTES = Long.BYTES;
+    private static final int TERMINATOR_BYTES = 2;
+    private static final int HEADER_SIZE = 1 + NUMBER_BYTES;
 
     private static final VarHandle NUMBERS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
@@ -57,11 +57,11 @@ final class RowFormat {
     // The log
 
     static byte[] logKey(long revision) {
-        return ByteBuffer.allocate(1 + NUMBER).put(LOG).putLong(revision).array();
+        return ByteBuffer.allocate(1 + NUMBER_BYTES).put(LOG).putLong(revision).array();
     }
 
     static boolean isLogKey(byte[] row) {
-        return row.length == 1 + NUMBER && row[0] == LOG;
+        return row.length == 1 + NUMBER_BYTES && row[0] == LOG;
     }
 
     static long logRevision(byte[] row) {
@@ -71,19 +71,19 @@ final class RowFormat {
     /** Encodes a log value whose revisions are {@linkplain #number filled in} later. */
     static byte[] logValue(boolean present, String key) {
         byte[] name = utf8(key);
-        return ByteBuffer.allocate(1 + 2 * NUMBER + name.length)
+        return ByteBuffer.allocate(1 + 2 * NUMBER_BYTES + name.length)
                 .put(present ? PRESENT : DELETED)
-                .position(1 + 2 * NUMBER)
+                .position(1 + 2 * NUMBER_BYTES)
                 .put(name)
                 .array();
     }
 
     static void number(byte[] logValue, long previous, long created) {
         NUMBERS.set(logValue, 1, previous);
-        NUMBERS.set(logValue, 1 + NUMBER, created);
+        NUMBERS.set(logValue, 1 + NUMBER_BYTES, created);
     }
 
-    static Logged logged(byte[] row, byte[] value) {
+    static Logged decodeLogEntry(byte[] row, byte[] value) {
         ByteBuffer in = ByteBuffer.wrap(value);
         boolean present = in.get() == PRESENT;
         long previous = in.getLong();
@@ -106,7 +106,7 @@ final class RowFormat {
     /** Returns the row key of a version, which sorts after all newer versions and before all older ones. */
     static byte[] versionKey(String key, long revision) {
         byte[] start = versionsOf(key);
-        return ByteBuffer.allocate(start.length + END + NUMBER)
+        return ByteBuffer.allocate(start.length + TERMINATOR_BYTES + NUMBER_BYTES)
                 .put(start)
                 .putShort((short) 0)
                 .putLong(~revision)
@@ -116,28 +116,28 @@ final class RowFormat {
     /** Returns the row key for the same key at another revision. */
     static byte[] versionKey(byte[] row, long revision) {
         byte[] other = row.clone();
-        ByteBuffer.wrap(other).putLong(row.length - NUMBER, ~revision);
+        ByteBuffer.wrap(other).putLong(row.length - NUMBER_BYTES, ~revision);
         return other;
     }
 
     /** Returns a row key that sorts after every version of the key, and before the next key. */
-    static byte[] pastVersionsOf(String key) {
+    static byte[] upperBoundOf(String key) {
         byte[] last = versionKey(key, 0);
         return Arrays.copyOf(last, last.length + 1);
     }
 
     /** Returns a row key that sorts after every version of this row's key, and before the next key. */
-    static byte[] pastVersionsOf(byte[] row) {
+    static byte[] upperBoundOf(byte[] row) {
         return Arrays.copyOf(versionKey(row, 0), row.length + 1);
     }
 
     static long versionRevision(byte[] row) {
-        return ~ByteBuffer.wrap(row).getLong(row.length - NUMBER);
+        return ~ByteBuffer.wrap(row).getLong(row.length - NUMBER_BYTES);
     }
 
     static boolean sameKey(byte[] row, byte[] other) {
         return row.length == other.length
-                && Arrays.equals(row, 0, row.length - NUMBER, other, 0, other.length - NUMBER);
+                && Arrays.equals(row, 0, row.length - NUMBER_BYTES, other, 0, other.length - NUMBER_BYTES);
     }
 
     static boolean startsWith(byte[] row, byte[] start) {
@@ -149,9 +149,9 @@ final class RowFormat {
         if (value == null) {
             return new byte[] {DELETED};
         }
-        byte[] row = new byte[HEADER + value.length];
+        byte[] row = new byte[HEADER_SIZE + value.length];
         row[0] = PRESENT;
-        System.arraycopy(value, 0, row, HEADER, value.length);
+        System.arraycopy(value, 0, row, HEADER_SIZE, value.length);
         return row;
     }
 
@@ -162,7 +162,7 @@ final class RowFormat {
     }
 
     static void revise(byte[] versionKey, long revision) {
-        NUMBERS.set(versionKey, versionKey.length - NUMBER, ~revision);
+        NUMBERS.set(versionKey, versionKey.length - NUMBER_BYTES, ~revision);
     }
 
     static Version version(byte[] row, byte[] value) {
@@ -171,14 +171,14 @@ final class RowFormat {
             return new Version(revision, null);
         }
         long created = ByteBuffer.wrap(value).getLong(1);
-        byte[] content = Arrays.copyOfRange(value, HEADER, value.length);
+        byte[] content = Arrays.copyOfRange(value, HEADER_SIZE, value.length);
         return new Version(revision, new Entry(keyOf(row), content, created, revision));
     }
 
     static String keyOf(byte[] row) {
-        byte[] key = new byte[row.length - 1 - END - NUMBER];
+        byte[] key = new byte[row.length - 1 - TERMINATOR_BYTES - NUMBER_BYTES];
         int length = 0;
-        for (int i = 1; i < row.length - END - NUMBER; i++) {
+        for (int i = 1; i < row.length - TERMINATOR_BYTES - NUMBER_BYTES; i++) {
             key[length++] = row[i];
             if (row[i] == 0) {
                 i++;
@@ -190,7 +190,7 @@ final class RowFormat {
     // Numbers
 
     static byte[] number(long value) {
-        return ByteBuffer.allocate(NUMBER).putLong(value).array();
+        return ByteBuffer.allocate(NUMBER_BYTES).putLong(value).array();
     }
 
     static long number(byte @Nullable [] value) {
@@ -198,7 +198,7 @@ final class RowFormat {
     }
 
     private static byte[] utf8(String text) {
-        return hasSurrogates(text) ? wellFormed(text) : text.getBytes(StandardCharsets.UTF_8);
+        return hasSurrogates(text) ? encodeUtf8(text) : text.getBytes(StandardCharsets.UTF_8);
     }
 
     private static boolean hasSurrogates(String text) {
@@ -211,7 +211,7 @@ final class RowFormat {
     }
 
     /* The simple way would turn half a pair into a question mark, and so into another key. */
-    private static byte[] wellFormed(String text) {
+    private static byte[] encodeUtf8(String text) {
         try {
             ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
             byte[] bytes = new byte[encoded.remaining()];

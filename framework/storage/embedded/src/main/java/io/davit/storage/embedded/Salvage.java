@@ -12,15 +12,15 @@ import org.rocksdb.WriteBatch;
  * Recovers a corrupt store up to the last revision with complete data.
  *
  * <p>The original database is preserved in {@code damaged-N}; its SST files are hard-linked and take no extra space.
- * The revision is {@linkplain #LEAP advanced} far beyond the lost ones, so that no client sees a known revision reused
+ * The revision is {@linkplain #REVISION_BUMP advanced} far beyond the lost ones, so that no client sees a known revision reused
  * for a different object.
  */
 final class Salvage {
 
     /** The revision increment, chosen to exceed any number of lost revisions that clients may have seen. */
-    static final long LEAP = 1_000_000_000;
+    static final long REVISION_BUMP = 1_000_000_000;
 
-    private static final int STEP = 10_000;
+    private static final int BATCH_SIZE = 10_000;
 
     private final DataDirectory directory;
 
@@ -30,7 +30,7 @@ final class Salvage {
 
     /** Recovers the store, and returns a one-line summary. */
     static String of(Path path) {
-        try (DataDirectory directory = DataDirectory.take(path)) {
+        try (DataDirectory directory = DataDirectory.acquire(path)) {
             return new Salvage(directory).run();
         } catch (IOException e) {
             throw new StoreException("cannot recover the data in " + path + ": " + e + "; restore a snapshot", e);
@@ -38,18 +38,18 @@ final class Salvage {
     }
 
     private String run() throws IOException {
-        long acknowledged = acknowledged();
-        Path kept = keep();
+        long acknowledged = acknowledgedRevision();
+        Path retained = backUpFiles();
         long last;
         try (RocksDatabase rocks = open()) {
-            last = lastWhole(rocks);
+            last = lastIntactRevision(rocks);
             if (last == 0) {
                 throw new DamagedException("nothing in " + directory.path() + " can be read");
             }
-            forgetAfter(rocks, last);
+            truncateAfter(rocks, last);
             leap(rocks, Math.max(last, acknowledged));
         } catch (RocksDBException | StoreException e) {
-            putBack(kept);
+            restoreFiles(retained);
             throw new StoreException(
                     "the data in " + directory.path() + " cannot be recovered to any revision: " + e.getMessage()
                             + "; restore a snapshot",
@@ -59,15 +59,15 @@ final class Salvage {
         directory.sync();
         return "the damaged data in " + directory.path() + " was recovered to revision " + last
                 + (acknowledged > last ? "; revisions " + (last + 1) + " to " + acknowledged + " are lost" : "")
-                + ". The damaged files are kept in " + kept;
+                + ". The damaged files are kept in " + retained;
     }
 
-    /** Advances the revision by {@link #LEAP}, which forces existing watch clients to relist. */
+    /** Advances the revision by {@link #REVISION_BUMP}, which forces existing watch clients to relist. */
     static void leap(RocksDatabase rocks, long revision) throws RocksDBException {
-        rocks.putDurably(RowFormat.COMPACTED, RowFormat.number(revision + LEAP));
+        rocks.putDurably(RowFormat.COMPACTED, RowFormat.number(revision + REVISION_BUMP));
     }
 
-    private long acknowledged() {
+    private long acknowledgedRevision() {
         try (DurabilityMarker mark = DurabilityMarker.open(directory.mark())) {
             return mark.revision();
         } catch (IOException | DamagedException e) {
@@ -83,11 +83,11 @@ final class Salvage {
         try {
             return RocksDatabase.open(directory.database(), false);
         } catch (RocksDBException e) {
-            return RocksDatabase.openWhatIsLeft(directory.database());
+            return RocksDatabase.openBestEffort(directory.database());
         }
     }
 
-    private static long lastWhole(RocksDatabase rocks) {
+    private static long lastIntactRevision(RocksDatabase rocks) {
         long compacted = rocks.use(db -> RowFormat.number(db.get(RowFormat.COMPACTED)));
         long newest = rocks.iterate(EmbeddedStore::newestLogged);
         if (newest <= compacted) {
@@ -97,18 +97,18 @@ final class Salvage {
         return missing == 0 ? newest : missing - 1;
     }
 
-    private static void forgetAfter(RocksDatabase rocks, long last) throws RocksDBException {
+    private static void truncateAfter(RocksDatabase rocks, long last) throws RocksDBException {
         try (WriteBatch rows = new WriteBatch()) {
             rocks.scan(all -> {
                 for (all.seekToFirst(); all.isValid(); all.next()) {
                     byte[] row = all.key();
-                    boolean later = RowFormat.isLogKey(row)
+                    boolean isNewer = RowFormat.isLogKey(row)
                             ? RowFormat.logRevision(row) > last
                             : row[0] == RowFormat.VERSION && RowFormat.versionRevision(row) > last;
-                    if (later) {
+                    if (isNewer) {
                         delete(rows, row);
                     }
-                    if (rows.count() >= STEP) {
+                    if (rows.count() >= BATCH_SIZE) {
                         rocks.writeLazily(rows);
                         rows.clear();
                     }
@@ -127,18 +127,18 @@ final class Salvage {
         }
     }
 
-    private Path keep() throws IOException {
-        Path kept = DatabaseFiles.numbered(directory.path(), "damaged");
-        DatabaseFiles.link(directory.database(), kept.resolve("db"));
+    private Path backUpFiles() throws IOException {
+        Path retained = DatabaseFiles.nextNumbered(directory.path(), "damaged");
+        DatabaseFiles.link(directory.database(), retained.resolve("db"));
         if (Files.exists(directory.mark())) {
-            Files.copy(directory.mark(), kept.resolve("newest"));
+            Files.copy(directory.mark(), retained.resolve("newest"));
         }
-        return kept;
+        return retained;
     }
 
-    private void putBack(Path kept) throws IOException {
+    private void restoreFiles(Path retained) throws IOException {
         Archive.delete(directory.database());
-        DatabaseFiles.link(kept.resolve("db"), directory.database());
-        Archive.delete(kept);
+        DatabaseFiles.link(retained.resolve("db"), directory.database());
+        Archive.delete(retained);
     }
 }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class WalScanner {
 
-    private static final int BLOCK = 32 * 1024;
-    private static final int HEADER = 7;
+    private static final int BLOCK_SIZE = 32 * 1024;
+    private static final int HEADER_SIZE = 7;
     private static final int NUMBERED_HEADER = 11;
     private static final int CHECKED_FROM = 6;
     private static final int MASK = 0xa282ead8;
@@ -41,7 +41,7 @@ final class WalScanner {
     }
 
     /** Returns the log file in which reading stops early, or null if there are no log files. */
-    static @Nullable Path damaged(Path database) throws IOException {
+    static @Nullable Path findCorruptLog(Path database) throws IOException {
         List<Path> logs;
         try (Stream<Path> files = Files.list(database)) {
             logs = files.filter(file -> file.getFileName().toString().matches("\\d{1,18}\\.log"))
@@ -50,7 +50,7 @@ final class WalScanner {
         }
         Path doubtful = logs.isEmpty() ? null : logs.getLast();
         for (Path log : logs) {
-            End end = end(log);
+            End end = findEnd(log);
             if (end == End.DAMAGED) {
                 return log;
             }
@@ -66,7 +66,7 @@ final class WalScanner {
         return Long.parseLong(name.substring(0, name.indexOf('.')));
     }
 
-    private static End end(Path log) throws IOException {
+    private static End findEnd(Path log) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(log)).order(ByteOrder.LITTLE_ENDIAN);
         int number = (int) number(log);
         int at = 0;
@@ -74,21 +74,21 @@ final class WalScanner {
             at = next;
         }
         boolean clean = true;
-        for (int later = at; later < bytes.limit(); later++) {
-            if (next(bytes, later, number) > 0) {
+        for (int offset = at; offset < bytes.limit(); offset++) {
+            if (next(bytes, offset, number) > 0) {
                 return End.DAMAGED;
             }
-            clean &= bytes.get(later) == 0;
+            clean &= bytes.get(offset) == 0;
         }
         return clean ? End.CLEAN : End.DOUBTFUL;
     }
 
     /** Returns the end of the record that starts at {@code from}, or 0 if there is no complete record of this file. */
     private static int next(ByteBuffer bytes, int from, int number) {
-        int left = BLOCK - from % BLOCK;
-        int at = left < HEADER ? from + left : from;
+        int left = BLOCK_SIZE - from % BLOCK_SIZE;
+        int at = left < HEADER_SIZE ? from + left : from;
         if (at + NUMBERED_HEADER > bytes.limit()
-                || bytes.getInt(at + HEADER) != number
+                || bytes.getInt(at + HEADER_SIZE) != number
                 || !isNumbered(Byte.toUnsignedInt(bytes.get(at + CHECKED_FROM)))) {
             return 0;
         }

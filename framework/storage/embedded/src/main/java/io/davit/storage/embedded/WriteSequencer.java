@@ -32,11 +32,11 @@ import org.rocksdb.WriteBatch;
 final class WriteSequencer implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(WriteSequencer.class.getName());
-    private static final int MOST_WRITES = 1024;
-    private static final long MOST_BYTES = 8L << 20;
+    private static final int MAX_WRITES = 1024;
+    private static final long MAX_BYTES = 8L << 20;
 
-    private final Queue<PendingWrite> waiting = new ConcurrentLinkedQueue<>();
-    private final ReentrantLock turn = new ReentrantLock();
+    private final Queue<PendingWrite> queue = new ConcurrentLinkedQueue<>();
+    private final ReentrantLock lock = new ReentrantLock();
     private final Thread thread = new Thread(this::run, "davit-store");
     private final RevisionReader reader;
     private final ReadableRevisions revisions;
@@ -49,9 +49,9 @@ final class WriteSequencer implements AutoCloseable {
     private final Map<String, Change> batch = new HashMap<>();
     private final WriteBatch rows = new WriteBatch();
 
-    private boolean refusing;
+    private boolean rejecting;
     private volatile boolean idle;
-    private volatile @Nullable StoreException refusal;
+    private volatile @Nullable StoreException rejection;
 
     /** Makes a batch of rows durable, or throws. */
     @FunctionalInterface
@@ -96,21 +96,21 @@ final class WriteSequencer implements AutoCloseable {
     }
 
     Outcome submit(PendingWrite write) {
-        StoreException before = refusal;
+        StoreException before = rejection;
         if (before != null) {
             throw new StoreException(String.valueOf(before.getMessage()), before);
         }
-        boolean mayLead = !Thread.currentThread().isVirtual() && waiting.isEmpty();
-        waiting.add(write);
-        if (mayLead && turn.tryLock()) {
+        boolean canLead = !Thread.currentThread().isVirtual() && queue.isEmpty();
+        queue.add(write);
+        if (canLead && lock.tryLock()) {
             lead();
         }
-        if (idle && !waiting.isEmpty()) {
+        if (idle && !queue.isEmpty()) {
             LockSupport.unpark(thread);
         }
         // The thread may have exited between the check and the enqueue, and then nothing would complete the write.
-        if (refusal != null) {
-            refuseWaiting();
+        if (rejection != null) {
+            rejectWaiting();
         }
         return write.await();
     }
@@ -119,18 +119,18 @@ final class WriteSequencer implements AutoCloseable {
     would keep its carrier from others. */
     private void lead() {
         try {
-            if (refusal == null) {
+            if (rejection == null) {
                 writeNext();
             }
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
     /** Rejects all writes that have not started, and waits for those in progress. */
     @Override
     public void close() {
-        refuse(RocksDatabase.closedException());
+        reject(RocksDatabase.closedException());
         LockSupport.unpark(thread);
         boolean interrupted = false;
         while (thread.isAlive()) {
@@ -143,44 +143,44 @@ final class WriteSequencer implements AutoCloseable {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        refuseWaiting();
-        turn.lock();
+        rejectWaiting();
+        lock.lock();
         try {
             rows.close();
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
     private void run() {
-        while (refusal == null) {
+        while (rejection == null) {
             boolean wrote;
-            turn.lock();
+            lock.lock();
             try {
                 wrote = writeNext();
             } finally {
-                turn.unlock();
+                lock.unlock();
             }
             if (!wrote) {
                 rest();
             }
         }
-        refuseWaiting();
+        rejectWaiting();
     }
 
     private boolean writeNext() {
-        List<PendingWrite> writes = take();
+        List<PendingWrite> writes = takeBatch();
         if (!writes.isEmpty()) {
             write(writes);
         }
         return !writes.isEmpty();
     }
 
-    private List<PendingWrite> take() {
+    private List<PendingWrite> takeBatch() {
         List<PendingWrite> writes = new ArrayList<>();
         long bytes = 0;
-        while (writes.size() < MOST_WRITES && bytes < MOST_BYTES) {
-            PendingWrite next = waiting.poll();
+        while (writes.size() < MAX_WRITES && bytes < MAX_BYTES) {
+            PendingWrite next = queue.poll();
             if (next == null) {
                 break;
             }
@@ -192,7 +192,7 @@ final class WriteSequencer implements AutoCloseable {
 
     private void rest() {
         idle = true;
-        if (waiting.isEmpty() && refusal == null) {
+        if (queue.isEmpty() && rejection == null) {
             LockSupport.park(this);
         }
         idle = false;
@@ -221,8 +221,8 @@ final class WriteSequencer implements AutoCloseable {
         if (shortage == null) {
             return writes;
         }
-        tellRefusing(shortage);
-        writes.stream().filter(write -> write.value != null).forEach(write -> write.end(shortage));
+        tellRejecting(shortage);
+        writes.stream().filter(write -> write.value != null).forEach(write -> write.complete(shortage));
         return writes.stream().filter(write -> write.value == null).toList();
     }
 
@@ -241,10 +241,10 @@ final class WriteSequencer implements AutoCloseable {
                 if (!RocksDatabase.isDiskFull(e)) {
                     throw e;
                 }
-                takeBack(changes);
+                rollBack(changes);
                 StoreException full = explain.apply(e);
-                tellRefusing(full);
-                writes.forEach(write -> write.end(full));
+                tellRejecting(full);
+                writes.forEach(write -> write.complete(full));
                 return;
             }
             reached.revision(changes.getLast().revision());
@@ -254,27 +254,27 @@ final class WriteSequencer implements AutoCloseable {
         for (int i = 0; i < writes.size(); i++) {
             Outcome outcome = outcomes.get(i);
             if (outcome != null) {
-                writes.get(i).end(outcome);
+                writes.get(i).complete(outcome);
             }
         }
     }
 
-    private void tellRefusing(StoreException reason) {
-        if (!refusing) {
-            refusing = true;
+    private void tellRejecting(StoreException reason) {
+        if (!rejecting) {
+            rejecting = true;
             LOG.log(Level.WARNING, "rejecting writes: " + reason.getMessage());
         }
     }
 
     private void tellTaking(Change written) {
-        if (refusing && written.entry() != null) {
-            refusing = false;
+        if (rejecting && written.entry() != null) {
+            rejecting = false;
             LOG.log(Level.WARNING, "accepting writes again: disk space is available");
         }
     }
 
     /* What was decided did not happen. */
-    private void takeBack(List<Change> changes) {
+    private void rollBack(List<Change> changes) {
         for (Change change : changes.reversed()) {
             long hash = RevisionIndex.hash(RowFormat.versionKey(change.key(), change.revision()));
             Entry previous = change.previous();
@@ -291,7 +291,7 @@ final class WriteSequencer implements AutoCloseable {
         try {
             return decide(write, changes);
         } catch (StoreException e) {
-            write.end(e);
+            write.complete(e);
             return null;
         }
     }
@@ -351,20 +351,20 @@ final class WriteSequencer implements AutoCloseable {
     }
 
     private void fail(List<PendingWrite> writes, StoreException cause) {
-        refuse(cause);
-        writes.forEach(write -> write.end(cause));
+        reject(cause);
+        writes.forEach(write -> write.complete(cause));
     }
 
-    private synchronized void refuse(StoreException cause) {
-        if (refusal == null) {
-            refusal = cause;
+    private synchronized void reject(StoreException cause) {
+        if (rejection == null) {
+            rejection = cause;
         }
     }
 
-    private void refuseWaiting() {
-        StoreException cause = refusal;
-        for (PendingWrite write = waiting.poll(); write != null && cause != null; write = waiting.poll()) {
-            write.end(cause);
+    private void rejectWaiting() {
+        StoreException cause = rejection;
+        for (PendingWrite write = queue.poll(); write != null && cause != null; write = queue.poll()) {
+            write.complete(cause);
         }
     }
 }

@@ -55,13 +55,13 @@ final class Child {
         return String.join(
                 File.pathSeparator,
                 List.of(
-                        where(EmbeddedStore.class),
-                        where(Child.class),
-                        where(io.davit.storage.Store.class),
-                        where(RocksDB.class)));
+                        locationOf(EmbeddedStore.class),
+                        locationOf(Child.class),
+                        locationOf(io.davit.storage.Store.class),
+                        locationOf(RocksDB.class)));
     }
 
-    private static String where(Class<?> type) {
+    private static String locationOf(Class<?> type) {
         return Path.of(java.net.URI.create(
                         type.getProtectionDomain().getCodeSource().getLocation().toString()))
                 .toString();

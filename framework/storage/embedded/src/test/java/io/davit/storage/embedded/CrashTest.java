@@ -70,14 +70,14 @@ class CrashTest {
         private final Path directory;
         private final Path libraries;
         private final Random random;
-        private final Map<String, Known> state = new HashMap<>();
+        private final Map<String, Acknowledged> state = new HashMap<>();
         private Path data;
         private long revision = 1;
         private long acknowledged;
 
-        private record Known(long revision, int fingerprint) {}
+        private record Acknowledged(long revision, int fingerprint) {}
 
-        private record Report(byte what, long revision, int fingerprint, String key) {}
+        private record Report(byte kind, long revision, int fingerprint, String key) {}
 
         Lane(Path directory, Path libraries, Random random) {
             this.directory = directory;
@@ -147,12 +147,12 @@ class CrashTest {
         }
 
         private static Report read(DataInputStream in) throws IOException {
-            byte what = in.readByte();
+            byte kind = in.readByte();
             long revision = in.readLong();
             int fingerprint = in.readInt();
             byte[] key = new byte[in.readUnsignedByte()];
             in.readFully(key);
-            return new Report(what, revision, fingerprint, new String(key, StandardCharsets.UTF_8));
+            return new Report(kind, revision, fingerprint, new String(key, StandardCharsets.UTF_8));
         }
 
         private void check(String when, List<Report> reports) {
@@ -162,7 +162,7 @@ class CrashTest {
             try (EmbeddedStore store = EmbeddedStore.open(data)) {
                 Recorder resumed = new Recorder();
                 store.watch("", revision, resumed);
-                Map<Long, Known> found = apply(when, resumed.changes(), store.revision());
+                Map<Long, Acknowledged> found = apply(when, resumed.changes(), store.revision());
                 for (Report report : reports) {
                     assertReported(when, report, found);
                 }
@@ -170,15 +170,15 @@ class CrashTest {
             }
         }
 
-        private Map<Long, Known> apply(String when, List<Change> changes, long newest) {
+        private Map<Long, Acknowledged> apply(String when, List<Change> changes, long newest) {
             assertThat(newest).as(when).isGreaterThanOrEqualTo(revision);
             assertThat(changes).as(when).hasSize((int) (newest - revision));
-            Map<Long, Known> found = new HashMap<>();
+            Map<Long, Acknowledged> found = new HashMap<>();
             for (Change change : changes) {
                 assertThat(change.revision()).as(when).isEqualTo(++revision);
                 Entry entry = change.entry();
-                Known known =
-                        new Known(change.revision(), CrashWriter.fingerprint(entry == null ? null : entry.value()));
+                Acknowledged known = new Acknowledged(
+                        change.revision(), CrashWriter.fingerprint(entry == null ? null : entry.value()));
                 found.put(change.revision(), known);
                 if (entry == null) {
                     state.remove(change.key());
@@ -189,20 +189,20 @@ class CrashTest {
             return found;
         }
 
-        private void assertReported(String when, Report report, Map<Long, Known> found) {
-            if (report.what() == CrashWriter.READY) {
+        private void assertReported(String when, Report report, Map<Long, Acknowledged> found) {
+            if (report.kind() == CrashWriter.READY) {
                 return;
             }
-            acknowledged += report.what() == CrashWriter.ACKNOWLEDGED ? 1 : 0;
+            acknowledged += report.kind() == CrashWriter.ACKNOWLEDGED ? 1 : 0;
             assertThat(found.get(report.revision()))
                     .as("%s: %s", when, report)
-                    .isEqualTo(new Known(report.revision(), report.fingerprint()));
+                    .isEqualTo(new Acknowledged(report.revision(), report.fingerprint()));
         }
 
-        private static Map<String, Known> contentOf(EmbeddedStore store) {
-            Map<String, Known> content = new HashMap<>();
+        private static Map<String, Acknowledged> contentOf(EmbeddedStore store) {
+            Map<String, Acknowledged> content = new HashMap<>();
             for (Entry entry : store.list("", null, 0, 0).entries()) {
-                content.put(entry.key(), new Known(entry.modRevision(), CrashWriter.fingerprint(entry.value())));
+                content.put(entry.key(), new Acknowledged(entry.modRevision(), CrashWriter.fingerprint(entry.value())));
             }
             return content;
         }

@@ -20,7 +20,7 @@ import java.util.Random;
 final class CrashWriter {
 
     static final byte READY = 'r';
-    static final byte TOLD = 't';
+    static final byte PUBLISHED = 't';
     static final byte ACKNOWLEDGED = 'a';
 
     private static final int KEYS = 40;
@@ -40,7 +40,7 @@ final class CrashWriter {
     }
 
     private void run(long seed, long compactable) {
-        store.watch("", store.revision(), change -> report(TOLD, change));
+        store.watch("", store.revision(), change -> report(PUBLISHED, change));
         report(READY, new Change("", store.revision(), null, null));
         for (int i = 0; i < WRITERS; i++) {
             Random random = new Random(seed + i);

@@ -48,7 +48,7 @@ class RefusalTest {
     // The directory
 
     @Test
-    void makesAMissingDirectoryWithItsParents() {
+    void createsAMissingDirectoryWithItsParents() {
         Path directory = scratch.resolve("not/yet/there");
         try (EmbeddedStore store = EmbeddedStore.open(directory)) {
             assertThat(store.revision()).isEqualTo(1);
@@ -57,21 +57,21 @@ class RefusalTest {
     }
 
     @Test
-    void takesAFreshDisk() throws IOException {
+    void acceptsAFreshFileSystem() throws IOException {
         Files.createDirectory(scratch.resolve("lost+found"));
         EmbeddedStore.open(scratch).close();
     }
 
     @Test
-    void refusesAFile() throws IOException {
+    void rejectsAFile() throws IOException {
         Path file = Files.writeString(scratch.resolve("file"), "x");
-        assertRefused(file, "cannot use " + file + " for data: it is a file; specify a directory");
+        assertRejected(file, "cannot use " + file + " for data: it is a file; specify a directory");
     }
 
     @Test
-    void refusesADirectoryThatCannotBeCreated() throws IOException {
+    void rejectsADirectoryThatCannotBeCreated() throws IOException {
         Path file = Files.writeString(scratch.resolve("file"), "x");
-        assertRefused(
+        assertRejected(
                 file.resolve("data"),
                 "cannot create " + file.resolve("data"),
                 "specify a directory that this user can write to");
@@ -79,23 +79,23 @@ class RefusalTest {
 
     @Test
     @Tag("e2e")
-    void refusesADirectoryThatCannotBeWrittenTo() throws IOException {
+    void rejectsADirectoryThatCannotBeWrittenTo() throws IOException {
         try (TinyDisk disk = TinyDisk.mount(scratch.resolve("disk"), 1)) {
             disk.remount("ro");
-            assertRefused(
+            assertRejected(
                     disk.path(),
                     "cannot use " + disk.path() + " for data",
                     "Read-only",
                     "specify a directory that this user can write to");
-            assertRefused(
+            assertRejected(
                     disk.path().resolve("data"), "cannot create ", "specify a directory that this user can write to");
         }
     }
 
     @Test
-    void refusesAForeignDirectory() throws IOException {
+    void rejectsAForeignDirectory() throws IOException {
         Files.writeString(scratch.resolve("holiday.jpg"), "x");
-        assertRefused(
+        assertRejected(
                 scratch,
                 scratch
                         + " is not a Davit data directory and not empty (it contains holiday.jpg); specify an empty directory");
@@ -103,16 +103,16 @@ class RefusalTest {
     }
 
     @Test
-    void refusesADirectoryWithAForeignFormatFile() throws IOException {
+    void rejectsADirectoryWithAForeignFormatFile() throws IOException {
         Files.writeString(scratch.resolve("format"), "QCOW2");
-        assertRefused(scratch, "is not a Davit data directory: its 'format' file was not written by Davit");
+        assertRejected(scratch, "is not a Davit data directory: its 'format' file was not written by Davit");
     }
 
     @Test
-    void refusesANewerFormat() throws IOException {
+    void rejectsANewerFormat() throws IOException {
         write(scratch, 3);
         Files.writeString(scratch.resolve("format"), "davit-store 2\n");
-        assertRefused(
+        assertRejected(
                 scratch,
                 scratch
                         + " has data of format 2, but this version of Davit reads format 1; use the version that wrote it, or a newer one");
@@ -123,23 +123,23 @@ class RefusalTest {
     // Two at a time
 
     @Test
-    void refusesASecondStoreInTheSameProcess() {
+    void rejectsASecondStoreInTheSameProcess() {
         try (EmbeddedStore store = EmbeddedStore.open(scratch)) {
-            assertRefused(
+            assertRejected(
                     scratch, scratch + " is in use by another Davit process; stop it, or specify another directory");
-            assertRefused(scratch.resolve("../" + scratch.getFileName()), "is in use by another Davit");
+            assertRejected(scratch.resolve("../" + scratch.getFileName()), "is in use by another Davit");
             assertThat(store.compareAndSet("/a", 0, new byte[0])).isInstanceOf(Outcome.Committed.class);
         }
         EmbeddedStore.open(scratch).close();
     }
 
     @Test
-    void refusesASecondProcess() throws Exception {
+    void rejectsASecondProcess() throws Exception {
         Path data = scratch.resolve("data");
         Path libraries = Child.unpackLibrary(scratch);
         try (EmbeddedStore store = EmbeddedStore.open(data)) {
             // A refused open in this process must not give the lock away.
-            assertRefused(data, "is in use by another Davit");
+            assertRejected(data, "is in use by another Davit");
             assertThat(report(libraries, data))
                     .isEqualTo(data + " is in use by another Davit process; stop it, or specify another directory");
             assertThat(store.revision()).isEqualTo(1);
@@ -167,7 +167,7 @@ class RefusalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"CURRENT", "MANIFEST-*", "*.log", "*.sst"})
-    void refusesWhenAFileOfTheDatabaseIsMissing(String name) throws IOException {
+    void rejectsWhenAFileOfTheDatabaseIsMissing(String name) throws IOException {
         writeFlushed(scratch);
         Files.delete(database(name));
         assertDamaged();
@@ -175,7 +175,7 @@ class RefusalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"CURRENT", "MANIFEST-*", "*.log", "*.sst"})
-    void refusesWhenAFileOfTheDatabaseIsTruncated(String name) throws IOException {
+    void rejectsWhenAFileOfTheDatabaseIsTruncated(String name) throws IOException {
         writeFlushed(scratch);
         Path file = database(name);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -185,21 +185,21 @@ class RefusalTest {
     }
 
     @Test
-    void refusesWhenTheLogIsDamagedInTheMiddle() throws IOException {
+    void rejectsWhenTheLogIsDamagedInTheMiddle() throws IOException {
         writeFlushed(scratch);
         flip(database("*.log"), 300);
         assertDamaged();
     }
 
     @Test
-    void refusesWhenARevisionInTheMiddleIsMissing() throws Exception {
+    void rejectsWhenARevisionInTheMiddleIsMissing() throws Exception {
         write(scratch, 5);
         try (RocksDatabase rocks = RocksDatabase.open(scratch.resolve("db"), false);
                 WriteBatch rows = new WriteBatch()) {
             rows.delete(RowFormat.logKey(4));
             rocks.writeDurably(rows);
         }
-        assertRefused(
+        assertRejected(
                 scratch,
                 "the data in " + scratch
                         + " is damaged: revision 4 is missing, although revision 6 exists; restore a snapshot, or"
@@ -207,22 +207,22 @@ class RefusalTest {
     }
 
     @Test
-    void refusesWhenTheHeadsAreMissing() throws IOException {
+    void rejectsWhenTheHeadsAreMissing() throws IOException {
         writeFlushed(scratch);
         Files.delete(scratch.resolve("newest"));
         Files.delete(database("CURRENT"));
-        assertRefused(scratch, "the data in " + scratch + " is damaged", "restore a snapshot");
+        assertRejected(scratch, "the data in " + scratch + " is damaged", "restore a snapshot");
     }
 
     @Test
-    void refusesWhenTheMarkIsTruncated() throws IOException {
+    void rejectsATruncatedDurabilityMarker() throws IOException {
         write(scratch, 3);
         Files.write(scratch.resolve("newest"), new byte[3]);
-        assertRefused(scratch, "newest has 3 bytes instead of 24");
+        assertRejected(scratch, "newest has 3 bytes instead of 24");
     }
 
     @Test
-    void survivesTheLossOfTheMarkAlone() throws IOException {
+    void survivesAMissingDurabilityMarker() throws IOException {
         write(scratch, 3);
         Files.delete(scratch.resolve("newest"));
         assertHolds(scratch, 3);
@@ -240,7 +240,7 @@ class RefusalTest {
                 .filter(name -> !name.endsWith("/LOG") && !name.contains("OPTIONS"))
                 .toList();
         int rounds = Integer.getInteger("davit.damage.rounds", 60);
-        int refused = 0;
+        int rejected = 0;
         for (int round = 0; round < rounds; round++) {
             Path copy = scratch.resolve("copy-" + round);
             copy(original, copy);
@@ -249,21 +249,21 @@ class RefusalTest {
             try {
                 assertThat(contentOf(copy)).as("seed %s, %s", seed, damage).isEqualTo(expected);
             } catch (StoreException e) {
-                refused++;
+                rejected++;
                 assertThat(e.getMessage())
                         .as("seed %s, %s", seed, damage)
                         .contains(copy.toString())
                         .doesNotContain("\n");
             }
         }
-        assertThat(refused).as("seed %s", seed).isGreaterThan(rounds / 6);
+        assertThat(rejected).as("seed %s", seed).isGreaterThan(rounds / 6);
     }
 
     // A full disk
 
     @Test
     @Tag("e2e")
-    void refusesWritesWhileTheDiskIsFullAndTakesThemAgainAfterwards() throws IOException {
+    void rejectsWritesOnlyWhileTheDiskIsFull() throws IOException {
         try (TinyDisk disk = TinyDisk.mount(scratch.resolve("disk"), 64);
                 EmbeddedStore store = EmbeddedStore.open(disk.path().resolve("data"))) {
             long a = committed(store.compareAndSet("/a", 0, new byte[1000]));
@@ -283,7 +283,7 @@ class RefusalTest {
 
     @Test
     @Tag("e2e")
-    void takesDeletionsOnAFullDiskAndGivesTheirSpaceBack() throws IOException {
+    void acceptsDeletionsOnAFullDiskAndReclaimsSpace() throws IOException {
         try (TinyDisk disk = TinyDisk.mount(scratch.resolve("disk"), 100);
                 EmbeddedStore store = EmbeddedStore.open(disk.path().resolve("data"))) {
             Random random = new Random(7);
@@ -323,18 +323,18 @@ class RefusalTest {
             Random random = new Random(5);
             int acknowledged = 0;
             try (EmbeddedStore store = EmbeddedStore.open(data, withoutReserve)) {
-                StoreException refusal = null;
-                while (refusal == null) {
+                StoreException rejection = null;
+                while (rejection == null) {
                     byte[] incompressible = new byte[20_000];
                     random.nextBytes(incompressible);
                     try {
                         store.compareAndSet("/k/" + acknowledged, 0, incompressible);
                         acknowledged++;
                     } catch (StoreException e) {
-                        refusal = e;
+                        rejection = e;
                     }
                 }
-                assertThat(refusal)
+                assertThat(rejection)
                         .hasMessageContaining("the disk of " + data + " is full")
                         .hasMessageContaining("no acknowledged write is lost");
                 assertThat(acknowledged).isGreaterThan(500);
@@ -342,7 +342,7 @@ class RefusalTest {
                 assertThatExceptionOfType(StoreException.class)
                         .isThrownBy(() -> store.compareAndSet("/x", 0, new byte[1]));
                 disk.remount("size=200m");
-                assertThat(onceThereIsRoom(() -> store.compareAndSet("/x", 0, new byte[1])))
+                assertThat(retryUntilSpaceIsFree(() -> store.compareAndSet("/x", 0, new byte[1])))
                         .isInstanceOf(Outcome.Committed.class);
                 assertThat(store.list("/k/", null, 0, 0).entries()).hasSize(acknowledged);
                 pause(database[0]);
@@ -366,7 +366,7 @@ class RefusalTest {
     }
 
     /** RocksDB looks every five seconds whether it can go on. */
-    private static Outcome onceThereIsRoom(Supplier<Outcome> write) {
+    private static Outcome retryUntilSpaceIsFree(Supplier<Outcome> write) {
         return Await.atMost(Duration.ofMinutes(2))
                 .ignoreExceptionsMatching(e -> e instanceof StoreException
                         && String.valueOf(e.getMessage()).contains("is full")
@@ -378,7 +378,7 @@ class RefusalTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void takesNoMoreWritesAfterAFailedSync(boolean writtenNevertheless) {
+    void rejectsWritesAfterAFailedSync(boolean writtenNevertheless) {
         AtomicInteger left = new AtomicInteger(2);
         EmbeddedStore.Seams failing = new EmbeddedStore.Seams() {
             @Override
@@ -414,13 +414,13 @@ class RefusalTest {
     }
 
     @Test
-    void takesWritesAgainWhenTheDatabaseDoesAfterAFullDisk() {
-        AtomicInteger refusals = new AtomicInteger();
+    void acceptsWritesOnceTheDatabaseRecoversFromAFullDisk() {
+        AtomicInteger rejections = new AtomicInteger();
         EmbeddedStore.Seams fullForAWhile = new EmbeddedStore.Seams() {
             @Override
             public WriteSequencer.Commit commit(RocksDatabase rocks) {
                 return rows -> {
-                    if (refusals.getAndDecrement() > 0) {
+                    if (rejections.getAndDecrement() > 0) {
                         throw new RocksDBException(new Status(Status.Code.IOError, Status.SubCode.NoSpace, "No space"));
                     }
                     rocks.writeDurably(rows);
@@ -430,7 +430,7 @@ class RefusalTest {
         try (EmbeddedStore store = EmbeddedStore.open(scratch, fullForAWhile)) {
             long a = committed(store.compareAndSet("/a", 0, new byte[1]));
             long b = committed(store.compareAndSet("/b", 0, new byte[1]));
-            refusals.set(3);
+            rejections.set(3);
             assertFull(() -> store.compareAndSet("/a", a, new byte[2]));
             assertFull(() -> store.compareAndSet("/b", b, null));
             assertFull(() -> store.compareAndSet("/c", 0, new byte[1]));
@@ -462,12 +462,12 @@ class RefusalTest {
     // Words of the tests
 
     private void assertDamaged() {
-        assertRefused(scratch, "the data in " + scratch + " is damaged", "restore a snapshot");
+        assertRejected(scratch, "the data in " + scratch + " is damaged", "restore a snapshot");
         // The refusal has let go of the directory.
-        assertRefused(scratch, "the data in " + scratch + " is damaged");
+        assertRejected(scratch, "the data in " + scratch + " is damaged");
     }
 
-    private static void assertRefused(Path directory, String... words) {
+    private static void assertRejected(Path directory, String... words) {
         assertThatExceptionOfType(StoreException.class)
                 .isThrownBy(() -> EmbeddedStore.open(directory).close())
                 .satisfies(e -> assertThat(e.getMessage()).contains(words).doesNotContain("\n"));

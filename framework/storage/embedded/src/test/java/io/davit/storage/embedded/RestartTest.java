@@ -72,7 +72,7 @@ class RestartTest {
     }
 
     @Test
-    void keepsWhatIsCompacted() {
+    void keepsTheCompactedRevision() {
         try (EmbeddedStore store = EmbeddedStore.open(data)) {
             write(store, "/a", 0, "a1");
             write(store, "/a", 2, "a2");
@@ -96,7 +96,7 @@ class RestartTest {
             write(store, "/a", 2, "a2");
             write(store, "/b", 0, "b1");
             write(store, "/b", 4, null);
-            store.rememberCompacted(4);
+            store.saveCompactedRevision(4);
         }
         try (EmbeddedStore store = EmbeddedStore.open(data)) {
             assertThat(store.compactedRevision()).isEqualTo(4);
@@ -106,7 +106,7 @@ class RestartTest {
     }
 
     @Test
-    void forgetsThePastHoweverOftenItIsOpened() {
+    void compactsDespiteFrequentRestarts() {
         Clock[] now = {Clock.fixed(Instant.parse("2026-03-01T12:00:00Z"), ZoneOffset.UTC)};
         long last = 0;
         for (int start = 0; start < 5; start++) {
@@ -126,15 +126,15 @@ class RestartTest {
     }
 
     @Test
-    void leavesNothingOfWhatIsCompacted() {
+    void removesAllCompactedRows() {
         try (EmbeddedStore store = EmbeddedStore.open(data)) {
             long revision = 0;
             for (int i = 0; i < 2500; i += 2) {
                 revision = write(store, "/a", 0, "a");
                 revision = write(store, "/a", revision, null);
             }
-            long kept = write(store, "/kept", 0, "x");
-            store.compact(kept);
+            long retained = write(store, "/kept", 0, "x");
+            store.compact(retained);
         }
         assertThat(rowsLeft()).containsExactly("m", "m", "v");
     }

@@ -35,7 +35,7 @@ class RestoreTest {
     }
 
     @Test
-    void bringsBackWhatWasThere() {
+    void restoresTheSnapshotsContents() {
         EmbeddedStore.Restored restored = EmbeddedStore.restore(copy, data);
 
         assertThat(restored.revision()).isEqualTo(2);
@@ -53,7 +53,7 @@ class RestoreTest {
     }
 
     @Test
-    void takesTheOldOneBack() {
+    void canRestoreTheReplacedStore() {
         Path replaced = replaced(EmbeddedStore.restore(copy, data));
 
         EmbeddedStore.restore(replaced, data);
@@ -61,7 +61,7 @@ class RestoreTest {
     }
 
     @Test
-    void replacesNothingByADamagedCopy() throws IOException {
+    void aCorruptSnapshotReplacesNothing() throws IOException {
         Files.delete(copy.resolve("db/CURRENT"));
 
         assertThatExceptionOfType(StoreException.class)
@@ -71,7 +71,7 @@ class RestoreTest {
     }
 
     @Test
-    void refusesWhatIsNoCopyAndWhatIsInUse() {
+    void rejectsAnInvalidSnapshotAndADirectoryInUse() {
         assertThatExceptionOfType(StoreException.class)
                 .isThrownBy(() -> EmbeddedStore.restore(scratch, data))
                 .withMessageContaining(scratch + " is not a snapshot of the embedded store");

@@ -24,7 +24,7 @@ class RevisionIndexTest {
     }
 
     @Test
-    void aSharedHashStaysUnknown() {
+    void aHashCollisionYieldsUnknown() {
         revisionIndex.put(7, 100);
         revisionIndex.put(7, RevisionIndex.UNKNOWN);
         revisionIndex.put(7, 101);
@@ -52,7 +52,7 @@ class RevisionIndexTest {
     }
 
     @Test
-    void tellsKeysApartAndNotTheirVersions() {
+    void distinguishesKeysButNotTheirVersions() {
         long one = RevisionIndex.hash(RowFormat.versionKey("/pods/default/one", 5));
         assertThat(RevisionIndex.hash(RowFormat.versionKey("/pods/default/one", 77)))
                 .isEqualTo(one);

@@ -33,10 +33,10 @@ class SalvageTest {
     Path scratch;
 
     private Path data;
-    private final List<String> said = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
 
     @BeforeEach
-    void namesTheDirectoryAsMessagesDo() throws IOException {
+    void resolveRealPath() throws IOException {
         data = scratch.toRealPath().resolve("data");
     }
 
@@ -57,7 +57,7 @@ class SalvageTest {
                 .withMessageContaining(log + " ends at revision ")
                 .withMessageContaining("but 61 was acknowledged");
         assertThat(Files.readAllBytes(log)).startsWith(Arrays.copyOf(bytes, content));
-        assertGoesOnWith((int) (where * KEYS) - 3, (int) (where * KEYS) + 3);
+        assertRecoversBetween((int) (where * KEYS) - 3, (int) (where * KEYS) + 3);
     }
 
     @Test
@@ -68,13 +68,13 @@ class SalvageTest {
             rows.delete(RowFormat.logKey(32));
             rocks.writeDurably(rows);
         }
-        assertGoesOnWith(30, 30);
-        assertThat(said.getFirst()).contains("recovered to revision 31; revisions 32 to 61 are lost");
+        assertRecoversBetween(30, 30);
+        assertThat(messages.getFirst()).contains("recovered to revision 31; revisions 32 to 61 are lost");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"CURRENT", "MANIFEST-*", "newest"})
-    void opensWhatIsLeftWithoutATableOfContents(String name) throws Exception {
+    void opensWithoutAManifest(String name) throws Exception {
         writeAll();
         flush();
         try (var files = Files.newDirectoryStream(name.equals("newest") ? data : data.resolve("db"), name)) {
@@ -82,7 +82,7 @@ class SalvageTest {
                 Files.write(file, new byte[1]);
             }
         }
-        try (EmbeddedStore store = EmbeddedStore.openReadable(data, said::add)) {
+        try (EmbeddedStore store = EmbeddedStore.openReadable(data, messages::add)) {
             assertThat(store.list("/k/", null, 0, 0).entries()).hasSize(KEYS);
         } catch (StoreException e) {
             assertThat(e)
@@ -95,30 +95,33 @@ class SalvageTest {
     @Test
     void leavesAnUndamagedStoreAsItIs() throws IOException {
         writeAll();
-        try (EmbeddedStore store = EmbeddedStore.openReadable(data, said::add)) {
+        try (EmbeddedStore store = EmbeddedStore.openReadable(data, messages::add)) {
             assertThat(store.revision()).isEqualTo(KEYS + 1);
         }
-        assertThat(said).isEmpty();
+        assertThat(messages).isEmpty();
     }
 
-    private void assertGoesOnWith(int least, int most) {
+    private void assertRecoversBetween(int min, int max) {
         long next;
-        try (EmbeddedStore store = EmbeddedStore.openReadable(data, said::add)) {
+        try (EmbeddedStore store = EmbeddedStore.openReadable(data, messages::add)) {
             List<String> keys = store.list("/k/", null, 0, 0).entries().stream()
                     .map(Entry::key)
                     .toList();
-            assertThat(keys).hasSizeBetween(Math.max(0, least), most);
+            assertThat(keys).hasSizeBetween(Math.max(0, min), max);
             assertThat(keys)
                     .isEqualTo(IntStream.range(0, keys.size())
                             .mapToObj(SalvageTest::key)
                             .toList());
-            assertThat(store.revision()).isGreaterThan(Salvage.LEAP);
+            assertThat(store.revision()).isGreaterThan(Salvage.REVISION_BUMP);
             assertThatExceptionOfType(CompactedException.class)
                     .isThrownBy(() -> store.watch("", KEYS + 1, new Recorder()));
             next = store.revision() + 1;
             assertThat(store.compareAndSet("/next", 0, new byte[1])).isEqualTo(new Outcome.Committed(next));
         }
-        assertThat(said).singleElement().asString().contains("The damaged files are kept in " + data + "/damaged-1");
+        assertThat(messages)
+                .singleElement()
+                .asString()
+                .contains("The damaged files are kept in " + data + "/damaged-1");
         try (EmbeddedStore store = EmbeddedStore.open(data)) {
             assertThat(store.get("/next").map(Entry::modRevision)).contains(next);
         }

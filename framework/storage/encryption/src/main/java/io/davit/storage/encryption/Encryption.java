@@ -21,10 +21,10 @@ import java.util.Arrays;
 public final class Encryption implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(Encryption.class.getName());
-    private static final Duration EVERY = Duration.ofSeconds(1);
+    private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(1);
 
     /** How long replaced providers stay open for calls that are in progress. */
-    private static final Duration LAST_USES = Duration.ofSeconds(30);
+    private static final Duration CLOSE_GRACE_PERIOD = Duration.ofSeconds(30);
 
     private final Path file;
     private final Thread follower;
@@ -35,7 +35,7 @@ public final class Encryption implements AutoCloseable {
         this.file = file;
         this.read = content();
         this.configuration = EncryptionConfigurationReader.parse(file, read);
-        this.follower = Thread.ofVirtual().name("follow-encryption").unstarted(this::follow);
+        this.follower = Thread.ofVirtual().name("follow-encryption").unstarted(this::poll);
     }
 
     /**
@@ -65,10 +65,10 @@ public final class Encryption implements AutoCloseable {
         configuration.close();
     }
 
-    private void follow() {
+    private void poll() {
         try {
             while (true) {
-                Thread.sleep(EVERY);
+                Thread.sleep(RELOAD_INTERVAL);
                 reread();
             }
         } catch (InterruptedException e) {
@@ -96,7 +96,7 @@ public final class Encryption implements AutoCloseable {
 
     private static void retire(EncryptionConfiguration before) {
         try {
-            Thread.sleep(LAST_USES);
+            Thread.sleep(CLOSE_GRACE_PERIOD);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -14,7 +14,7 @@ import java.util.Map;
 record EncryptionConfiguration(Map<GroupResource, List<Provider>> providers) {
 
     static final String ANY = "*";
-    static final GroupResource EVERYTHING = new GroupResource(ANY, ANY);
+    static final GroupResource ALL_RESOURCES = new GroupResource(ANY, ANY);
     static final List<Provider> PLAIN = List.of(Identity.PROVIDER);
 
     /**
@@ -22,9 +22,9 @@ record EncryptionConfiguration(Map<GroupResource, List<Provider>> providers) {
      * configured are not encrypted.
      */
     List<Provider> of(GroupResource resource) {
-        List<Provider> own = providers.get(resource);
-        List<Provider> ofGroup = own == null ? providers.get(new GroupResource(resource.group(), ANY)) : own;
-        return ofGroup == null ? providers.getOrDefault(EVERYTHING, PLAIN) : ofGroup;
+        List<Provider> exact = providers.get(resource);
+        List<Provider> ofGroup = exact == null ? providers.get(new GroupResource(resource.group(), ANY)) : exact;
+        return ofGroup == null ? providers.getOrDefault(ALL_RESOURCES, PLAIN) : ofGroup;
     }
 
     void close() {

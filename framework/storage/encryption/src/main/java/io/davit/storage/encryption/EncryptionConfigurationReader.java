@@ -41,20 +41,20 @@ final class EncryptionConfigurationReader {
         root.requireKind("EncryptionConfiguration", "apiserver.config.k8s.io/v1");
         Map<GroupResource, List<Provider>> providers = new HashMap<>();
         ProviderReader reader = new ProviderReader();
-        for (Section rule : atLeastOne(root, "resources")) {
+        for (Section rule : requireNonEmpty(root, "resources")) {
             readRule(rule, reader, providers);
         }
         root.end();
         if (!errors.isEmpty()) {
             providers.values().stream().flatMap(List::stream).distinct().forEach(Provider::close);
-            throw wrong(file, errors.inOneLine());
+            throw invalid(file, errors.inOneLine());
         }
         return new EncryptionConfiguration(Map.copyOf(providers));
     }
 
     private static void readRule(Section rule, ProviderReader reader, Map<GroupResource, List<Provider>> providers) {
         List<GroupResource> resources = ResourceNames.read(rule);
-        List<Provider> read = reader.all(atLeastOne(rule, "providers"));
+        List<Provider> read = reader.all(requireNonEmpty(rule, "providers"));
         rule.end();
         for (GroupResource resource : resources) {
             ResourceNames.wider(resource).stream()
@@ -63,15 +63,15 @@ final class EncryptionConfigurationReader {
                     .ifPresent(masking -> rule.errors()
                             .invalid(
                                     rule.at("resources"),
-                                    ResourceNames.shown(resource),
-                                    "masked by earlier rule \"" + ResourceNames.shown(masking) + "\""));
+                                    ResourceNames.format(resource),
+                                    "masked by earlier rule \"" + ResourceNames.format(masking) + "\""));
             List<Provider> all = new ArrayList<>(providers.getOrDefault(resource, List.of()));
             all.addAll(read);
             providers.put(resource, List.copyOf(all));
         }
     }
 
-    static List<Section> atLeastOne(Section parent, String name) {
+    static List<Section> requireNonEmpty(Section parent, String name) {
         List<Section> sections = parent.sections(name);
         if (sections.isEmpty()) {
             parent.errors().required(parent.at(name), "at least one is required");
@@ -88,7 +88,7 @@ final class EncryptionConfigurationReader {
             return YAML.readTree(YamlTabs.toSpaces(text(file, content)));
         } catch (JacksonException e) {
             TokenStreamLocation at = e.getLocation();
-            throw wrong(
+            throw invalid(
                     file,
                     at == null || at.getLineNr() < 1
                             ? "invalid YAML"
@@ -104,13 +104,13 @@ final class EncryptionConfigurationReader {
             String text = encoding.newDecoder().decode(ByteBuffer.wrap(content)).toString();
             return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
-            StoreException wrong = wrong(file, "it is not encoded in UTF-8; save it with that encoding");
-            wrong.initCause(e);
-            throw wrong;
+            StoreException error = invalid(file, "it is not encoded in UTF-8; save it with that encoding");
+            error.initCause(e);
+            throw error;
         }
     }
 
-    private static StoreException wrong(Path file, String what) {
-        return new StoreException("the encryption configuration " + file + " is invalid: " + what);
+    private static StoreException invalid(Path file, String description) {
+        return new StoreException("the encryption configuration " + file + " is invalid: " + description);
     }
 }

@@ -22,7 +22,7 @@ final class ProviderReader {
 
     private static final String IDENTITY = "identity";
     private static final String KMS = "kms";
-    private static final List<String> KNOWN = List.of("aescbc", "aesgcm", IDENTITY, KMS, "secretbox");
+    private static final List<String> PROVIDER_TYPES = List.of("aescbc", "aesgcm", IDENTITY, KMS, "secretbox");
     private static final String UNIX = "unix://";
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -36,18 +36,18 @@ final class ProviderReader {
     }
 
     private List<Provider> read(Section entry) {
-        List<String> given = KNOWN.stream().filter(entry::has).toList();
+        List<String> configured = PROVIDER_TYPES.stream().filter(entry::has).toList();
         entry.end();
-        if (given.size() != 1) {
+        if (configured.size() != 1) {
             entry.errors()
                     .invalid(
                             entry.path(),
-                            given.isEmpty()
+                            configured.isEmpty()
                                     ? "must specify a provider; use identity: {} for no encryption"
                                     : "more than one provider specified in a single element, should split into different list elements");
             return List.of();
         }
-        String name = given.getFirst();
+        String name = configured.getFirst();
         Section settings = entry.section(name);
         return switch (name) {
             case IDENTITY -> {
@@ -61,7 +61,7 @@ final class ProviderReader {
 
     private static List<Provider> keys(Section section, Algorithm algorithm) {
         List<Provider> all = new ArrayList<>();
-        for (Section key : EncryptionConfigurationReader.atLeastOne(section, "keys")) {
+        for (Section key : EncryptionConfigurationReader.requireNonEmpty(section, "keys")) {
             String name = key.requiredText("name");
             byte[] secret = secret(key, algorithm);
             key.end();
@@ -89,12 +89,12 @@ final class ProviderReader {
         if (algorithm.lengths().contains(secret.length)) {
             return secret;
         }
-        String wanted = algorithm.lengths().stream().map(String::valueOf).collect(Collectors.joining(" or "));
+        String desired = algorithm.lengths().stream().map(String::valueOf).collect(Collectors.joining(" or "));
         boolean echoed = secret.length > 0 && secret[secret.length - 1] == '\n';
         key.errors()
                 .invalid(
                         key.at("secret"),
-                        "must be " + wanted + " bytes in base64, not " + secret.length
+                        "must be " + desired + " bytes in base64, not " + secret.length
                                 + (echoed ? " (the last byte is a line break, probably added by echo)" : "")
                                 + "; generate a key with head -c 32 /dev/urandom | base64");
         return new byte[0];

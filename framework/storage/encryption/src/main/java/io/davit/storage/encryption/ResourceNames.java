@@ -44,13 +44,13 @@ final class ResourceNames {
     static List<GroupResource> wider(GroupResource resource) {
         return Stream.of(
                         new GroupResource(resource.group(), EncryptionConfiguration.ANY),
-                        EncryptionConfiguration.EVERYTHING)
+                        EncryptionConfiguration.ALL_RESOURCES)
                 .filter(wider -> !wider.equals(resource))
                 .toList();
     }
 
     /** Formats a resource as it is written in the configuration. */
-    static String shown(GroupResource resource) {
+    static String format(GroupResource resource) {
         return resource.resource().equals(EncryptionConfiguration.ANY) ? "*." + resource.group() : resource.toString();
     }
 
@@ -84,11 +84,11 @@ final class ResourceNames {
         Set<GroupResource> seen = new HashSet<>();
         for (GroupResource resource : resources) {
             if (!seen.add(resource)) {
-                errors.duplicate(field, shown(resource));
+                errors.duplicate(field, format(resource));
             } else if (wider(resource).stream().anyMatch(resources::contains)) {
                 errors.invalid(
                         field,
-                        shown(resource),
+                        format(resource),
                         "using overlapping resources such as 'secrets' and '*.' in the same resource list is not allowed as they will be masked");
                 return;
             }

@@ -14,15 +14,15 @@ class EncryptedStoreTest extends StoreContract {
 
     @Override
     protected Store openEmpty() {
-        return over(MemoryStore.create());
+        return encrypting(MemoryStore.create());
     }
 
     @Override
     protected Store openCheckpoint(Path directory) {
-        return over(MemoryStore.open(directory));
+        return encrypting(MemoryStore.open(directory));
     }
 
-    private static Store over(Store store) {
+    private static Store encrypting(Store store) {
         return new EncryptedStore(store, () -> PROVIDERS, resource -> () -> PROVIDERS);
     }
 }

@@ -104,7 +104,7 @@ class EncryptionTest {
     }
 
     @Test
-    void whatWasPlainIsReadAndWrittenAnew() throws Exception {
+    void readsPlaintextAndEncryptsItOnRewrite() throws Exception {
         below.compareAndSet(ONE, 0, "{}".getBytes(UTF_8));
         try (Encryption encryption = open(configuration("['*.*']", aesgcm(1), "{identity: {}}"))) {
             Store secrets = encryption.over(below).keeping(SECRETS);
@@ -124,7 +124,7 @@ class EncryptionTest {
     }
 
     @Test
-    void aValueThatCannotBeReadHarmsNoOther() throws Exception {
+    void anUndecryptableValueDoesNotAffectOthers() throws Exception {
         try (Encryption encryption = open(configuration("[secrets]", aesgcm(1)))) {
             Store secrets = encryption.over(below).keeping(SECRETS);
             secrets.compareAndSet(ONE, 0, "one".getBytes(UTF_8));
@@ -184,9 +184,9 @@ class EncryptionTest {
             [Secrets] | `resources[0].resources[0]: Invalid value: "Secrets": must be in lower case`
             [secrets, '*.'] | `resources[0].resources: Invalid value: "secrets": using overlapping resources such as 'secrets' and '*.' in the same resource list is not allowed as they will be masked`
             """, quoteCharacter = '`')
-    void saysWhatIsWrong(String text, String message) throws Exception {
+    void reportsInvalidConfiguration(String text, String message) throws Exception {
         String content = text.startsWith("[") ? configuration(text, aesgcm(1)) : text.replace("\\n", "\n");
-        assertWrong(content, message);
+        assertInvalid(content, message);
     }
 
     @ParameterizedTest
@@ -200,18 +200,18 @@ class EncryptionTest {
             {kms: {name: 'a:b', endpoint: 'http://x', apiVersion: v2}} | `.kms.name: Invalid value: invalid KMS provider name a:b, must not contain ':'; resources[0].providers[0].kms.endpoint: Invalid value: "http://x": must be a socket such as unix:///var/run/kms.sock`
             {kms: {name: a, endpoint: 'unix:///a', timeout: soon}} | `.kms.apiVersion: Invalid value: must be v2: KMS v1, which is the default, is not supported; resources[0].providers[0].kms.timeout: Invalid value: "soon": must be a positive duration such as 3s`
             """)
-    void saysWhatIsWrongWithAProvider(String provider, String message) throws Exception {
-        assertWrong(configuration("[secrets]", provider), "resources[0].providers[0]" + message);
+    void reportsAnInvalidProvider(String provider, String message) throws Exception {
+        assertInvalid(configuration("[secrets]", provider), "resources[0].providers[0]" + message);
     }
 
     @Test
-    void aLaterRuleThatCanNeverApplyIsRefused() throws Exception {
-        assertWrong(
+    void aLaterRuleThatCanNeverApplyIsRejected() throws Exception {
+        assertInvalid(
                 configuration("['*.*']", aesgcm(1)) + "- {resources: [secrets], providers: [identity: {}]}\n",
                 "resources[1].resources: Invalid value: \"secrets\": masked by earlier rule \"*.*\"");
     }
 
-    private void assertWrong(String content, String message) throws IOException {
+    private void assertInvalid(String content, String message) throws IOException {
         Files.writeString(file, content);
         assertThatThrownBy(() -> Encryption.of(file))
                 .isInstanceOf(StoreException.class)

@@ -34,23 +34,23 @@ final class CompactedRevision {
 
     /** Determines the compacted revision by querying etcd. */
     synchronized long find() {
-        long kept = Math.max(1, revision);
-        if (!isKept(kept)) {
-            long gone = kept;
-            kept = watchProgress.revision();
-            while (!isKept(kept)) {
-                gone = kept;
-                kept = EtcdReader.newest(members, anyKey);
+        long retained = Math.max(1, revision);
+        if (!isRetained(retained)) {
+            long compacted = retained;
+            retained = watchProgress.revision();
+            while (!isRetained(retained)) {
+                compacted = retained;
+                retained = EtcdReader.newest(members, anyKey);
             }
-            while (kept - gone > 1) {
-                long middle = gone + (kept - gone) / 2;
-                if (isKept(middle)) {
-                    kept = middle;
+            while (retained - compacted > 1) {
+                long middle = compacted + (retained - compacted) / 2;
+                if (isRetained(middle)) {
+                    retained = middle;
                 } else {
-                    gone = middle;
+                    compacted = middle;
                 }
             }
-            revision = kept;
+            revision = retained;
         }
         return revision;
     }
@@ -58,8 +58,8 @@ final class CompactedRevision {
     /**
      * @throws CompactedException if changes after this revision may have been compacted
      */
-    void requireKept(long after) {
-        if (after < revision || !isKept(after)) {
+    void requireRetained(long after) {
+        if (after < revision || !isRetained(after)) {
             throw new CompactedException(after, find());
         }
     }
@@ -86,7 +86,7 @@ final class CompactedRevision {
     }
 
     /* etcd still shows the compacted revision itself, so the oldest that it shows is the compacted one. */
-    private boolean isKept(long at) {
+    private boolean isRetained(long at) {
         try {
             var unused = members.read(KVGrpc.getRangeMethod(), at(at));
             return true;

@@ -33,32 +33,32 @@ final class EtcdCompactor implements AutoCloseable {
     static final Set<ByteString> KEYS = Set.of(KEY, ByteString.copyFromUtf8("compact_rev_key"));
 
     private static final Logger LOG = System.getLogger(EtcdCompactor.class.getName());
-    private static final long LONGEST_PAUSE = Duration.ofMinutes(1).toMillis();
+    private static final long MAX_INTERVAL_MILLIS = Duration.ofMinutes(1).toMillis();
 
     private final Members members;
     private final CompactedRevision compaction;
-    private final Duration keep;
+    private final Duration retention;
     private final Clock clock;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("davit-etcd-compaction").factory());
 
-    private EtcdCompactor(Members members, CompactedRevision compaction, Duration keep, Clock clock) {
+    private EtcdCompactor(Members members, CompactedRevision compaction, Duration retention, Clock clock) {
         this.members = members;
         this.compaction = compaction;
-        this.keep = keep;
+        this.retention = retention;
         this.clock = clock;
     }
 
-    static EtcdCompactor start(Members members, CompactedRevision compaction, Duration keep) {
-        EtcdCompactor turns = new EtcdCompactor(members, compaction, keep, Clock.systemUTC());
-        long pause = Math.clamp(keep.toMillis() / 10, 10, LONGEST_PAUSE);
-        var unused = turns.timer.scheduleWithFixedDelay(turns::run, 0, pause, TimeUnit.MILLISECONDS);
-        return turns;
+    static EtcdCompactor start(Members members, CompactedRevision compaction, Duration retention) {
+        EtcdCompactor compactor = new EtcdCompactor(members, compaction, retention, Clock.systemUTC());
+        long intervalMillis = Math.clamp(retention.toMillis() / 10, 10, MAX_INTERVAL_MILLIS);
+        var unused = compactor.timer.scheduleWithFixedDelay(compactor::run, 0, intervalMillis, TimeUnit.MILLISECONDS);
+        return compactor;
     }
 
     private void run() {
         try {
-            take();
+            runOnce();
         } catch (RuntimeException e) {
             if (!timer.isShutdown()) {
                 LOG.log(Level.WARNING, "etcd compaction failed and will be retried reason={0}", e.getMessage());
@@ -66,13 +66,13 @@ final class EtcdCompactor implements AutoCloseable {
         }
     }
 
-    private void take() {
-        RangeResponse found = members.read(
+    private void runOnce() {
+        RangeResponse response = members.read(
                 KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(KEY).build());
-        KeyValue key = found.getKvsCount() == 0 ? KeyValue.getDefaultInstance() : found.getKvs(0);
-        Moment then = Moment.read(key.getValue().toStringUtf8());
-        Moment now = new Moment(found.getHeader().getRevision(), clock.instant());
-        if (then != null && then.isWithin(keep, now)) {
+        KeyValue key = response.getKvsCount() == 0 ? KeyValue.getDefaultInstance() : response.getKvs(0);
+        RevisionSample then = RevisionSample.read(key.getValue().toStringUtf8());
+        RevisionSample now = new RevisionSample(response.getHeader().getRevision(), clock.instant());
+        if (then != null && then.isWithin(retention, now)) {
             compaction.find();
             return;
         }
@@ -92,15 +92,15 @@ final class EtcdCompactor implements AutoCloseable {
     }
 
     /** The latest revision at a point in time. */
-    private record Moment(long revision, Instant time) {
+    private record RevisionSample(long revision, Instant time) {
 
         /** Parses the record; returns null if it is missing or was not written by this class. */
-        static @Nullable Moment read(String text) {
+        static @Nullable RevisionSample read(String text) {
             int space = text.indexOf(' ');
             try {
                 return space < 0
                         ? null
-                        : new Moment(
+                        : new RevisionSample(
                                 Long.parseLong(text.substring(0, space)), Instant.parse(text.substring(space + 1)));
             } catch (NumberFormatException | DateTimeException e) {
                 return null;
@@ -108,8 +108,8 @@ final class EtcdCompactor implements AutoCloseable {
         }
 
         /** Tolerates clock skew between servers: a record from far in the future must not block compaction forever. */
-        boolean isWithin(Duration keep, Moment other) {
-            return Duration.between(time, other.time).abs().compareTo(keep) < 0;
+        boolean isWithin(Duration retention, RevisionSample other) {
+            return Duration.between(time, other.time).abs().compareTo(retention) < 0;
         }
 
         @Override

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class EtcdHistory implements History {
 
     /** etcd syncs watches that start at an earlier revision only every 100 ms. */
-    private static final Duration PATIENCE = Duration.ofMillis(150);
+    private static final Duration TIMEOUT = Duration.ofMillis(150);
 
-    private static final int MOST_SILENCES = 60;
-    private static final int AHEAD = 4;
+    private static final int MAX_SILENCES = 60;
+    private static final int PREFETCH = 4;
 
     private final Members members;
     private final KeySpace.Range range;
@@ -49,23 +49,24 @@ final class EtcdHistory implements History {
 
     @Override
     public void replay(long after, long upTo, Consumer<Change> to) {
-        List<Change> remembered = recent.between(after, upTo);
-        if (remembered != null) {
-            remembered.forEach(to);
+        List<Change> cached = recent.between(after, upTo);
+        if (cached != null) {
+            cached.forEach(to);
             return;
         }
         Steps steps = new Steps();
-        try (WatchStream stream = WatchStream.open(members.current(), range.begin(), range.end(), after, steps)) {
+        try (WatchStream stream =
+                WatchStream.open(members.current(), range.rangeStart(), range.rangeEnd(), after, steps)) {
             long reached = after;
             while (reached < upTo) {
-                Step step = steps.next(() -> progress.ask(stream));
-                if (step.end() != null) {
-                    throw step.end() instanceof RevisionRefusedException
+                Step step = steps.next(() -> progress.requestProgress(stream));
+                if (step.failure() != null) {
+                    throw step.failure() instanceof RevisionRefusedException
                             ? new CompactedException(after, revision.find())
-                            : step.end();
+                            : step.failure();
                 }
                 // etcd silently omits a deletion at exactly the compacted revision.
-                revision.requireKept(reached);
+                revision.requireRetained(reached);
                 kv.changes(step.events()).stream()
                         .filter(change -> change.revision() <= upTo)
                         .forEach(to);
@@ -75,12 +76,12 @@ final class EtcdHistory implements History {
     }
 
     private record Step(
-            List<Event> events, long reached, @Nullable StoreException end) {}
+            List<Event> events, long reached, @Nullable StoreException failure) {}
 
     /** Queues the watch's events for the replaying thread. */
     private static final class Steps implements WatchStream.Listener {
 
-        private final BlockingQueue<Step> told = new ArrayBlockingQueue<>(AHEAD);
+        private final BlockingQueue<Step> queue = new ArrayBlockingQueue<>(PREFETCH);
         private volatile boolean abandoned;
 
         @Override
@@ -95,7 +96,7 @@ final class EtcdHistory implements History {
 
         private void put(Step step) {
             try {
-                while (!abandoned && !told.offer(step, 1, TimeUnit.SECONDS)) {
+                while (!abandoned && !queue.offer(step, 1, TimeUnit.SECONDS)) {
                     // the reader is slow
                 }
             } catch (InterruptedException e) {
@@ -103,14 +104,14 @@ final class EtcdHistory implements History {
             }
         }
 
-        Step next(Runnable whenSilent) {
+        Step next(Runnable onIdle) {
             try {
-                for (int silences = 0; silences < MOST_SILENCES; silences++) {
-                    Step step = told.poll(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+                for (int silences = 0; silences < MAX_SILENCES; silences++) {
+                    Step step = queue.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                     if (step != null) {
                         return step;
                     }
-                    whenSilent.run();
+                    onIdle.run();
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

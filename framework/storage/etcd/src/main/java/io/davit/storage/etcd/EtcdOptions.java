@@ -36,7 +36,7 @@ public record EtcdOptions(
         if (servers.isEmpty()) {
             throw new StoreException("--etcd-servers must be specified");
         }
-        servers = servers.stream().map(EtcdOptions::checked).toList();
+        servers = servers.stream().map(EtcdOptions::validate).toList();
         boolean secure = isSecure(servers.getFirst());
         if (servers.stream().anyMatch(server -> isSecure(server) != secure)) {
             throw new StoreException("--etcd-servers: must not mix http and https URLs");
@@ -73,7 +73,7 @@ public record EtcdOptions(
         return "https".equals(server.getScheme());
     }
 
-    private static URI checked(URI server) {
+    private static URI validate(URI server) {
         boolean http = "http".equals(server.getScheme()) || isSecure(server);
         boolean more = server.getRawUserInfo() != null
                 || server.getRawQuery() != null
@@ -88,14 +88,14 @@ public record EtcdOptions(
     }
 
     private static String withoutSlashes(String path) {
-        int begin = 0;
+        int start = 0;
         int end = path.length();
-        while (begin < end && path.charAt(begin) == '/') {
-            begin++;
+        while (start < end && path.charAt(start) == '/') {
+            start++;
         }
-        while (end > begin && path.charAt(end - 1) == '/') {
+        while (end > start && path.charAt(end - 1) == '/') {
             end--;
         }
-        return path.substring(begin, end);
+        return path.substring(start, end);
     }
 }

@@ -19,35 +19,35 @@ import org.jspecify.annotations.Nullable;
 final class EtcdReader {
 
     /** The size of the first page of an unlimited list. */
-    private static final int FIRST = 500;
+    private static final int FIRST_PAGE_SIZE = 500;
 
-    private static final int MOST = 10_000;
+    private static final int MAX_PAGE_SIZE = 10_000;
 
     /** The approximate size in bytes of each following page. */
-    private static final long AT_ONCE = 16L << 20;
+    private static final long TARGET_PAGE_BYTES = 16L << 20;
 
     private final Members members;
     private final KeySpace keys;
     private final KvMapper kv;
     private final WatchProgress watchProgress;
     private final CompactedRevision compaction;
-    private final SharedWatch feed;
+    private final SharedWatch sharedWatch;
 
     /**
-     * @param feed is notified of the revisions in responses
+     * @param sharedWatch is notified of the revisions in responses
      */
     EtcdReader(
             Members members,
             KeySpace keys,
             WatchProgress watchProgress,
             CompactedRevision compaction,
-            SharedWatch feed) {
+            SharedWatch sharedWatch) {
         this.members = members;
         this.keys = keys;
         this.kv = new KvMapper(keys);
         this.watchProgress = watchProgress;
         this.compaction = compaction;
-        this.feed = feed;
+        this.sharedWatch = sharedWatch;
     }
 
     /** Queries etcd for its latest revision. */
@@ -66,18 +66,18 @@ final class EtcdReader {
     }
 
     private RangeRequest.Builder one(String key) {
-        return RangeRequest.newBuilder().setKey(keys.theirs(key));
+        return RangeRequest.newBuilder().setKey(keys.toEtcdKey(key));
     }
 
     /** Implements {@link io.davit.storage.Store#list}. */
     Page list(String prefix, @Nullable String after, int limit, long revision) {
-        KeySpace.Range range = keys.below(prefix, after);
+        KeySpace.Range range = keys.rangeOf(prefix, after);
         if (limit > 0) {
             return range(range, limit, revision);
         }
         while (true) {
             try {
-                return whole(prefix, range(range, FIRST, revision));
+                return readRemaining(prefix, range(range, FIRST_PAGE_SIZE, revision));
             } catch (CompactedException e) {
                 if (revision > 0) {
                     throw e;
@@ -87,44 +87,44 @@ final class EtcdReader {
         }
     }
 
-    private Page whole(String prefix, Page first) {
+    private Page readRemaining(String prefix, Page first) {
         List<Entry> entries = new ArrayList<>(first.entries());
         Page page = first;
         while (page.more()) {
-            page = range(keys.below(prefix, entries.getLast().key()), fitting(page.entries()), first.revision());
+            page = range(keys.rangeOf(prefix, entries.getLast().key()), nextPageSize(page.entries()), first.revision());
             entries.addAll(page.entries());
         }
         return new Page(entries, first.revision(), false, 0);
     }
 
     /** Returns the next page size, assuming that entries are as large as the previous ones. */
-    private static int fitting(List<Entry> before) {
+    private static int nextPageSize(List<Entry> before) {
         long bytes = before.stream().mapToLong(entry -> entry.value().length).sum();
-        return Math.clamp(AT_ONCE * before.size() / Math.max(1, bytes), 1, MOST);
+        return Math.clamp(TARGET_PAGE_BYTES * before.size() / Math.max(1, bytes), 1, MAX_PAGE_SIZE);
     }
 
     private Page range(KeySpace.Range range, int limit, long revision) {
         RangeRequest.Builder request = RangeRequest.newBuilder()
-                .setKey(range.begin())
-                .setRangeEnd(range.isEmpty() ? range.begin() : range.end())
+                .setKey(range.rangeStart())
+                .setRangeEnd(range.isEmpty() ? range.rangeStart() : range.rangeEnd())
                 .setLimit(limit);
-        RangeResponse found = revision == 0 ? read(request.build()) : asOf(revision, request);
-        List<Entry> entries = found.getKvsList().stream().map(kv::entry).toList();
-        long at = revision == 0 ? found.getHeader().getRevision() : revision;
-        return new Page(entries, at, found.getMore(), found.getCount() - entries.size());
+        RangeResponse response = revision == 0 ? read(request.build()) : asOf(revision, request);
+        List<Entry> entries = response.getKvsList().stream().map(kv::entry).toList();
+        long at = revision == 0 ? response.getHeader().getRevision() : revision;
+        return new Page(entries, at, response.getMore(), response.getCount() - entries.size());
     }
 
     /** Returns whether etcd has keys outside the store, other than those that coordinate compaction. */
     boolean findKeysOfOthers() {
-        return keys.others().stream()
+        return keys.foreignRanges().stream()
                 .map(range -> RangeRequest.newBuilder()
-                        .setKey(range.begin())
-                        .setRangeEnd(range.end())
+                        .setKey(range.rangeStart())
+                        .setRangeEnd(range.rangeEnd())
                         .setKeysOnly(true)
                         .setLimit(EtcdCompactor.KEYS.size() + 1)
                         .build())
                 .flatMap(request -> read(request).getKvsList().stream())
-                .anyMatch(found -> !EtcdCompactor.KEYS.contains(found.getKey()));
+                .anyMatch(keyValue -> !EtcdCompactor.KEYS.contains(keyValue.getKey()));
     }
 
     private RangeResponse asOf(long revision, RangeRequest.Builder request) {
@@ -141,10 +141,10 @@ final class EtcdReader {
     }
 
     private RangeResponse read(RangeRequest request) {
-        RangeResponse found = request.getRangeEnd().isEmpty()
+        RangeResponse response = request.getRangeEnd().isEmpty()
                 ? members.read(KVGrpc.getRangeMethod(), request)
                 : members.readMany(KVGrpc.getRangeMethod(), request);
-        feed.expect(found.getHeader().getRevision());
-        return found;
+        sharedWatch.expect(response.getHeader().getRevision());
+        return response;
     }
 }

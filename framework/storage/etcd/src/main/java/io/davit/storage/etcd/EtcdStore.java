@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * from Kubernetes.
  *
  * <p>Reads are linearizable. A write is delivered to this process's watches before it returns, unless etcd's event
- * takes longer than {@link #MOST_WAIT}.
+ * takes longer than {@link #MAX_WAIT}.
  */
 public final class EtcdStore implements Store {
 
@@ -46,14 +46,14 @@ public final class EtcdStore implements Store {
     /** The prefix of all object keys in this API, regardless of their prefix in etcd. */
     private static final String ROOT = "/registry/";
 
-    private static final Duration MOST_WAIT = Duration.ofSeconds(2);
-    private static final Duration MOST_LATE = Duration.ofSeconds(5);
-    private static final Duration PAUSE = Duration.ofMillis(500);
-    private static final long MOST_RECENT =
+    private static final Duration MAX_WAIT = Duration.ofSeconds(2);
+    private static final Duration MAX_LATE = Duration.ofSeconds(5);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+    private static final long MAX_RECENT_BYTES =
             Math.max(4L << 20, Runtime.getRuntime().maxMemory() / 64);
 
     /** The number of empty writes after which they are compacted, so that they do not fill etcd. */
-    private static final long MOST_EMPTY = 100_000;
+    private static final long MAX_EMPTY = 100_000;
 
     private final Members members;
     private final KeySpace keys;
@@ -66,7 +66,7 @@ public final class EtcdStore implements Store {
     private final EtcdReader reads;
     private final CompletableFuture<StoreException> lost = new CompletableFuture<>();
 
-    private volatile @Nullable StoreException ended;
+    private volatile @Nullable StoreException closeCause;
 
     private EtcdStore(Members members, KeySpace keys) {
         this.members = members;
@@ -74,11 +74,11 @@ public final class EtcdStore implements Store {
         this.kv = new KvMapper(keys);
         this.watchProgress = new WatchProgress(EtcdReader.newest(members, keys.mark()));
         this.compaction = new CompactedRevision(members, keys.mark(), watchProgress);
-        this.recent = new RecentChanges(watchProgress.revision(), MOST_RECENT);
+        this.recent = new RecentChanges(watchProgress.revision(), MAX_RECENT_BYTES);
         ProgressRequester progress = new ProgressRequester(members, keys.mark());
         this.watches =
                 new Watches(watchProgress.revision(), new EtcdHistory(members, keys, progress, recent, compaction));
-        this.sharedWatch = new SharedWatch(members, keys, progress, watchProgress, compaction, new Telling());
+        this.sharedWatch = new SharedWatch(members, keys, progress, watchProgress, compaction, new EventPublisher());
         this.reads = new EtcdReader(members, keys, watchProgress, compaction, sharedWatch);
     }
 
@@ -94,18 +94,18 @@ public final class EtcdStore implements Store {
     /**
      * Opens the store, waiting for etcd to become available.
      *
-     * @param patience the maximum time to wait
+     * @param timeout the maximum time to wait
      * @param waiting receives the cause, once, if the wait is long
      * @throws StoreException if etcd rejects the request or does not respond in time
      */
-    public static EtcdStore open(EtcdOptions options, Duration patience, Consumer<String> waiting) {
+    public static EtcdStore open(EtcdOptions options, Duration timeout, Consumer<String> waiting) {
         long start = System.nanoTime();
         boolean told = false;
         while (true) {
             try {
                 return open(options);
             } catch (UnavailableException e) {
-                if (System.nanoTime() - start > patience.toNanos()
+                if (System.nanoTime() - start > timeout.toNanos()
                         || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
@@ -113,7 +113,7 @@ public final class EtcdStore implements Store {
                     waiting.accept(e.getMessage());
                     told = true;
                 }
-                LockSupport.parkNanos(PAUSE.toNanos());
+                LockSupport.parkNanos(RETRY_DELAY.toNanos());
             }
         }
     }
@@ -139,10 +139,10 @@ public final class EtcdStore implements Store {
      * Compacts periodically until the result is closed. All servers that share etcd coordinate this, including
      * kube-apiservers.
      *
-     * @param keep the minimum time for which history stays readable
+     * @param retention the minimum time for which history stays readable
      */
-    public AutoCloseable compactKeeping(Duration keep) {
-        return EtcdCompactor.start(members, compaction, keep);
+    public AutoCloseable compactKeeping(Duration retention) {
+        return EtcdCompactor.start(members, compaction, retention);
     }
 
     /**
@@ -160,7 +160,7 @@ public final class EtcdStore implements Store {
     public void raise(long revision) {
         requireOpen();
         for (long newest = newest(); newest < revision; newest = newest()) {
-            new RevisionBump(members, keys.mark()).to(Math.min(revision, newest + MOST_EMPTY));
+            new RevisionBump(members, keys.mark()).to(Math.min(revision, newest + MAX_EMPTY));
             catchUp();
             compact(revision());
         }
@@ -173,8 +173,8 @@ public final class EtcdStore implements Store {
         members.write(
                 KVGrpc.getDeleteRangeMethod(),
                 DeleteRangeRequest.newBuilder()
-                        .setKey(all.begin())
-                        .setRangeEnd(all.end())
+                        .setKey(all.rangeStart())
+                        .setRangeEnd(all.rangeEnd())
                         .build());
     }
 
@@ -199,7 +199,7 @@ public final class EtcdStore implements Store {
         requireOpen();
         long revision = newest();
         sharedWatch.expect(revision);
-        if (!watchProgress.await(revision, MOST_LATE)) {
+        if (!watchProgress.await(revision, MAX_LATE)) {
             throw UnavailableException.late("timed out waiting for the etcd watch to catch up: try again");
         }
         requireOpen();
@@ -236,18 +236,18 @@ public final class EtcdStore implements Store {
         if (value == null && expected == 0) {
             return new Outcome.Stale(get(key).orElse(null));
         }
-        TxnResponse answer =
-                members.write(KVGrpc.getTxnMethod(), KvMapper.compareAndSet(keys.theirs(key), expected, value));
-        if (!answer.getSucceeded()) {
-            ResponseOp read = answer.getResponses(0);
+        TxnResponse response =
+                members.write(KVGrpc.getTxnMethod(), KvMapper.compareAndSet(keys.toEtcdKey(key), expected, value));
+        if (!response.getSucceeded()) {
+            ResponseOp read = response.getResponses(0);
             return new Outcome.Stale(kv.first(read.getResponseRange()).orElse(null));
         }
-        long revision = answer.getHeader().getRevision();
+        long revision = response.getHeader().getRevision();
         if (expected == 0 && value != null) {
             // A new key has no previous value, so the change can be published without etcd's event.
             sharedWatch.wrote(new Change(key, revision, new Entry(key, value.clone(), revision, revision), null));
         }
-        if (!watchProgress.await(revision, MOST_WAIT)) {
+        if (!watchProgress.await(revision, MAX_WAIT)) {
             sharedWatch.expect(revision);
         }
         return new Outcome.Committed(revision);
@@ -290,20 +290,20 @@ public final class EtcdStore implements Store {
 
     @Override
     public void close() {
-        end(new StoreException("the store is closed; open it again to go on"));
+        terminate(new StoreException("the store is closed; open it again to go on"));
     }
 
-    private void end(StoreException cause) {
+    private void terminate(StoreException cause) {
         synchronized (members) {
-            if (ended != null) {
+            if (closeCause != null) {
                 return;
             }
-            ended = cause;
+            closeCause = cause;
         }
         sharedWatch.close();
         members.close();
         watches.end(cause);
-        watchProgress.tell(Long.MAX_VALUE);
+        watchProgress.advanceTo(Long.MAX_VALUE);
     }
 
     private long newest() {
@@ -311,28 +311,28 @@ public final class EtcdStore implements Store {
     }
 
     private void requireOpen() {
-        StoreException cause = ended;
+        StoreException cause = closeCause;
         if (cause != null) {
             throw cause;
         }
     }
 
     /** Publishes etcd's events to the watches of this process. */
-    private final class Telling implements SharedWatch.Sink {
+    private final class EventPublisher implements SharedWatch.Sink {
 
         @Override
-        public void told(List<Change> changes, long upTo) {
+        public void onChanges(List<Change> changes, long upTo) {
             recent.add(changes);
             watches.publish(changes, upTo, watchProgress::show);
-            watchProgress.tell(upTo);
+            watchProgress.advanceTo(upTo);
         }
 
         @Override
-        public void lost() {
+        public void onCompacted() {
             StoreException cause = UnavailableException.late(
                     "etcd has compacted revisions that this server missed while it was disconnected: start this server"
                             + " again");
-            end(cause);
+            terminate(cause);
             lost.complete(cause);
         }
     }

@@ -18,23 +18,23 @@ final class KeySpace {
     private static final Comparator<ByteString> BY_BYTES = ByteString.unsignedLexicographicalComparator();
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
-    private final String ours;
-    private final String theirs;
+    private final String storePrefix;
+    private final String etcdPrefix;
     private final ByteString mark;
     private final int length;
 
-    KeySpace(String ours, String theirs) {
-        this.ours = ours;
-        this.theirs = theirs;
-        this.mark = ByteString.copyFromUtf8(theirs);
+    KeySpace(String storePrefix, String etcdPrefix) {
+        this.storePrefix = storePrefix;
+        this.etcdPrefix = etcdPrefix;
+        this.mark = ByteString.copyFromUtf8(etcdPrefix);
         this.length = mark.size();
     }
 
-    /** The keys from {@code begin}, inclusive, to {@code end}, exclusive. */
-    record Range(ByteString begin, ByteString end) {
+    /** The keys from {@code rangeStart}, inclusive, to {@code rangeEnd}, exclusive. */
+    record Range(ByteString rangeStart, ByteString rangeEnd) {
 
         boolean isEmpty() {
-            return BY_BYTES.compare(begin, end) >= 0;
+            return BY_BYTES.compare(rangeStart, rangeEnd) >= 0;
         }
     }
 
@@ -42,15 +42,16 @@ final class KeySpace {
         return mark;
     }
 
-    ByteString theirs(String key) {
-        if (!key.startsWith(ours)) {
-            throw new StoreException("the etcd store accepts only keys that start with " + ours + ", not " + key);
+    ByteString toEtcdKey(String key) {
+        if (!key.startsWith(storePrefix)) {
+            throw new StoreException(
+                    "the etcd store accepts only keys that start with " + storePrefix + ", not " + key);
         }
-        return ByteString.copyFromUtf8(theirs + key.substring(ours.length()));
+        return ByteString.copyFromUtf8(etcdPrefix + key.substring(storePrefix.length()));
     }
 
-    String ours(ByteString key) {
-        return ours + key.substring(length).toStringUtf8();
+    String toStoreKey(ByteString key) {
+        return storePrefix + key.substring(length).toStringUtf8();
     }
 
     /** Returns the range of all store keys and the marker key. */
@@ -59,24 +60,26 @@ final class KeySpace {
     }
 
     /** Returns the ranges outside the store. In etcd, a range end of one zero byte means unbounded. */
-    List<Range> others() {
+    List<Range> foreignRanges() {
         return List.of(new Range(ZERO, mark), new Range(endOf(mark), ZERO));
     }
 
     /**
      * @param after only keys greater than this one are included; null for all keys
      */
-    Range below(String prefix, @Nullable String after) {
-        ByteString first = ours.startsWith(prefix) ? mark : theirs(prefix);
+    Range rangeOf(String prefix, @Nullable String after) {
+        ByteString first = storePrefix.startsWith(prefix) ? mark : toEtcdKey(prefix);
         Range range = new Range(first.equals(mark) ? mark.concat(ZERO) : first, endOf(first));
         if (after == null) {
             return range;
         }
-        if (!after.startsWith(ours)) {
-            return KeyOrder.BY_UTF8_BYTES.compare(after, ours) < 0 ? range : new Range(range.end(), range.end());
+        if (!after.startsWith(storePrefix)) {
+            return KeyOrder.BY_UTF8_BYTES.compare(after, storePrefix) < 0
+                    ? range
+                    : new Range(range.rangeEnd(), range.rangeEnd());
         }
-        ByteString next = theirs(after).concat(ZERO);
-        return BY_BYTES.compare(next, range.begin()) > 0 ? new Range(next, range.end()) : range;
+        ByteString next = toEtcdKey(after).concat(ZERO);
+        return BY_BYTES.compare(next, range.rangeStart()) > 0 ? new Range(next, range.rangeEnd()) : range;
     }
 
     /* No byte of UTF-8 is 0xff, so the last one can always grow. */

@@ -25,17 +25,17 @@ final class KvMapper {
         this.keys = keys;
     }
 
-    Entry entry(KeyValue found) {
+    Entry entry(KeyValue keyValue) {
         return new Entry(
-                keys.ours(found.getKey()),
-                found.getValue().toByteArray(),
-                found.getCreateRevision(),
-                found.getModRevision());
+                keys.toStoreKey(keyValue.getKey()),
+                keyValue.getValue().toByteArray(),
+                keyValue.getCreateRevision(),
+                keyValue.getModRevision());
     }
 
     /** Returns the entry from the response to a single-key read. */
-    Optional<Entry> first(RangeResponse found) {
-        return found.getKvsList().stream().findFirst().map(this::entry);
+    Optional<Entry> first(RangeResponse response) {
+        return response.getKvsList().stream().findFirst().map(this::entry);
     }
 
     /** Converts watch events, skipping writes to the marker key, which only advance the revision. */
@@ -49,7 +49,7 @@ final class KvMapper {
     private Change change(Event event) {
         KeyValue written = event.getKv();
         return new Change(
-                keys.ours(written.getKey()),
+                keys.toStoreKey(written.getKey()),
                 written.getModRevision(),
                 event.getType() == Event.EventType.DELETE ? null : entry(written),
                 event.hasPrevKv() ? entry(event.getPrevKv()) : null);

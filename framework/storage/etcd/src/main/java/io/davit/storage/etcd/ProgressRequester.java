@@ -25,7 +25,7 @@ final class ProgressRequester {
         this.mark = mark;
     }
 
-    void ask(WatchStream stream) {
+    void requestProgress(WatchStream stream) {
         try {
             if (!stream.askProgress()) {
                 members.write(

@@ -10,21 +10,21 @@ import org.jspecify.annotations.Nullable;
 /** Buffers the most recent changes, so that a watch that resumes after a short break needs no request to etcd. */
 final class RecentChanges {
 
-    private static final long OVERHEAD = 200;
+    private static final long OVERHEAD_BYTES = 200;
 
     private final Deque<Change> changes = new ArrayDeque<>();
-    private final long most;
+    private final long max;
     private long size;
 
     /** The buffer holds all changes after this revision. */
     private long since;
 
     /**
-     * @param most the capacity in bytes
+     * @param max the capacity in bytes
      */
-    RecentChanges(long since, long most) {
+    RecentChanges(long since, long max) {
         this.since = since;
-        this.most = most;
+        this.max = max;
     }
 
     synchronized void add(List<Change> next) {
@@ -32,7 +32,7 @@ final class RecentChanges {
             changes.addLast(change);
             size += size(change);
         }
-        while (size > most || (!changes.isEmpty() && changes.getFirst().revision() <= since)) {
+        while (size > max || (!changes.isEmpty() && changes.getFirst().revision() <= since)) {
             Change oldest = changes.removeFirst();
             size -= size(oldest);
             since = oldest.revision();
@@ -49,7 +49,7 @@ final class RecentChanges {
     }
 
     private static long size(Change change) {
-        return OVERHEAD + size(change.entry()) + size(change.previous());
+        return OVERHEAD_BYTES + size(change.entry()) + size(change.previous());
     }
 
     private static long size(@Nullable Entry entry) {

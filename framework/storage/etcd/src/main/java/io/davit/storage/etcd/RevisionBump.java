@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class RevisionBump {
 
-    private static final int TOGETHER = 256;
+    private static final int CONCURRENCY = 256;
 
     private final Members members;
     private final PutRequest write;
@@ -33,7 +33,7 @@ final class RevisionBump {
         AtomicLong reached = new AtomicLong(next());
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> running = new ArrayList<>();
-            for (int i = 0; i < TOGETHER; i++) {
+            for (int i = 0; i < CONCURRENCY; i++) {
                 running.add(writers.submit(() -> {
                     while (reached.get() < revision) {
                         reached.accumulateAndGet(next(), Math::max);
@@ -44,8 +44,8 @@ final class RevisionBump {
                 writer.get();
             }
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof StoreException refusal
-                    ? refusal
+            throw e.getCause() instanceof StoreException rejection
+                    ? rejection
                     : new StoreException("could not advance the etcd revision: " + e.getCause(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -30,14 +30,14 @@ final class SharedWatch implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(SharedWatch.class.getName());
 
-    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(10);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MIN_BACKOFF = Duration.ofMillis(10);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
 
     /** How long a member's watch may lag behind an observed revision. */
-    private static final Duration MOST_LATE = Duration.ofSeconds(3);
+    private static final Duration MAX_LATE = Duration.ofSeconds(3);
 
     /** How long the watch may take to resume on another member before it counts as disconnected. */
-    private static final Duration FAILOVER = Duration.ofSeconds(2);
+    private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(2);
 
     private final Members members;
     private final KeySpace.Range range;
@@ -50,13 +50,13 @@ final class SharedWatch implements AutoCloseable {
             Thread.ofPlatform().daemon().name("davit-etcd-feed").factory());
 
     /** The highest revision observed in any response. */
-    private final AtomicLong seen;
+    private final AtomicLong observedRevision;
 
     /** The revision that the timer is waiting for; 0 if it is idle. */
-    private final AtomicLong owed = new AtomicLong();
+    private final AtomicLong awaitedRevision = new AtomicLong();
 
     /** Held during delivery, so that events from two connections do not interleave. */
-    private final Object telling = new Object();
+    private final Object deliveryLock = new Object();
 
     private volatile @Nullable Connection current;
     private volatile long endedAt = System.nanoTime();
@@ -65,10 +65,10 @@ final class SharedWatch implements AutoCloseable {
     /** Receives the changes. */
     interface Sink {
 
-        void told(List<Change> changes, long reached);
+        void onChanges(List<Change> changes, long reached);
 
         /** Called if etcd has compacted changes that were not delivered yet. */
-        void lost();
+        void onCompacted();
     }
 
     SharedWatch(
@@ -84,7 +84,7 @@ final class SharedWatch implements AutoCloseable {
         this.progress = progress;
         this.watchProgress = watchProgress;
         this.compaction = compaction;
-        this.seen = new AtomicLong(watchProgress.revision());
+        this.observedRevision = new AtomicLong(watchProgress.revision());
         this.sink = sink;
     }
 
@@ -96,13 +96,13 @@ final class SharedWatch implements AutoCloseable {
     }
 
     boolean isDisconnected() {
-        return current == null && System.nanoTime() - endedAt > FAILOVER.toNanos();
+        return current == null && System.nanoTime() - endedAt > FAILOVER_TIMEOUT.toNanos();
     }
 
     /** Records an observed revision, which the watch must reach. */
     void expect(long revision) {
-        if (revision > watchProgress.revision() && seen.getAndAccumulate(revision, Math::max) < revision) {
-            seeTo(revision);
+        if (revision > watchProgress.revision() && observedRevision.getAndAccumulate(revision, Math::max) < revision) {
+            ensureProgress(revision);
         }
     }
 
@@ -112,74 +112,75 @@ final class SharedWatch implements AutoCloseable {
      */
     void wrote(Change change) {
         if (change.revision() == watchProgress.revision() + 1) {
-            synchronized (telling) {
+            synchronized (deliveryLock) {
                 if (!closed && change.revision() == watchProgress.revision() + 1) {
-                    sink.told(List.of(change), change.revision());
+                    sink.onChanges(List.of(change), change.revision());
                 }
             }
         }
     }
 
-    private void seeTo(long revision) {
-        if (owed.compareAndSet(0, revision)) {
-            after(SHORTEST_PAUSE, () -> insist(SHORTEST_PAUSE, System.nanoTime()));
+    private void ensureProgress(long revision) {
+        if (awaitedRevision.compareAndSet(0, revision)) {
+            after(MIN_BACKOFF, () -> insist(MIN_BACKOFF, System.nanoTime()));
         }
     }
 
-    private void insist(Duration pause, long since) {
-        if (watchProgress.revision() >= owed.get()) {
-            owed.set(0);
-            if (watchProgress.revision() < seen.get()) {
-                seeTo(seen.get());
+    private void insist(Duration delay, long since) {
+        if (watchProgress.revision() >= awaitedRevision.get()) {
+            awaitedRevision.set(0);
+            if (watchProgress.revision() < observedRevision.get()) {
+                ensureProgress(observedRevision.get());
             }
             return;
         }
         Connection now = current;
-        boolean late = System.nanoTime() - since > MOST_LATE.toNanos();
+        boolean late = System.nanoTime() - since > MAX_LATE.toNanos();
         // The next check is scheduled even if the code below fails.
-        Duration next = longer(pause);
+        Duration next = longer(delay);
         after(next, () -> insist(next, late ? System.nanoTime() : since));
         if (now != null && late) {
             now.ended(new StoreException("the watch is lagging behind"));
         } else if (now != null) {
-            progress.ask(now.stream());
+            progress.requestProgress(now.stream());
         }
     }
 
     private void connect(Member member) {
-        synchronized (telling) {
+        synchronized (deliveryLock) {
             if (!closed) {
                 Connection next = new Connection();
-                next.stream = WatchStream.open(member, range.begin(), range.end(), watchProgress.revision(), next);
+                next.stream =
+                        WatchStream.open(member, range.rangeStart(), range.rangeEnd(), watchProgress.revision(), next);
                 current = next;
             }
         }
     }
 
-    private void reconnect(Duration pause) {
+    private void reconnect(Duration delay) {
         Member member = members.current();
         try {
             // etcd accepts a watch from exactly the compacted revision, but omits a deletion at that revision.
-            compaction.requireKept(watchProgress.revision());
+            compaction.requireRetained(watchProgress.revision());
             member = members.current();
             connect(member);
         } catch (CompactedException e) {
-            sink.lost();
+            sink.onCompacted();
         } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "could not re-establish the etcd watch, will retry", e);
             members.leave(member);
-            after(pause, () -> reconnect(longer(pause)));
+            after(delay, () -> reconnect(longer(delay)));
         }
     }
 
-    private static Duration longer(Duration pause) {
-        Duration twice = pause.multipliedBy(2);
-        return twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;
+    private static Duration longer(Duration delay) {
+        Duration doubled = delay.multipliedBy(2);
+        return doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
     }
 
-    private void after(Duration pause, Runnable what) {
+    private void after(Duration delay, Runnable action) {
         try {
-            var unused = timer.schedule(() -> guarded(what), pause.toMillis(), TimeUnit.MILLISECONDS);
+            var unused = timer.schedule(() -> runGuarded(action), delay.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             if (!closed) {
                 throw e;
@@ -187,9 +188,9 @@ final class SharedWatch implements AutoCloseable {
         }
     }
 
-    private void guarded(Runnable what) {
+    private void runGuarded(Runnable action) {
         try {
-            what.run();
+            action.run();
         } catch (RuntimeException e) {
             LOG.log(closed ? Level.DEBUG : Level.ERROR, "the etcd watch failed", e);
         }
@@ -220,19 +221,19 @@ final class SharedWatch implements AutoCloseable {
 
         @Override
         public void told(List<Event> events, long upTo) {
-            synchronized (telling) {
+            synchronized (deliveryLock) {
                 if (current == this && upTo > watchProgress.revision()) {
-                    List<Event> news = events.stream()
+                    List<Event> newEvents = events.stream()
                             .filter(event -> event.getKv().getModRevision() > watchProgress.revision())
                             .toList();
-                    sink.told(kv.changes(news), upTo);
+                    sink.onChanges(kv.changes(newEvents), upTo);
                 }
             }
         }
 
         @Override
         public void ended(StoreException cause) {
-            synchronized (telling) {
+            synchronized (deliveryLock) {
                 if (current != this || closed) {
                     return;
                 }
@@ -241,7 +242,7 @@ final class SharedWatch implements AutoCloseable {
             }
             stream().close();
             if (cause instanceof RevisionRefusedException) {
-                sink.lost();
+                sink.onCompacted();
                 return;
             }
             Member failed = stream().member();
@@ -251,7 +252,7 @@ final class SharedWatch implements AutoCloseable {
                     failed.url(),
                     cause.getMessage());
             members.leave(failed);
-            after(SHORTEST_PAUSE, () -> reconnect(SHORTEST_PAUSE));
+            after(MIN_BACKOFF, () -> reconnect(MIN_BACKOFF));
         }
     }
 }

@@ -10,14 +10,14 @@ import java.util.concurrent.TimeUnit;
 /** Tracks the etcd revision that this process has reached, and lets threads wait for a revision. */
 final class WatchProgress {
 
-    private final ConcurrentNavigableMap<Long, CompletableFuture<Void>> waiting = new ConcurrentSkipListMap<>();
+    private final ConcurrentNavigableMap<Long, CompletableFuture<Void>> waiters = new ConcurrentSkipListMap<>();
 
     private volatile long revision;
-    private volatile long told;
+    private volatile long deliveredRevision;
 
     WatchProgress(long revision) {
         this.revision = revision;
-        this.told = revision;
+        this.deliveredRevision = revision;
     }
 
     /** Returns the latest revision that is visible to readers. */
@@ -31,23 +31,23 @@ final class WatchProgress {
     }
 
     /** Records that all changes up to this revision have been delivered. */
-    void tell(long to) {
-        told = to;
-        Map<Long, CompletableFuture<Void>> reached = waiting.headMap(to, true);
+    void advanceTo(long to) {
+        deliveredRevision = to;
+        Map<Long, CompletableFuture<Void>> reached = waiters.headMap(to, true);
         reached.values().forEach(each -> each.complete(null));
         reached.clear();
     }
 
     /** Waits until the revision has been delivered to the watches; returns false on timeout. */
-    boolean await(long wanted, Duration patience) {
-        if (told < wanted) {
-            CompletableFuture<Void> arrival = waiting.computeIfAbsent(wanted, unused -> new CompletableFuture<>());
-            if (told < wanted) {
+    boolean await(long desired, Duration timeout) {
+        if (deliveredRevision < desired) {
+            CompletableFuture<Void> arrival = waiters.computeIfAbsent(desired, unused -> new CompletableFuture<>());
+            if (deliveredRevision < desired) {
                 arrival.copy()
-                        .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
+                        .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
                         .join();
             }
         }
-        return told >= wanted;
+        return deliveredRevision >= desired;
     }
 }

@@ -73,9 +73,15 @@ final class EtcdBench {
         return "/registry/bench/" + next.incrementAndGet();
     }
 
-    private static void print(String what, int clients, double bare, double ours) {
+    private static void print(String description, int clients, double bare, double ours) {
         System.out.printf(
-                Locale.ROOT, "%-9s %3d clients %7.0f/s, bare %7.0f/s: %.2f%n", what, clients, ours, bare, ours / bare);
+                Locale.ROOT,
+                "%-9s %3d clients %7.0f/s, bare %7.0f/s: %.2f%n",
+                description,
+                clients,
+                ours,
+                bare,
+                ours / bare);
     }
 
     private static double rate(int clients, Runnable request) throws InterruptedException, ExecutionException {

@@ -44,8 +44,8 @@ class EtcdStoreTest extends StoreContract {
 
     /** A newer release than the one on the PATH takes only what its own {@code etcdutl} has written, which is beside it. */
     private static String restorer() {
-        String chosen = System.getProperty("davit.etcd");
-        Path beside = chosen == null ? Path.of("none") : Path.of(chosen).resolveSibling("etcdutl");
+        String selected = System.getProperty("davit.etcd");
+        Path beside = selected == null ? Path.of("none") : Path.of(selected).resolveSibling("etcdutl");
         return Files.isExecutable(beside) ? beside.toString() : "etcdctl";
     }
 

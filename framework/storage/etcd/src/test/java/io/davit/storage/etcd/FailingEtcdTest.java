@@ -52,7 +52,7 @@ class FailingEtcdTest {
     Path scratch;
 
     @Test
-    void saysQuicklyThatNobodyIsThere() throws IOException {
+    void failsFastWhenEtcdIsUnreachable() throws IOException {
         try (Socket silent = new Socket()) { // has the port, and does not listen
             silent.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             String url = "http://127.0.0.1:" + silent.getLocalPort();
@@ -64,7 +64,7 @@ class FailingEtcdTest {
     }
 
     @Test
-    void neverCallsAWriteRefusedThatMayHaveBeenDone() {
+    void neverReportsAnAmbiguousWriteAsRejected() {
         try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"));
                 EtcdStore store = EtcdStore.open(EtcdOptions.at(etcd.url()))) {
             etcd.freeze();
@@ -77,7 +77,7 @@ class FailingEtcdTest {
     }
 
     @Test
-    void saysThatItCannotGoOnWhenEtcdHasCompactedWhatItMissed() throws Exception {
+    void failsWhenMissedRevisionsAreCompacted() throws Exception {
         try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"));
                 Others others = new Others(etcd.url());
                 Relay relay = Relay.to(etcd.url());
@@ -104,7 +104,7 @@ class FailingEtcdTest {
     }
 
     @Test
-    void goesOnAfterBreaks() {
+    void resumesAfterDisconnects() {
         try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"));
                 Others others = new Others(etcd.url());
                 Relay relay = Relay.to(etcd.url());
@@ -228,10 +228,10 @@ class FailingEtcdTest {
 
         /** With revision 0 when the key is absent; null when there was no answer. */
         private @Nullable Entry read(String key) {
-            long began = System.nanoTime();
+            long startTime = System.nanoTime();
             try {
                 Entry seen = store.get(key).orElse(new Entry(key, new byte[0], 0, 0));
-                note(key, new Step(began, System.nanoTime(), new Action.Read(text(seen))));
+                recordStep(key, new Step(startTime, System.nanoTime(), new Action.Read(text(seen))));
                 return seen;
             } catch (UnavailableException e) {
                 return null;
@@ -243,28 +243,29 @@ class FailingEtcdTest {
                 return;
             }
             Action.Write write = new Action.Write(text(seen), value);
-            long began = System.nanoTime();
+            long startTime = System.nanoTime();
             try {
                 byte @Nullable [] bytes = value.equals(ABSENT) ? null : value.getBytes(UTF_8);
                 switch (store.compareAndSet(key, seen.modRevision(), bytes)) {
                     case Outcome.Committed(long revision) -> {
                         acknowledged.add(revision);
-                        note(key, new Step(began, System.nanoTime(), write));
+                        recordStep(key, new Step(startTime, System.nanoTime(), write));
                     }
                     case Outcome.Stale(Entry current) -> {
                         String now =
                                 Optional.ofNullable(current).map(Client::text).orElse(ABSENT);
-                        note(key, new Step(began, System.nanoTime(), new Action.Refused(write.from(), now)));
+                        recordStep(
+                                key, new Step(startTime, System.nanoTime(), new Action.Conflicted(write.from(), now)));
                     }
                 }
             } catch (UnknownOutcomeException e) {
-                note(key, new Step(began, Long.MAX_VALUE, write));
+                recordStep(key, new Step(startTime, Long.MAX_VALUE, write));
             } catch (UnavailableException e) {
                 // It was not done, which the judge will notice if it was.
             }
         }
 
-        private void note(String key, Step step) {
+        private void recordStep(String key, Step step) {
             history.compute(key, (unused, steps) -> {
                 List<Step> all = steps == null ? new ArrayList<>() : steps;
                 all.add(step);

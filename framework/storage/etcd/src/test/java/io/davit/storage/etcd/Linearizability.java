@@ -23,7 +23,7 @@ public final class Linearizability {
 
     private Linearizability(List<Step> steps) {
         this.steps =
-                steps.stream().sorted(Comparator.comparingLong(Step::began)).toList();
+                steps.stream().sorted(Comparator.comparingLong(Step::startTime)).toList();
     }
 
     /** What a client did with the key, whose values are all different. */
@@ -56,7 +56,7 @@ public final class Linearizability {
         }
 
         /** A write that was refused because of another value. */
-        record Refused(String from, String seen) implements Action {
+        record Conflicted(String from, String seen) implements Action {
             @Override
             public @Nullable String after(String value) {
                 return value.equals(seen) && !value.equals(from) ? value : null;
@@ -64,8 +64,8 @@ public final class Linearizability {
         }
     }
 
-    /** @param ended {@link Long#MAX_VALUE} when nobody knows whether it was done at all */
-    public record Step(long began, long ended, Action action) {}
+    /** @param endTime {@link Long#MAX_VALUE} when nobody knows whether it was done at all */
+    public record Step(long startTime, long endTime, Action action) {}
 
     private record Tried(BitSet done, String value) {}
 
@@ -84,7 +84,7 @@ public final class Linearizability {
             return false;
         }
         for (int i = done.nextClearBit(0);
-                i < steps.size() && steps.get(i).began() <= end;
+                i < steps.size() && steps.get(i).startTime() <= end;
                 i = done.nextClearBit(i + 1)) {
             String after = steps.get(i).action().after(value);
             if (after != null) {
@@ -101,9 +101,9 @@ public final class Linearizability {
     private long firstEnd(BitSet done) {
         long first = Long.MAX_VALUE;
         for (int i = done.nextClearBit(0);
-                i < steps.size() && steps.get(i).began() <= first;
+                i < steps.size() && steps.get(i).startTime() <= first;
                 i = done.nextClearBit(i + 1)) {
-            first = Math.min(first, steps.get(i).ended());
+            first = Math.min(first, steps.get(i).endTime());
         }
         return first;
     }

@@ -4,8 +4,8 @@ import static io.davit.storage.etcd.Linearizability.ABSENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.storage.etcd.Linearizability.Action.Conflict;
+import io.davit.storage.etcd.Linearizability.Action.Conflicted;
 import io.davit.storage.etcd.Linearizability.Action.Read;
-import io.davit.storage.etcd.Linearizability.Action.Refused;
 import io.davit.storage.etcd.Linearizability.Action.Write;
 import io.davit.storage.etcd.Linearizability.Step;
 import java.util.List;
@@ -14,18 +14,18 @@ import org.junit.jupiter.api.Test;
 class LinearizabilityTest {
 
     @Test
-    void findsTheOrderOfStepsThatOverlap() {
+    void linearizesOverlappingOperations() {
         assertThat(Linearizability.isPossible(List.of(
                         new Step(0, 10, new Write(ABSENT, "a")),
                         new Step(1, 9, new Read(ABSENT)),
                         new Step(2, 8, new Write("a", "b")),
-                        new Step(3, 7, new Refused("a", "b")),
+                        new Step(3, 7, new Conflicted("a", "b")),
                         new Step(11, 12, new Read("b")))))
                 .isTrue();
     }
 
     @Test
-    void noticesAReadOfThePast() {
+    void detectsAStaleRead() {
         assertThat(Linearizability.isPossible(List.of(
                         new Step(0, 1, new Write(ABSENT, "a")),
                         new Step(2, 3, new Write("a", "b")),
@@ -34,7 +34,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void noticesAConflictWithoutAnotherValue() {
+    void detectsASpuriousConflict() {
         Step written = new Step(0, 1, new Write(ABSENT, "a"));
         assertThat(Linearizability.isPossible(List.of(written, new Step(2, 3, new Conflict("b")))))
                 .isTrue();
@@ -43,14 +43,14 @@ class LinearizabilityTest {
     }
 
     @Test
-    void noticesALostWrite() {
+    void detectsALostWrite() {
         assertThat(Linearizability.isPossible(
                         List.of(new Step(0, 1, new Write(ABSENT, "a")), new Step(2, 3, new Write(ABSENT, "b")))))
                 .isFalse();
     }
 
     @Test
-    void aWriteWithoutAnAnswerMayHaveBeenDoneOrNot() {
+    void aWriteWithoutAResponseMayOrMayNotApply() {
         Step unanswered = new Step(0, Long.MAX_VALUE, new Write(ABSENT, "a"));
         assertThat(Linearizability.isPossible(List.of(unanswered, new Step(5, 6, new Read("a")))))
                 .isTrue();

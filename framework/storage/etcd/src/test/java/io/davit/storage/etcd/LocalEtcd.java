@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalEtcd implements AutoCloseable {
 
     /* The shell lives as long as its input is open, and takes etcd with it. */
-    private static final String WITH_US = "\"$@\" <&- & echo $!; read -r _; kill -9 $!; wait";
+    private static final String EXIT_WITH_PARENT = "\"$@\" <&- & echo $!; read -r _; kill -9 $!; wait";
 
     private final List<String> command;
     private final Path log;
@@ -49,9 +49,9 @@ public final class LocalEtcd implements AutoCloseable {
     }
 
     private static Path program() {
-        String chosen = System.getProperty("davit.etcd");
-        if (chosen != null) {
-            return Path.of(chosen);
+        String selected = System.getProperty("davit.etcd");
+        if (selected != null) {
+            return Path.of(selected);
         }
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(directory -> Path.of(directory, "etcd"))
@@ -165,7 +165,7 @@ public final class LocalEtcd implements AutoCloseable {
 
     /** Starts it again after {@link #kill}, with the data that it had. */
     public void start() {
-        List<String> line = new ArrayList<>(List.of("sh", "-c", WITH_US, "etcd"));
+        List<String> line = new ArrayList<>(List.of("sh", "-c", EXIT_WITH_PARENT, "etcd"));
         line.addAll(command);
         try {
             Files.createDirectories(log.getParent());

@@ -14,17 +14,17 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 /** The way to a server. It can freeze: connections then stay open, and nothing gets through. */
 final class Relay implements AutoCloseable {
 
-    private static final int CHUNK = 1 << 16;
+    private static final int CHUNK_SIZE = 1 << 16;
 
-    private final ServerSocket door;
+    private final ServerSocket listener;
     private final URI server;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
     /** Read-locked by whatever gets through, write-locked while frozen. */
-    private final ReentrantReadWriteLock way = new ReentrantReadWriteLock();
+    private final ReentrantReadWriteLock gate = new ReentrantReadWriteLock();
 
-    private Relay(ServerSocket door, URI server) {
-        this.door = door;
+    private Relay(ServerSocket listener, URI server) {
+        this.listener = listener;
         this.server = server;
     }
 
@@ -39,28 +39,28 @@ final class Relay implements AutoCloseable {
     }
 
     URI url() {
-        return URI.create("http://127.0.0.1:" + door.getLocalPort());
+        return URI.create("http://127.0.0.1:" + listener.getLocalPort());
     }
 
     void freeze() {
-        way.writeLock().lock();
+        gate.writeLock().lock();
     }
 
     /** Lets new connections through. Those that were frozen end, and what was on its way is lost. */
     void thaw() {
         open.forEach(Relay::end);
-        way.writeLock().unlock();
+        gate.writeLock().unlock();
     }
 
     private void accept() {
         try {
             while (true) {
-                Socket client = door.accept();
-                Socket there = new Socket(server.getHost(), server.getPort());
+                Socket client = listener.accept();
+                Socket existing = new Socket(server.getHost(), server.getPort());
                 open.add(client);
-                open.add(there);
-                Thread.ofVirtual().start(() -> pass(client, there));
-                Thread.ofVirtual().start(() -> pass(there, client));
+                open.add(existing);
+                Thread.ofVirtual().start(() -> pass(client, existing));
+                Thread.ofVirtual().start(() -> pass(existing, client));
             }
         } catch (IOException e) {
             // closed, or the server is gone
@@ -68,15 +68,15 @@ final class Relay implements AutoCloseable {
     }
 
     private void pass(Socket from, Socket to) {
-        byte[] chunk = new byte[CHUNK];
+        byte[] chunk = new byte[CHUNK_SIZE];
         try {
             InputStream in = from.getInputStream();
             for (int size = in.read(chunk); size > 0; size = in.read(chunk)) {
-                way.readLock().lock();
+                gate.readLock().lock();
                 try {
                     to.getOutputStream().write(chunk, 0, size);
                 } finally {
-                    way.readLock().unlock();
+                    gate.readLock().unlock();
                 }
             }
         } catch (IOException e) {
@@ -99,7 +99,7 @@ final class Relay implements AutoCloseable {
     public void close() {
         open.forEach(Relay::end);
         try {
-            door.close();
+            listener.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -42,14 +42,14 @@ class SecureEtcdTest {
     }
 
     @Test
-    void getsInWithACertificate() {
+    void authenticatesWithAClientCertificate() {
         try (EtcdStore store = EtcdStore.open(options("etcd/ca", "apiserver-etcd-client"))) {
             assertThat(store.compareAndSet("/registry/a", 0, new byte[1])).isInstanceOf(Outcome.Committed.class);
         }
     }
 
     @Test
-    void saysWhyItDoesNotTrustTheServer() {
+    void reportsWhyItDoesNotTrustTheServer() {
         assertThatThrownBy(() -> EtcdStore.open(options("ca", "apiserver-etcd-client")))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining(etcd.url().toString())
@@ -57,7 +57,7 @@ class SecureEtcdTest {
     }
 
     @Test
-    void doesNotGetInWithoutACertificate() {
+    void isRejectedWithoutAClientCertificate() {
         assertThatThrownBy(() -> EtcdStore.open(options("etcd/ca", null)))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining(etcd.url().toString());

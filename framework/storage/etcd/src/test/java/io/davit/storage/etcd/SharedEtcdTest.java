@@ -59,7 +59,7 @@ class SharedEtcdTest {
     }
 
     @Test
-    void keepsObjectsWhereAdministratorsLookForThem() {
+    void storesObjectsUnderTheStandardKeys() {
         String key = "/registry/pods/default/web";
         store.compareAndSet(key, 0, "{}".getBytes(UTF_8));
         assertThat(others.get(key)).isEqualTo("{}");
@@ -73,7 +73,7 @@ class SharedEtcdTest {
     }
 
     @Test
-    void tellsWhatOthersWrite() {
+    void publishesWritesOfOtherClients() {
         Recorder recorder = new Recorder();
         store.watch("/registry/theirs/", store.revision(), recorder);
         others.put("/registry/theirs/a", "1");
@@ -86,7 +86,7 @@ class SharedEtcdTest {
     }
 
     @Test
-    void tellsOfKeysWhoseTimeIsOver() {
+    void publishesTheExpiryOfLeasedKeys() {
         Recorder recorder = new Recorder();
         store.watch("/registry/leased/", store.revision(), recorder);
         others.putFor(1, "/registry/leased/a", "soon gone");
@@ -96,14 +96,14 @@ class SharedEtcdTest {
     }
 
     @Test
-    void knowsTheNewestRevisionThoughOtherKeysChange() {
+    void tracksTheRevisionWhenForeignKeysChange() {
         long theirs = others.put("/somewhere/else", "x");
         store.catchUp();
         assertThat(store.revision()).isGreaterThanOrEqualTo(theirs);
     }
 
     @Test
-    void replaysWhatWasBeforeItWasOpened() {
+    void replaysChangesFromBeforeItOpened() {
         long before = others.put("/registry/old/a", "1");
         others.put("/registry/old/a", "2");
         others.put("/somewhere/else", "x");
@@ -117,7 +117,7 @@ class SharedEtcdTest {
     }
 
     @Test
-    void saysUpToWhereOthersHaveCompacted() {
+    void reportsTheRevisionCompactedByOthers() {
         long old = others.put("/registry/compacted/a", "1");
         long newer = others.put("/registry/compacted/a", "2");
         others.put("/registry/compacted/a", "3");
@@ -135,7 +135,7 @@ class SharedEtcdTest {
     }
 
     @Test
-    void oneOfAllServersCompacts() throws Exception {
+    void onlyOneServerCompacts() throws Exception {
         try (EtcdStore other = EtcdStore.open(EtcdOptions.at(etcd.url()));
                 AutoCloseable firstCompactor = store.compactKeeping(Duration.ofMillis(300));
                 AutoCloseable secondCompactor = other.compactKeeping(Duration.ofMillis(300))) {
@@ -149,7 +149,7 @@ class SharedEtcdTest {
     }
 
     @Test
-    void compactsThoughNoServerRunsAsLongAsHistoryIsKept() throws Exception {
+    void compactsEvenIfServersRestartWithinTheRetention() throws Exception {
         long old = others.put("/registry/restarts/a", "1");
         long deadline = System.nanoTime() + Duration.ofSeconds(40).toNanos();
         while (store.compactedRevision() < old && System.nanoTime() < deadline) {
@@ -161,7 +161,7 @@ class SharedEtcdTest {
     }
 
     @Test
-    void givesNoSnapshotThatHasKeysOfOthers() {
+    void rejectsASnapshotWithForeignKeys() {
         others.put("/clusters/two/secrets/default/a", "theirs");
         assertThatThrownBy(() -> store.checkpoint(scratch.resolve("copy")))
                 .isInstanceOf(StoreException.class)
@@ -169,14 +169,14 @@ class SharedEtcdTest {
     }
 
     @Test
-    void refusesKeysThatAreNoObjects() {
+    void rejectsNonObjectKeys() {
         assertThatThrownBy(() -> store.compareAndSet("/elsewhere/a", 0, new byte[0]))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("/registry/");
     }
 
     @Test
-    void refusesValuesThatAreTooLargeForEtcd() {
+    void rejectsValuesThatAreTooLargeForEtcd() {
         assertThatThrownBy(() -> store.compareAndSet("/registry/large", 0, new byte[9 << 20]))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("--max-request-bytes");

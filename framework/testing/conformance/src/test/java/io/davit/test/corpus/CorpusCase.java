@@ -22,7 +22,7 @@ record CorpusCase(String file, ObjectNode content) {
         return file.startsWith("accepted-");
     }
 
-    boolean madeUnderLaxerSchema() {
+    boolean createdUnderLaxerSchema() {
         return content.has("under");
     }
 
@@ -59,7 +59,7 @@ record CorpusCase(String file, ObjectNode content) {
         return content.has("readAs") ? Optional.of(content.path("readAs").asString()) : Optional.empty();
     }
 
-    JsonNode answer() {
+    JsonNode expectedResponse() {
         return content.path("answer");
     }
 }

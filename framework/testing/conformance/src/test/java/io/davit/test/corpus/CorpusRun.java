@@ -38,21 +38,21 @@ final class CorpusRun {
     }
 
     private void install() throws IOException, InterruptedException {
-        String all = definition.ownPath().substring(0, definition.ownPath().lastIndexOf('/'));
-        Reply made = wire.post(all, definition.before().orElse(definition.crd()));
-        expect(201, made);
+        String all = definition.crdPath().substring(0, definition.crdPath().lastIndexOf('/'));
+        Reply created = wire.post(all, definition.before().orElse(definition.crd()));
+        expect(201, created);
         awaitEstablished();
         if (definition.before().isPresent()) {
             for (CorpusCase each : definition.cases()) {
-                if (each.madeUnderLaxerSchema()) {
+                if (each.createdUnderLaxerSchema()) {
                     create(each.before().orElseThrow());
                 }
             }
             ObjectNode now = definition.crd().deepCopy();
-            JsonNode present = wire.get(definition.ownPath()).body();
+            JsonNode existing = wire.get(definition.crdPath()).body();
             ((ObjectNode) now.path("metadata"))
-                    .set("resourceVersion", present.path("metadata").path("resourceVersion"));
-            expect(200, wire.put(definition.ownPath(), now));
+                    .set("resourceVersion", existing.path("metadata").path("resourceVersion"));
+            expect(200, wire.put(definition.crdPath(), now));
             awaitEstablished();
         }
     }
@@ -62,7 +62,7 @@ final class CorpusRun {
                 .pollInterval(Duration.ofMillis(50))
                 .alias(definition.name() + " is established")
                 .until(
-                        () -> wire.get(definition.ownPath()).body().path("status"),
+                        () -> wire.get(definition.crdPath()).body().path("status"),
                         status -> status.path("conditions")
                                 .valueStream()
                                 .anyMatch(condition -> condition
@@ -72,16 +72,17 @@ final class CorpusRun {
                                         && condition.path("status").asString().equals("True")));
     }
 
-    private List<String> run(CorpusCase asked) throws IOException, InterruptedException {
-        if (asked.before().isPresent() && !asked.madeUnderLaxerSchema()) {
-            create(asked.before().get());
+    private List<String> run(CorpusCase corpusCase) throws IOException, InterruptedException {
+        if (corpusCase.before().isPresent() && !corpusCase.createdUnderLaxerSchema()) {
+            create(corpusCase.before().get());
         }
-        List<String> found = new ArrayList<>(Recorded.differences(asked.answer(), send(asked)));
-        if (asked.readAs().isPresent()) {
-            Reply read = wire.get(definition.path(asked.readAs().get()) + "/" + asked.name());
-            Recorded.differences(asked.answer().path("read"), read).forEach(each -> found.add("read: " + each));
+        List<String> found = new ArrayList<>(Recorded.differences(corpusCase.expectedResponse(), send(corpusCase)));
+        if (corpusCase.readAs().isPresent()) {
+            Reply read = wire.get(definition.path(corpusCase.readAs().get()) + "/" + corpusCase.name());
+            Recorded.differences(corpusCase.expectedResponse().path("read"), read)
+                    .forEach(each -> found.add("read: " + each));
         }
-        wire.delete(definition.path(definition.storageVersion()) + "/" + asked.name());
+        wire.delete(definition.path(definition.storageVersion()) + "/" + corpusCase.name());
         return found;
     }
 
@@ -89,24 +90,25 @@ final class CorpusRun {
         expect(201, wire.post(definition.path(CorpusCase.version(object)), object));
     }
 
-    private Reply send(CorpusCase asked) throws IOException, InterruptedException {
-        JsonNode body = asked.body();
-        String query = asked.query().isEmpty() ? "" : "?" + asked.query();
-        String one = definition.path(asked.version()) + "/" + asked.name() + asked.subresource();
-        return switch (asked.verb()) {
-            case "create" -> wire.post(definition.path(asked.version()) + query, body);
+    private Reply send(CorpusCase corpusCase) throws IOException, InterruptedException {
+        JsonNode body = corpusCase.body();
+        String query = corpusCase.query().isEmpty() ? "" : "?" + corpusCase.query();
+        String one = definition.path(corpusCase.version()) + "/" + corpusCase.name() + corpusCase.subresource();
+        return switch (corpusCase.verb()) {
+            case "create" -> wire.post(definition.path(corpusCase.version()) + query, body);
             case "update" -> {
                 ObjectNode metadata = (ObjectNode) body.path("metadata");
                 if (!metadata.has("resourceVersion")) {
-                    JsonNode present = wire.get(one).body();
-                    metadata.set("resourceVersion", present.path("metadata").path("resourceVersion"));
+                    JsonNode existing = wire.get(one).body();
+                    metadata.set("resourceVersion", existing.path("metadata").path("resourceVersion"));
                 }
                 yield wire.put(one + query, body);
             }
             default -> {
-                boolean applies = asked.verb().equals("apply");
+                boolean applies = corpusCase.verb().equals("apply");
                 String manager = (query.isEmpty() ? "?" : query + "&") + "fieldManager=corpus";
-                String type = Optional.ofNullable(PATCHES.get(asked.verb())).orElseThrow();
+                String type =
+                        Optional.ofNullable(PATCHES.get(corpusCase.verb())).orElseThrow();
                 yield wire.patch(one + (applies ? manager : query), type, body);
             }
         };

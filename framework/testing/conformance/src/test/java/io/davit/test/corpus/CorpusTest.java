@@ -42,20 +42,20 @@ import tools.jackson.databind.node.ObjectNode;
  */
 class CorpusTest {
 
-    private static final int AT_ONCE = 4;
+    private static final int CONCURRENCY = 4;
 
     @RegisterExtension
     static final DavitExtension davit = DavitExtension.builder().build();
 
     private static Path root;
-    private static Set<String> known;
+    private static Set<String> knownFailures;
     private static List<Definition> definitions;
 
     @BeforeAll
     static void read(RunningDavit running) throws Exception {
         root = folder();
-        known = new TreeSet<>(Files.readAllLines(root.resolve("known-differences.txt")));
-        known.removeIf(line -> line.isBlank() || line.startsWith("#"));
+        knownFailures = new TreeSet<>(Files.readAllLines(root.resolve("known-differences.txt")));
+        knownFailures.removeIf(line -> line.isBlank() || line.startsWith("#"));
         definitions = new ArrayList<>();
         for (Path each : Definition.list(root)) {
             if (Files.isDirectory(each)) {
@@ -68,38 +68,38 @@ class CorpusTest {
     }
 
     @TestFactory
-    Stream<DynamicNode> answersAsRecorded(RunningDavit running) {
+    Stream<DynamicNode> respondsAsRecorded(RunningDavit running) {
         Wire wire = new Wire(running);
         Map<Definition, Future<Map<String, List<String>>>> runs = new LinkedHashMap<>();
-        ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+        ExecutorService threads = Executors.newFixedThreadPool(CONCURRENCY);
         definitions.stream()
-                .filter(CorpusTest::chosen)
+                .filter(CorpusTest::isSelected)
                 .forEach(each -> runs.put(each, threads.submit(() -> new CorpusRun(wire, each).run())));
         threads.shutdown();
         return runs.entrySet().stream()
                 .map(run -> dynamicContainer(
-                        run.getKey().name(), run.getKey().cases().stream().map(each -> judged(run, each))));
+                        run.getKey().name(), run.getKey().cases().stream().map(each -> dynamicTestFor(run, each))));
     }
 
     /** Each file has one definition that is refused, with the answer. */
     @TestFactory
-    Stream<DynamicTest> refusesAsRecorded(RunningDavit running) throws Exception {
+    Stream<DynamicTest> rejectsAsRecorded(RunningDavit running) throws Exception {
         Wire wire = new Wire(running);
         return Definition.list(root.resolveSibling("corpus-refused")).stream()
                 .map(file -> dynamicTest(file.getFileName().toString(), () -> {
-                    ObjectNode refused = Definition.yaml(file);
+                    ObjectNode rejected = Definition.yaml(file);
                     String name = "refused/" + file.getFileName().toString().replace(".yaml", "");
                     Reply reply = wire.post(
-                            "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", refused.path("definition"));
-                    judge(
+                            "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", rejected.path("definition"));
+                    verify(
                             name,
-                            refused.path("about").asString(""),
-                            Recorded.differences(refused.path("answer"), reply));
+                            rejected.path("about").asString(""),
+                            Recorded.differences(rejected.path("answer"), reply));
                 }));
     }
 
     @Test
-    void hasDefinitionsWithObjectsEnough() {
+    void coversEnoughCrdsAndObjects() {
         assertThat(definitions).allSatisfy(each -> {
             assertThat(each.cases())
                     .as(each.name())
@@ -116,31 +116,32 @@ class CorpusTest {
     void usesEveryFile() {
         assertThat(definitions)
                 .allSatisfy(each -> assertThat(each.unused()).as(each.name()).isEmpty());
-        Set<String> names = new TreeSet<>(known);
+        Set<String> names = new TreeSet<>(knownFailures);
         names.removeIf(name -> name.startsWith("refused/")
                 && Files.exists(root.resolveSibling("corpus-refused").resolve(name.substring(8) + ".yaml")));
         definitions.forEach(each -> each.cases().forEach(one -> names.remove(each.name() + "/" + one.file())));
         assertThat(names).as("no such cases, delete their lines").isEmpty();
     }
 
-    private static DynamicTest judged(Map.Entry<Definition, Future<Map<String, List<String>>>> run, CorpusCase asked) {
-        return dynamicTest(asked.file(), () -> judge(run, asked));
+    private static DynamicTest dynamicTestFor(
+            Map.Entry<Definition, Future<Map<String, List<String>>>> run, CorpusCase corpusCase) {
+        return dynamicTest(corpusCase.file(), () -> verify(run, corpusCase));
     }
 
-    private static void judge(Map.Entry<Definition, Future<Map<String, List<String>>>> run, CorpusCase asked)
+    private static void verify(Map.Entry<Definition, Future<Map<String, List<String>>>> run, CorpusCase corpusCase)
             throws InterruptedException {
-        String name = run.getKey().name() + "/" + asked.file();
+        String name = run.getKey().name() + "/" + corpusCase.file();
         List<String> found;
         try {
-            found = Objects.requireNonNull(run.getValue().get().get(asked.file()));
+            found = Objects.requireNonNull(run.getValue().get().get(corpusCase.file()));
         } catch (ExecutionException e) {
             found = List.of(run.getKey().name() + " came to no end: " + e.getCause());
         }
-        judge(name, asked.content().path("about").asString(""), found);
+        verify(name, corpusCase.content().path("about").asString(""), found);
     }
 
-    private static void judge(String name, String about, List<String> found) {
-        boolean listed = known.contains(name);
+    private static void verify(String name, String about, List<String> found) {
+        boolean listed = knownFailures.contains(name);
         if (found.isEmpty() && listed) {
             System.out.println(name + " is right now: delete its line from known-differences.txt");
         }
@@ -150,7 +151,7 @@ class CorpusTest {
         assumeTrue(found.isEmpty(), "known to differ");
     }
 
-    private static boolean chosen(Definition definition) {
+    private static boolean isSelected(Definition definition) {
         return Stream.of(System.getProperty("corpus", "").split(",")).anyMatch(definition.name()::contains);
     }
 

@@ -33,7 +33,7 @@ record Definition(
                 unused.add(name);
             }
         }
-        if (before.isPresent() && cases.stream().noneMatch(CorpusCase::madeUnderLaxerSchema)) {
+        if (before.isPresent() && cases.stream().noneMatch(CorpusCase::createdUnderLaxerSchema)) {
             unused.add("crd-before.yaml");
         }
         return new Definition(folder.getFileName().toString(), yaml(folder.resolve("crd.yaml")), before, cases, unused);
@@ -58,7 +58,7 @@ record Definition(
     }
 
     /** The path of its definition. */
-    String ownPath() {
+    String crdPath() {
         return "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/"
                 + crd.path("metadata").path("name").asString();
     }

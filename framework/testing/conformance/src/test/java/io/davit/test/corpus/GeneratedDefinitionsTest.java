@@ -32,7 +32,7 @@ class GeneratedDefinitionsTest {
 
     @ParameterizedTest
     @MethodSource("kinds")
-    void theCorpusHasWhatTheGeneratorMakes(List<Class<? extends HasMetadata>> versions) throws Exception {
+    void theCorpusMatchesTheGeneratedCrds(List<Class<? extends HasMetadata>> versions) throws Exception {
         int count = new CRDGenerator()
                 .inOutputDir(made.toFile())
                 .forCRDVersions("v1")

@@ -25,33 +25,33 @@ final class Recorded {
     private Recorded() {}
 
     /** What differs, in words; nothing where all is as recorded. */
-    static List<String> differences(JsonNode answer, Reply reply) {
+    static List<String> differences(JsonNode response, Reply reply) {
         List<String> found = new ArrayList<>();
-        if (answer.path("code").asInt() == UNCLASSIFIED) {
-            boolean clientsMistake = reply.code() >= 400 && reply.code() < 500;
-            return clientsMistake ? found : List.of("recorded an error of the server, now " + reply);
+        if (response.path("code").asInt() == UNCLASSIFIED) {
+            boolean clientsError = reply.code() >= 400 && reply.code() < 500;
+            return clientsError ? found : List.of("recorded an error of the server, now " + reply);
         }
-        compare("code", answer.path("code").asString(), String.valueOf(reply.code()), found);
+        compare("code", response.path("code").asString(), String.valueOf(reply.code()), found);
         List<String> warnings = new ArrayList<>();
-        answer.path("warnings").forEach(each -> warnings.add(each.asString()));
+        response.path("warnings").forEach(each -> warnings.add(each.asString()));
         compare("warnings", warnings, reply.warnings(), found);
-        if (answer.has("object")) {
-            trees("object", answer.path("object"), steady(reply.body()), found);
-        } else if (answer.has("status")) {
-            status(answer.path("status"), reply.body(), found);
+        if (response.has("object")) {
+            trees("object", response.path("object"), steady(reply.body()), found);
+        } else if (response.has("status")) {
+            status(response.path("status"), reply.body(), found);
         } else {
-            compare("body", answer.path("raw").asString(), reply.body().asString(), found);
+            compare("body", response.path("raw").asString(), reply.body().asString(), found);
         }
         return found;
     }
 
     private static void status(JsonNode recorded, JsonNode body, List<String> found) {
         compare("reason", recorded.path("reason"), body.path("reason"), found);
-        String wanted = recorded.path("message").asString();
+        String desired = recorded.path("message").asString();
         String said = body.path("message").asString("");
         boolean many = recorded.path("causes").size() > 1;
-        if (!(many ? letters(wanted).equals(letters(said)) : wanted.equals(said))) {
-            found.add("message\n      recorded " + wanted + "\n      now      " + said);
+        if (!(many ? letters(desired).equals(letters(said)) : desired.equals(said))) {
+            found.add("message\n      recorded " + desired + "\n      now      " + said);
         }
         compare(
                 "causes",
@@ -85,9 +85,9 @@ final class Recorded {
         return copy;
     }
 
-    private static void compare(String what, Object recorded, Object now, List<String> found) {
+    private static void compare(String description, Object recorded, Object now, List<String> found) {
         if (!recorded.equals(now)) {
-            found.add(what + "\n      recorded " + recorded + "\n      now      " + now);
+            found.add(description + "\n      recorded " + recorded + "\n      now      " + now);
         }
     }
 

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.StringNode;
 /** The administrator's way to the server: plain requests, whole answers. A request that is not answered in time is a failure. */
 final class Wire {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final HttpClient http;
     private final URI url;
@@ -63,19 +63,19 @@ final class Wire {
     Reply send(String method, String path, String type, Optional<String> body)
             throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(url.resolve(path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .header("Authorization", "Bearer " + token)
                 .header("Accept", "application/json")
                 .header("User-Agent", "writer/1")
                 .header("Content-Type", type)
                 .method(method, body.map(BodyPublishers::ofString).orElseGet(BodyPublishers::noBody))
                 .build();
-        HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
-        return new Reply(answer.statusCode(), warnings(answer), tree(answer.body()));
+        HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
+        return new Reply(response.statusCode(), warnings(response), tree(response.body()));
     }
 
-    private static List<String> warnings(HttpResponse<String> answer) {
-        return answer.headers().allValues("warning").stream()
+    private static List<String> warnings(HttpResponse<String> response) {
+        return response.headers().allValues("warning").stream()
                 .map(each ->
                         each.substring(each.indexOf('"') + 1, each.length() - 1).replace("\\\"", "\""))
                 .sorted()

@@ -59,7 +59,7 @@ final class Connection implements AutoCloseable {
     }
 
     /** Reads a whole answer. */
-    Answer answer(String method) throws IOException {
+    Answer readResponse(String method) throws IOException {
         Answer head = head();
         boolean empty = method.equals("HEAD") || head.code() == 204 || head.code() == 304;
         return empty ? head : new Answer(head.code(), head.headers(), body(head).readAllBytes());
@@ -75,10 +75,10 @@ final class Connection implements AutoCloseable {
                 headers.computeIfAbsent(line.substring(0, colon).toLowerCase(Locale.ROOT), n -> new ArrayList<>())
                         .add(line.substring(colon + 1).strip());
             }
-            Answer answer = new Answer(code, headers, new byte[0]);
-            reusable = !answer.header("connection").equalsIgnoreCase("close");
+            Answer response = new Answer(code, headers, new byte[0]);
+            reusable = !response.header("connection").equalsIgnoreCase("close");
             if (code >= 200 || code == 101) {
-                return answer;
+                return response;
             }
         }
     }
@@ -160,7 +160,7 @@ final class Connection implements AutoCloseable {
     private final class Chunks extends InputStream {
 
         private long left;
-        private boolean ended;
+        private boolean finished;
 
         @Override
         public int read() throws IOException {
@@ -170,10 +170,10 @@ final class Connection implements AutoCloseable {
 
         @Override
         public int read(byte[] bytes, int from, int length) throws IOException {
-            if (left == 0 && !ended) {
+            if (left == 0 && !finished) {
                 next();
             }
-            if (ended) {
+            if (finished) {
                 return -1;
             }
             int read = in.read(bytes, from, (int) Math.min(length, left));
@@ -190,7 +190,7 @@ final class Connection implements AutoCloseable {
         private void next() throws IOException {
             left = Long.parseLong(line().split(";", 2)[0].strip(), 16);
             if (left == 0) {
-                ended = true;
+                finished = true;
                 while (!line().isEmpty()) {
                     reusable = true; // trailers are of no interest
                 }

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Compares a recorded answer with the present one and tells where they differ, in lines for people. */
 final class Differences {
 
-    private final List<String> found = new ArrayList<>();
+    private final List<String> differences = new ArrayList<>();
     private final Set<String> loose;
 
     private Differences(Set<String> loose) {
@@ -19,74 +19,74 @@ final class Differences {
     }
 
     /** What differs; empty when nothing does. Texts at a path ending in {@code .message} are not compared when that is loose. */
-    static List<String> between(JsonNode want, @Nullable JsonNode got, Set<String> loose) {
+    static List<String> between(JsonNode want, @Nullable JsonNode actual, Set<String> loose) {
         Differences differences = new Differences(loose);
-        differences.compare(want, got == null ? Json.object() : got, "");
-        return differences.found;
+        differences.compare(want, actual == null ? Json.object() : actual, "");
+        return differences.differences;
     }
 
-    private void compare(JsonNode want, JsonNode got, String at) {
+    private void compare(JsonNode want, JsonNode actual, String at) {
         if (isAny(want)) {
             return;
         }
         if (want.isObject() && want.path("code").asString("").equals("4xx")) {
-            int code = got.path("code").asInt(0);
+            int code = actual.path("code").asInt(0);
             if (code < 400 || code >= 500) {
-                found.add(at + ".code: want a 4xx, got " + code);
+                differences.add(at + ".code: want a 4xx, got " + code);
             }
             return;
         }
-        if (at.endsWith(".message") && loose.contains("message") && want.isString() && got.isString()) {
+        if (at.endsWith(".message") && loose.contains("message") && want.isString() && actual.isString()) {
             return;
         }
-        if (want.isObject() && got.isObject()) {
-            fields(want, got, at);
-        } else if (want.isArray() && got.isArray()) {
-            elements(want, got, at);
-        } else if (!same(want, got)) {
-            found.add(at + ": want " + shortened(want) + ", got " + shortened(got));
+        if (want.isObject() && actual.isObject()) {
+            fields(want, actual, at);
+        } else if (want.isArray() && actual.isArray()) {
+            elements(want, actual, at);
+        } else if (!same(want, actual)) {
+            differences.add(at + ": want " + truncate(want) + ", got " + truncate(actual));
         }
     }
 
-    private void fields(JsonNode want, JsonNode got, String at) {
+    private void fields(JsonNode want, JsonNode actual, String at) {
         want.properties().forEach(e -> {
-            JsonNode other = got.get(e.getKey());
+            JsonNode other = actual.get(e.getKey());
             if (other != null) {
                 compare(e.getValue(), other, at + "." + e.getKey());
             } else if (!isAny(e.getValue())) {
-                found.add(at + "." + e.getKey() + ": missing, want " + shortened(e.getValue()));
+                differences.add(at + "." + e.getKey() + ": missing, want " + truncate(e.getValue()));
             }
         });
-        got.properties().forEach(e -> {
+        actual.properties().forEach(e -> {
             if (!((ObjectNode) want).has(e.getKey())) {
-                found.add(at + "." + e.getKey() + ": not expected, got " + shortened(e.getValue()));
+                differences.add(at + "." + e.getKey() + ": not expected, got " + truncate(e.getValue()));
             }
         });
     }
 
-    private void elements(JsonNode want, JsonNode got, String at) {
-        if (want.size() != got.size()) {
-            found.add(at + ": want " + want.size() + " elements, got " + got.size() + ": " + shortened(got));
+    private void elements(JsonNode want, JsonNode actual, String at) {
+        if (want.size() != actual.size()) {
+            differences.add(at + ": want " + want.size() + " elements, got " + actual.size() + ": " + truncate(actual));
         }
-        for (int i = 0; i < Math.min(want.size(), got.size()); i++) {
-            compare(want.get(i), got.get(i), at + "[" + i + "]");
+        for (int i = 0; i < Math.min(want.size(), actual.size()); i++) {
+            compare(want.get(i), actual.get(i), at + "[" + i + "]");
         }
     }
 
-    private static boolean same(JsonNode want, JsonNode got) {
-        if (want.isNumber() && got.isNumber()) {
-            return want.isIntegralNumber() && got.isIntegralNumber()
-                    ? want.bigIntegerValue().equals(got.bigIntegerValue())
-                    : want.doubleValue() == got.doubleValue();
+    private static boolean same(JsonNode want, JsonNode actual) {
+        if (want.isNumber() && actual.isNumber()) {
+            return want.isIntegralNumber() && actual.isIntegralNumber()
+                    ? want.bigIntegerValue().equals(actual.bigIntegerValue())
+                    : want.doubleValue() == actual.doubleValue();
         }
-        return want.equals(got);
+        return want.equals(actual);
     }
 
     private static boolean isAny(JsonNode want) {
         return want.isString() && want.stringValue().equals("<any>");
     }
 
-    private static String shortened(JsonNode value) {
+    private static String truncate(JsonNode value) {
         String text = Json.text(value);
         return text.length() < 240 ? text : text.substring(0, 240) + "…";
     }

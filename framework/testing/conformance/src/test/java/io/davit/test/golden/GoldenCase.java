@@ -40,12 +40,12 @@ record GoldenCase(String name, ObjectNode content) {
         }
     }
 
-    String about() {
+    String description() {
         return content.path("about").asString("");
     }
 
     /** Whether it expects an API layer alone, without controllers. */
-    boolean bare() {
+    boolean isApiOnly() {
         return content.path("profile").asString("bare").equals("bare");
     }
 
@@ -71,7 +71,7 @@ record GoldenCase(String name, ObjectNode content) {
     }
 
     /** How many steps have a recorded answer. */
-    long answered() {
+    long recordedResponseCount() {
         return steps().stream().filter(step -> step.has("answer")).count();
     }
 

@@ -52,17 +52,17 @@ final class GoldenRun {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     /** For what is known to fail. */
-    private static final Duration LITTLE_PATIENCE = Duration.ofSeconds(1);
+    private static final Duration LITTLE_TIMEOUT = Duration.ofSeconds(1);
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]+)\\}");
-    private static final Set<String> KEPT_HEADERS =
+    private static final Set<String> COMPARED_HEADERS =
             Set.of("content-type", "warning", "retry-after", "location", "allow");
 
     private final Server server;
     private final GoldenCase golden;
-    private final Duration longestWait;
+    private final Duration maxWait;
     private final Consumer<Duration> time;
-    private final Predicate<String> known;
+    private final Predicate<String> isKnownFailure;
     private final List<Problem> problems = new ArrayList<>();
     private final Map<String, String> variables = new LinkedHashMap<>();
     private final Map<String, JsonNode> raw = new LinkedHashMap<>();
@@ -80,12 +80,16 @@ final class GoldenRun {
     }
 
     private GoldenRun(
-            Server server, GoldenCase golden, Duration longestWait, Consumer<Duration> time, Predicate<String> known) {
+            Server server,
+            GoldenCase golden,
+            Duration maxWait,
+            Consumer<Duration> time,
+            Predicate<String> isKnownFailure) {
         this.server = server;
         this.golden = golden;
-        this.longestWait = longestWait;
+        this.maxWait = maxWait;
         this.time = time;
-        this.known = known;
+        this.isKnownFailure = isKnownFailure;
         variables.put("ns", "golden-" + letters());
         variables.put("ns2", "golden2-" + letters());
         variables.put("id", "g" + letters());
@@ -98,33 +102,37 @@ final class GoldenRun {
     /**
      * Runs a case. A step that came to no end is a problem of its own; the next ones are taken all the same.
      *
-     * @param longestWait how long a step waits for what was recorded, whatever the case says
+     * @param maxWait how long a step waits for what was recorded, whatever the case says
      * @param time moves it on
-     * @param known whether a step is known to fail: it is not waited for, and the others are compared as if it were not there
+     * @param isKnownFailure whether a step is known to fail: it is not waited for, and the others are compared as if it were not there
      * @return what differs from the recorded answers
      */
     static List<Problem> differences(
-            Server server, GoldenCase golden, Duration longestWait, Consumer<Duration> time, Predicate<String> known)
+            Server server,
+            GoldenCase golden,
+            Duration maxWait,
+            Consumer<Duration> time,
+            Predicate<String> isKnownFailure)
             throws IOException, InterruptedException {
-        return new GoldenRun(server, golden, longestWait, time, known).run();
+        return new GoldenRun(server, golden, maxWait, time, isKnownFailure).run();
     }
 
     private List<Problem> run() throws IOException, InterruptedException {
-        Map<String, JsonNode> answers = new LinkedHashMap<>();
+        Map<String, JsonNode> responses = new LinkedHashMap<>();
         try {
             prepare();
             for (ObjectNode step : golden.steps()) {
-                JsonNode answer = attempt(step);
-                if (answer != null) {
-                    normaliser.learn(answer);
-                    answers.put(golden.id(step), answer);
+                JsonNode response = attempt(step);
+                if (response != null) {
+                    normaliser.register(response);
+                    responses.put(golden.id(step), response);
                 }
             }
-            compare(answers);
+            compare(responses);
         } catch (CaseFailed e) {
             problems.add(new Problem("", String.valueOf(e.getMessage())));
         } finally {
-            tidyUp();
+            cleanUp();
         }
         return problems;
     }
@@ -138,30 +146,30 @@ final class GoldenRun {
         }
     }
 
-    private void compare(Map<String, JsonNode> answers) throws CaseFailed {
+    private void compare(Map<String, JsonNode> responses) throws CaseFailed {
         List<ObjectNode> counted = new ArrayList<>();
         List<ObjectNode> off = new ArrayList<>();
         Map<String, JsonNode> shaped = new LinkedHashMap<>();
         for (ObjectNode step : golden.steps()) {
             String id = golden.id(step);
-            JsonNode answer = answers.get(id);
-            shaped.put(id, answer == null ? Json.object() : shape(step, answer));
+            JsonNode response = responses.get(id);
+            shaped.put(id, response == null ? Json.object() : shape(step, response));
             if (step.has("answer")
                     && problems.stream().noneMatch(each -> each.step().equals(id))) {
-                (known.test(id) ? off : counted).add(step);
+                (isKnownFailure.test(id) ? off : counted).add(step);
             }
         }
-        List<JsonNode> wanted =
+        List<JsonNode> desired =
                 counted.stream().map(step -> step.path("answer")).toList();
-        List<JsonNode> got =
+        List<JsonNode> actual =
                 counted.stream().map(step -> required(shaped, step)).toList();
-        boolean anew = counted.size() < golden.answered();
+        boolean anew = counted.size() < golden.recordedResponseCount();
         if (anew) {
-            wanted = Renumbering.of(wanted);
-            got = Renumbering.of(got);
+            desired = Renumbering.of(desired);
+            actual = Renumbering.of(actual);
         }
         for (int i = 0; i < counted.size(); i++) {
-            compare(counted.get(i), wanted.get(i), got.get(i));
+            compare(counted.get(i), desired.get(i), actual.get(i));
         }
         for (ObjectNode step : off) {
             compare(step, step.path("answer"), required(shaped, step));
@@ -172,11 +180,11 @@ final class GoldenRun {
         return Objects.requireNonNull(shaped.get(golden.id(step)));
     }
 
-    private void compare(ObjectNode step, JsonNode want, JsonNode got) {
+    private void compare(ObjectNode step, JsonNode want, JsonNode actual) {
         Set<String> loose =
                 texts(step.has("loose") ? step.path("loose") : golden.content().path("loose"));
         UnaryOperator<JsonNode> neutral = step.has("kubectl") ? Kubectl::neutral : UnaryOperator.identity();
-        Differences.between(neutral.apply(want), neutral.apply(got), loose)
+        Differences.between(neutral.apply(want), neutral.apply(actual), loose)
                 .forEach(problem -> problems.add(new Problem(golden.id(step), problem)));
     }
 
@@ -196,9 +204,9 @@ final class GoldenRun {
             Thread.sleep((long) (step.path("sleep").asDouble() * 1000));
             return null;
         }
-        ObjectNode answer = ask(step);
-        raw.put(golden.id(step), answer.has("body") ? answer.path("body") : NullNode.instance);
-        return answer;
+        ObjectNode response = execute(step);
+        raw.put(golden.id(step), response.has("body") ? response.path("body") : NullNode.instance);
+        return response;
     }
 
     private @Nullable JsonNode open(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
@@ -207,8 +215,8 @@ final class GoldenRun {
         if (watch.code() == 200) {
             return null;
         }
-        watch.awaitEnd(patience(step));
-        return Json.object().put("code", watch.code()).set("events", watch.take());
+        watch.awaitEnd(timeout(step));
+        return Json.object().put("code", watch.code()).set("events", watch.drainEvents());
     }
 
     private JsonNode collect(ObjectNode step) throws InterruptedException, CaseFailed {
@@ -219,17 +227,17 @@ final class GoldenRun {
         Duration within = seconds(step, "within", 5);
         Integer count = step.has("count") ? Integer.valueOf(step.path("count").asInt()) : null;
         // The recorded times fit the recording machine. What arrived there may take longer here.
-        watch.awaitEvents(step.path("answer").path("events").size(), patience(step));
+        watch.awaitEvents(step.path("answer").path("events").size(), timeout(step));
         ArrayNode events = watch.collect(count, within, seconds(step, "settle", 0.3));
-        ObjectNode answer = Json.object();
-        answer.set("events", events);
-        raw.put(golden.id(step), answer.deepCopy());
+        ObjectNode response = Json.object();
+        response.set("events", events);
+        raw.put(golden.id(step), response.deepCopy());
         if (step.path("closed").asBoolean(false)) {
-            answer.put(
+            response.put(
                     "closed",
-                    watch.awaitEnd(step.path("answer").path("closed").asBoolean(false) ? patience(step) : within));
+                    watch.awaitEnd(step.path("answer").path("closed").asBoolean(false) ? timeout(step) : within));
         }
-        return answer;
+        return response;
     }
 
     private JsonNode kubectl(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
@@ -244,20 +252,20 @@ final class GoldenRun {
     }
 
     /** Asks, again and again where the step says until when. */
-    private ObjectNode ask(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
+    private ObjectNode execute(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
         JsonNode until = step.has("until") ? fill(step.path("until")) : Json.object();
         Duration within = seconds(step, "within", 10);
-        long end = System.nanoTime() + patience(step).toNanos();
+        long end = System.nanoTime() + timeout(step).toNanos();
         boolean waitsForTheClock = within.compareTo(MINUTE) > 0;
         while (true) {
-            ObjectNode answer = askOnce(step);
+            ObjectNode response = executeOnce(step);
             boolean holds = until.properties().stream()
-                    .allMatch(e -> Path.word(Path.of(e.getKey()).get(answer)).equals(Path.word(e.getValue())));
+                    .allMatch(e -> Path.word(Path.of(e.getKey()).get(response)).equals(Path.word(e.getValue())));
             if (holds) {
-                return answer;
+                return response;
             }
             if (System.nanoTime() > end) {
-                String last = Json.text(answer);
+                String last = Json.text(response);
                 throw new CaseFailed(
                         "still not " + Json.text(until) + "; last: " + last.substring(0, Math.min(300, last.length())));
             }
@@ -269,21 +277,21 @@ final class GoldenRun {
         }
     }
 
-    private ObjectNode askOnce(ObjectNode step) throws IOException, CaseFailed {
+    private ObjectNode executeOnce(ObjectNode step) throws IOException, CaseFailed {
         String[] request = text(step.path("do")).split(" ", 2);
         Map<String, List<String>> headers = headers(step);
         byte[] body = body(step);
         if (body != null && headers.keySet().stream().noneMatch("content-type"::equalsIgnoreCase)) {
             headers.put("Content-Type", List.of("application/json"));
         }
-        return answer(server.send(request[0], request[1], headers, body, user(step)));
+        return toResponse(server.send(request[0], request[1], headers, body, user(step)));
     }
 
-    private static ObjectNode answer(Answer received) {
-        ObjectNode answer = Json.object().put("code", received.code());
-        ObjectNode headers = answer.putObject("headers");
+    private static ObjectNode toResponse(Answer received) {
+        ObjectNode response = Json.object().put("code", received.code());
+        ObjectNode headers = response.putObject("headers");
         received.headers().forEach((name, values) -> {
-            if (KEPT_HEADERS.contains(name)) {
+            if (COMPARED_HEADERS.contains(name)) {
                 if (values.size() == 1 && !name.equals("warning")) {
                     headers.put(name, values.getFirst());
                 } else {
@@ -293,13 +301,13 @@ final class GoldenRun {
         });
         String type = received.header("content-type");
         if (type.contains("json") && !type.contains("protobuf")) {
-            answer.set("body", received.body().length == 0 ? NullNode.instance : Json.parse(received.body()));
+            response.set("body", received.body().length == 0 ? NullNode.instance : Json.parse(received.body()));
         } else if (type.contains("protobuf")) {
-            answer.put("base64", Base64.getEncoder().encodeToString(received.body()));
+            response.put("base64", Base64.getEncoder().encodeToString(received.body()));
         } else {
-            answer.put("text", new String(received.body(), StandardCharsets.UTF_8));
+            response.put("text", new String(received.body(), StandardCharsets.UTF_8));
         }
-        return answer;
+        return response;
     }
 
     private byte @Nullable [] body(ObjectNode step) throws CaseFailed {
@@ -332,15 +340,15 @@ final class GoldenRun {
         return step.path("as").asString("admin");
     }
 
-    private Duration seconds(ObjectNode step, String field, double otherwise) {
-        Duration asked = Duration.ofMillis((long) (step.path(field).asDouble(otherwise) * 1000));
-        Duration most = patience(step);
-        return asked.compareTo(most) > 0 ? most : asked;
+    private Duration seconds(ObjectNode step, String field, double fallback) {
+        Duration asked = Duration.ofMillis((long) (step.path(field).asDouble(fallback) * 1000));
+        Duration max = timeout(step);
+        return asked.compareTo(max) > 0 ? max : asked;
     }
 
     /** How long to wait for something that has to happen. */
-    private Duration patience(ObjectNode step) {
-        return known.test(golden.id(step)) ? LITTLE_PATIENCE : longestWait;
+    private Duration timeout(ObjectNode step) {
+        return isKnownFailure.test(golden.id(step)) ? LITTLE_TIMEOUT : maxWait;
     }
 
     // ------------------------------------------------------------------ variables
@@ -373,24 +381,24 @@ final class GoldenRun {
     private JsonNode filled(String text) throws CaseFailed {
         Matcher matcher = VARIABLE.matcher(text);
         if (matcher.matches()) {
-            return look(matcher.group(1));
+            return lookUp(matcher.group(1));
         }
         StringBuilder out = new StringBuilder();
         matcher.reset();
         while (matcher.find()) {
-            matcher.appendReplacement(out, Matcher.quoteReplacement(Path.word(look(matcher.group(1)))));
+            matcher.appendReplacement(out, Matcher.quoteReplacement(Path.word(lookUp(matcher.group(1)))));
         }
         return StringNode.valueOf(matcher.appendTail(out).toString());
     }
 
-    private JsonNode look(String name) throws CaseFailed {
+    private JsonNode lookUp(String name) throws CaseFailed {
         String variable = variables.get(name);
         if (variable != null) {
             return StringNode.valueOf(variable);
         }
         int colon = name.indexOf(':');
-        JsonNode earlier = raw.get(colon < 0 ? name : name.substring(0, colon));
-        JsonNode found = Path.of(colon < 0 ? "" : name.substring(colon + 1)).get(earlier);
+        JsonNode previous = raw.get(colon < 0 ? name : name.substring(0, colon));
+        JsonNode found = Path.of(colon < 0 ? "" : name.substring(colon + 1)).get(previous);
         if (found == null) {
             throw new CaseFailed("${" + name + "}: nothing there");
         }
@@ -399,10 +407,10 @@ final class GoldenRun {
 
     // ------------------------------------------------------------------ the comparable form
 
-    private JsonNode shape(ObjectNode step, JsonNode answer) throws CaseFailed {
+    private JsonNode shape(ObjectNode step, JsonNode response) throws CaseFailed {
         Set<String> keep = new HashSet<>(texts(golden.content().path("keep")));
         keep.addAll(texts(step.path("keep")));
-        JsonNode out = normaliser.value(answer, keep.contains("managedFields"));
+        JsonNode out = normaliser.value(response, keep.contains("managedFields"));
         if (step.has("pick") && out.get("body") instanceof ObjectNode body) {
             pick(step, (ObjectNode) out, body);
         }
@@ -478,24 +486,24 @@ final class GoldenRun {
                 if (golden.content().get("namespaceLabels") instanceof ObjectNode labels) {
                     ((ObjectNode) namespace.path("metadata")).set("labels", labels);
                 }
-                Answer answer = send("POST", "/api/v1/namespaces", namespace);
-                if (answer.code() != 201) {
-                    throw new CaseFailed("cannot create namespace: " + answer.code());
+                Answer response = send("POST", "/api/v1/namespaces", namespace);
+                if (response.code() != 201) {
+                    throw new CaseFailed("cannot create namespace: " + response.code());
                 }
                 namespaces.add(name);
-                if (!golden.bare()) {
+                if (!golden.isApiOnly()) {
                     ObjectNode wait = Json.object()
                             .put("id", "wait")
                             .put("do", "GET /api/v1/namespaces/${" + name + "}/serviceaccounts/default");
                     wait.putObject("until").put("code", 200);
-                    ask(wait);
+                    execute(wait);
                 }
             }
         }
         raw.put("_", Json.object());
     }
 
-    private void tidyUp() throws IOException {
+    private void cleanUp() throws IOException {
         watches.values().forEach(Watch::close);
         for (JsonNode line : golden.content().path("finally")) {
             try {

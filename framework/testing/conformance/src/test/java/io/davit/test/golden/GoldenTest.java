@@ -59,13 +59,13 @@ import org.junit.jupiter.api.TestInstance;
 public class GoldenTest {
 
     /** Cases wait for one another's sleeps more than for the processor. */
-    private static final int AT_ONCE = 12;
+    private static final int CONCURRENCY = 12;
 
-    private static final Semaphore SEATS = new Semaphore(AT_ONCE, true);
+    private static final Semaphore SEATS = new Semaphore(CONCURRENCY, true);
 
     private static final boolean STRICT = Boolean.getBoolean("golden.strict");
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final Map<String, List<Problem>> RESULTS = new ConcurrentSkipListMap<>();
 
@@ -75,16 +75,16 @@ public class GoldenTest {
 
     private GoldenServer davit;
     private Path root;
-    private KnownFailures known;
-    private Set<String> alone;
+    private KnownFailures knownFailures;
+    private Set<String> isolatedCases;
 
     @BeforeAll
     void start() throws Exception {
         root = folder();
         List<String> listed = new ArrayList<>(Files.readAllLines(root.resolve("known-failures.txt")));
         listed.addAll(differencesOfTheStore());
-        known = KnownFailures.of(listed);
-        alone = lines("alone.txt");
+        knownFailures = KnownFailures.of(listed);
+        isolatedCases = lines("alone.txt");
         davit = new GoldenServer(store(), root.resolve("users.csv"), CONTROLLERS);
     }
 
@@ -105,7 +105,7 @@ public class GoldenTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> answersAsRecorded() throws Exception {
+    Stream<DynamicTest> respondsAsRecorded() throws Exception {
         return replay(each -> !each.usesKubectl());
     }
 
@@ -118,27 +118,27 @@ public class GoldenTest {
 
     private Stream<DynamicTest> replay(Predicate<GoldenCase> included) throws IOException {
         List<GoldenCase> cases = GoldenCase.below(root).stream()
-                .filter(each -> each.bare() == CONTROLLERS.isEmpty() && chosen(each.name()))
+                .filter(each -> each.isApiOnly() == CONTROLLERS.isEmpty() && isSelected(each.name()))
                 .filter(included)
                 .toList();
         Map<GoldenCase, Future<List<Problem>>> running = new LinkedHashMap<>();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         for (GoldenCase each : cases) {
-            if (!known.listsAll(each.name())) {
+            if (!knownFailures.listsAll(each.name())) {
                 running.put(each, threads.submit(() -> run(each)));
             }
         }
         threads.shutdown();
         return cases.stream()
-                .map(each -> dynamicTest(each.name(), () -> judge(each, Optional.ofNullable(running.get(each)))));
+                .map(each -> dynamicTest(each.name(), () -> verify(each, Optional.ofNullable(running.get(each)))));
     }
 
     @Test
     void listsOnlyCasesThatExist() throws Exception {
         List<GoldenCase> cases = GoldenCase.below(root);
-        Set<String> names = new TreeSet<>(alone);
+        Set<String> names = new TreeSet<>(isolatedCases);
         cases.forEach(each -> names.remove(each.name()));
-        names.addAll(known.strangers(cases));
+        names.addAll(knownFailures.staleEntries(cases));
         if (!names.isEmpty()) {
             fail("no such cases or steps, delete them: " + names);
         }
@@ -146,22 +146,22 @@ public class GoldenTest {
 
     /** A case that must be alone takes all seats, and so may move the time. */
     private List<Problem> run(GoldenCase golden) throws Exception {
-        boolean lone = alone.contains(golden.name());
-        int needed = lone ? AT_ONCE : 1;
-        SEATS.acquire(needed);
+        boolean lone = isolatedCases.contains(golden.name());
+        int required = lone ? CONCURRENCY : 1;
+        SEATS.acquire(required);
         try {
             return GoldenRun.differences(
                     davit.server(),
                     golden,
-                    PATIENCE,
+                    TIMEOUT,
                     lone ? davit::advance : by -> {},
-                    step -> known.lists(golden.name(), step));
+                    step -> knownFailures.lists(golden.name(), step));
         } finally {
-            SEATS.release(needed);
+            SEATS.release(required);
         }
     }
 
-    private void judge(GoldenCase golden, Optional<Future<List<Problem>>> run) throws Exception {
+    private void verify(GoldenCase golden, Optional<Future<List<Problem>>> run) throws Exception {
         assumeTrue(run.isPresent(), "known to fail");
         List<Problem> problems = new ArrayList<>();
         try {
@@ -171,22 +171,22 @@ public class GoldenTest {
         }
         RESULTS.put(golden.name(), problems);
         adviseOnPassing(golden, problems);
-        List<Problem> news = news(golden, problems);
-        if (!news.isEmpty()) {
-            String lines = news.stream().map(Problem::toString).collect(Collectors.joining("\n  "));
-            fail(golden.name() + ": " + golden.about() + "\n  " + lines);
+        List<Problem> unexpected = newProblems(golden, problems);
+        if (!unexpected.isEmpty()) {
+            String lines = unexpected.stream().map(Problem::toString).collect(Collectors.joining("\n  "));
+            fail(golden.name() + ": " + golden.description() + "\n  " + lines);
         }
     }
 
     /** What is not known yet. */
-    private List<Problem> news(GoldenCase golden, List<Problem> problems) {
+    private List<Problem> newProblems(GoldenCase golden, List<Problem> problems) {
         return problems.stream()
-                .filter(each -> !known.lists(golden.name(), each.step()))
+                .filter(each -> !knownFailures.lists(golden.name(), each.step()))
                 .toList();
     }
 
     private void adviseOnPassing(GoldenCase golden, List<Problem> problems) {
-        List<String> passing = new ArrayList<>(known.steps(golden.name()));
+        List<String> passing = new ArrayList<>(knownFailures.steps(golden.name()));
         problems.forEach(each -> passing.remove(each.step()));
         if (!passing.isEmpty()) {
             String advice = golden.name() + " passes now at " + passing + ": delete it from known-failures.txt";
@@ -197,9 +197,9 @@ public class GoldenTest {
         }
     }
 
-    private static boolean chosen(String name) {
-        String wanted = System.getProperty("golden", "");
-        return Stream.of(wanted.split(",")).anyMatch(name::contains);
+    private static boolean isSelected(String name) {
+        String desired = System.getProperty("golden", "");
+        return Stream.of(desired.split(",")).anyMatch(name::contains);
     }
 
     private Set<String> lines(String file) throws Exception {

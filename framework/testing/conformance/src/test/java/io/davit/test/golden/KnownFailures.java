@@ -56,7 +56,7 @@ final class KnownFailures {
     }
 
     /** What is listed and does not exist. */
-    List<String> strangers(List<GoldenCase> cases) {
+    List<String> staleEntries(List<GoldenCase> cases) {
         List<String> strangers = new ArrayList<>();
         Map<String, GoldenCase> byName = new TreeMap<>();
         cases.forEach(each -> byName.put(each.name(), each));

@@ -37,8 +37,8 @@ final class Kubectl {
     record Printed(int exit, String out, String err) {
 
         ObjectNode json() {
-            ObjectNode answer = Json.object().put("exit", exit).put("out", out);
-            return err.isEmpty() ? answer : answer.put("err", err);
+            ObjectNode response = Json.object().put("exit", exit).put("out", out);
+            return err.isEmpty() ? response : response.put("err", err);
         }
     }
 

@@ -69,11 +69,11 @@ final class Normaliser {
     }
 
     /** Takes note of generated names and versions in an answer; all answers are learnt before the first is replaced. */
-    void learn(JsonNode value) {
+    void register(JsonNode value) {
         if (value instanceof ObjectNode object) {
             JsonNode meta = object.get("metadata");
             if (meta instanceof ObjectNode) {
-                learnName(
+                registerName(
                         meta.path("generateName").asString(""),
                         meta.path("name").asString(""));
                 JsonNode version = meta.path("resourceVersion");
@@ -82,13 +82,13 @@ final class Normaliser {
                 }
             }
         }
-        value.forEach(this::learn);
+        value.forEach(this::register);
     }
 
-    private void learnName(String generateName, String name) {
+    private void registerName(String generateName, String name) {
         String stem = generateName.substring(0, Math.min(58, generateName.length()));
-        boolean made = !generateName.isEmpty() && !name.isEmpty() && name.startsWith(stem);
-        if (made && !name.equals(generateName) && !caseText.contains(name)) {
+        boolean created = !generateName.isEmpty() && !name.isEmpty() && name.startsWith(stem);
+        if (created && !name.equals(generateName) && !caseText.contains(name)) {
             generated.putIfAbsent(name, stem + "<rand:" + (generated.size() + 1) + ">");
         }
     }
@@ -124,24 +124,24 @@ final class Normaliser {
     }
 
     private JsonNode field(ObjectNode owner, String key, JsonNode value, boolean keepManaged) {
-        JsonNode present = value;
+        JsonNode existing = value;
         if (key.equals("metadata") && value.path("resourceVersion").isString()) {
             ObjectNode copy = Json.object();
             copy.setAll((ObjectNode) value);
             copy.put("resourceVersion", version(value.path("resourceVersion").stringValue(), owner));
-            present = copy;
+            existing = copy;
         }
         if (key.equals("continue") && value.isString() && value.stringValue().length() > 8) {
-            present = StringNode.valueOf("<continue>");
+            existing = StringNode.valueOf("<continue>");
         }
         boolean port = key.equals("nodePort") || key.equals("healthCheckNodePort");
         if (port && value.isIntegralNumber() && !caseText.contains(value.asString())) {
-            present = StringNode.valueOf(
+            existing = StringNode.valueOf(
                     ports.computeIfAbsent(value.longValue(), p -> "<port:" + (ports.size() + 1) + ">"));
         }
-        return key.equals("message") && present.isString()
-                ? StringNode.valueOf(message(present.stringValue()))
-                : value(present, keepManaged);
+        return key.equals("message") && existing.isString()
+                ? StringNode.valueOf(message(existing.stringValue()))
+                : value(existing, keepManaged);
     }
 
     private String version(String version, ObjectNode owner) {

@@ -20,13 +20,13 @@ class NormaliserTest {
             "127.0.0.1:6443");
 
     @Test
-    void doesNotTakeAPartOfAUidForAVersion() {
+    void doesNotMistakePartOfAUidForAVersion() {
         Normaliser fresh = new Normaliser("", Map.of(), "localhost:1");
-        var answer = Json.object().put("kind", "Pod").put("message", "56d22d4d-387f-4321-90be-1cae897031b1 at 4321");
-        answer.putObject("metadata").put("name", "web").put("uid", "u").put("resourceVersion", "4321");
-        fresh.learn(answer);
+        var response = Json.object().put("kind", "Pod").put("message", "56d22d4d-387f-4321-90be-1cae897031b1 at 4321");
+        response.putObject("metadata").put("name", "web").put("uid", "u").put("resourceVersion", "4321");
+        fresh.register(response);
 
-        assertThat(fresh.value(answer, false).path("message").asString()).isEqualTo("<uid:1> at <rv:1>");
+        assertThat(fresh.value(response, false).path("message").asString()).isEqualTo("<uid:1> at <rv:1>");
     }
 
     @Test
@@ -36,7 +36,7 @@ class NormaliserTest {
     }
 
     @Test
-    void numbersVersionsOfObjectsBySize() {
+    void renumbersResourceVersionsInOrder() {
         String objects = "[{\"metadata\":{\"name\":\"b\",\"resourceVersion\":\"40\"}},"
                 + "{\"metadata\":{\"name\":\"a\",\"resourceVersion\":\"7\"}},"
                 + "{\"items\":[],\"metadata\":{\"resourceVersion\":\"41\"}}]";
@@ -56,8 +56,8 @@ class NormaliserTest {
 
     @Test
     void replacesGeneratedNames() {
-        String made = "{\"metadata\":{\"generateName\":\"pod-\",\"name\":\"pod-x7k2p\"}}";
-        assertThat(shape(made)).contains("\"name\":\"pod-<rand:1>\"");
+        String created = "{\"metadata\":{\"generateName\":\"pod-\",\"name\":\"pod-x7k2p\"}}";
+        assertThat(shape(created)).contains("\"name\":\"pod-<rand:1>\"");
         assertThat(shape("\"pods \\\"pod-bcdfg\\\" exists\"")).contains("pod-<rand>");
     }
 
@@ -69,7 +69,7 @@ class NormaliserTest {
     }
 
     @Test
-    void replacesWhatTheServerChose() {
+    void replacesServerAssignedValues() {
         assertThat(shape("[{\"nodePort\":31000},{\"nodePort\":30007},\"10.0.3.4\",\"10.0.9.9\",\"192.168.0.1\"]"))
                 .isEqualTo(
                         "[{\"nodePort\":\"<port:1>\"},{\"nodePort\":30007},\"<ip:1>\",\"10.0.9.9\",\"192.168.0.1\"]");
@@ -91,7 +91,7 @@ class NormaliserTest {
 
     private String shape(String json) {
         JsonNode value = Json.parse(json);
-        normaliser.learn(value);
+        normaliser.register(value);
         return Json.text(normaliser.value(value, false));
     }
 }

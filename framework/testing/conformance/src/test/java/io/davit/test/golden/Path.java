@@ -95,7 +95,7 @@ final class Path {
 
     private static @Nullable JsonNode bracket(JsonNode at, String inner) {
         if (inner.startsWith("'")) {
-            return at.get(unquoted(inner));
+            return at.get(unquote(inner));
         }
         if (INDEX.matcher(inner).matches()) {
             int index = Integer.parseInt(inner);
@@ -117,7 +117,7 @@ final class Path {
         return word(of(condition.substring(0, equals)).get(element)).equals(condition.substring(equals + 1));
     }
 
-    private static String unquoted(String inner) {
+    private static String unquote(String inner) {
         return inner.substring(1, inner.endsWith("'") && inner.length() > 1 ? inner.length() - 1 : inner.length());
     }
 
@@ -155,17 +155,17 @@ final class Path {
 
     private static JsonNode changeBracket(JsonNode at, String inner, UnaryOperator<JsonNode> change) {
         if (inner.startsWith("'")) {
-            return changeField(at, unquoted(inner), change);
+            return changeField(at, unquote(inner), change);
         }
         if (!(at instanceof ArrayNode array)) {
             return at;
         }
         ArrayNode copy = Json.array();
         boolean byIndex = INDEX.matcher(inner).matches();
-        int wanted = byIndex && !array.isEmpty() ? Math.floorMod(Integer.parseInt(inner), array.size()) : -1;
+        int desired = byIndex && !array.isEmpty() ? Math.floorMod(Integer.parseInt(inner), array.size()) : -1;
         for (int i = 0; i < array.size(); i++) {
             JsonNode element = array.get(i);
-            copy.add((byIndex ? i == wanted : matches(element, inner)) ? change.apply(element) : element);
+            copy.add((byIndex ? i == desired : matches(element, inner)) ? change.apply(element) : element);
         }
         return copy;
     }

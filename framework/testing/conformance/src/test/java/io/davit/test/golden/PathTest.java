@@ -29,7 +29,7 @@ class PathTest {
                 "l[].v|[1,2]",
                 "l[].none|[null,null]"
             })
-    void finds(String path, String found) {
+    void findsValuesByPath(String path, String found) {
         assertThat(String.valueOf(Path.of(path).get(value))).isEqualTo(found);
     }
 
@@ -50,7 +50,7 @@ class PathTest {
     }
 
     @Test
-    void leavesTheOriginalAsItIs() {
+    void doesNotModifyTheOriginal() {
         String before = Json.text(value);
         JsonNode copy = Path.of("**.v").change(value, old -> StringNode.valueOf("!"));
         assertThat(copy).isNotEqualTo(value);

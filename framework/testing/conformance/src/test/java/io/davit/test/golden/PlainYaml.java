@@ -30,7 +30,7 @@ import tools.jackson.databind.node.StringNode;
  */
 public final class PlainYaml {
 
-    private static final Pattern WHOLE = Pattern.compile("[-+]?(0|[1-9][0-9_]*)");
+    private static final Pattern INTEGER = Pattern.compile("[-+]?(0|[1-9][0-9_]*)");
     private static final Pattern FLOAT =
             Pattern.compile("[-+]?([0-9][0-9_]*\\.[0-9_]*|\\.[0-9][0-9_]*)([eE][-+][0-9]+)?");
     private static final Pattern TRUE = Pattern.compile("yes|Yes|YES|true|True|TRUE|on|On|ON");
@@ -46,7 +46,7 @@ public final class PlainYaml {
         Deque<String> keys = new ArrayDeque<>();
         JsonNode root = NullNode.instance;
         for (Event event : new Parse(settings).parseString(text)) {
-            JsonNode made = null;
+            JsonNode created = null;
             if (event instanceof MappingStartEvent) {
                 open.push(Json.object());
                 keys.push("");
@@ -54,7 +54,7 @@ public final class PlainYaml {
                 open.push(Json.array());
                 keys.push("");
             } else if (event instanceof MappingEndEvent || event instanceof SequenceEndEvent) {
-                made = open.pop();
+                created = open.pop();
                 keys.pop();
             } else if (event instanceof ScalarEvent scalar) {
                 if (open.peek() instanceof ObjectNode && keys.getFirst().isEmpty()) {
@@ -62,21 +62,21 @@ public final class PlainYaml {
                     keys.push("\0" + scalar.getValue());
                     continue;
                 }
-                made = scalar(scalar);
+                created = scalar(scalar);
             }
-            if (made != null && !add(open.peek(), keys, made)) {
-                root = made;
+            if (created != null && !add(open.peek(), keys, created)) {
+                root = created;
             }
         }
         return root;
     }
 
-    private static boolean add(@Nullable JsonNode parent, Deque<String> keys, JsonNode made) {
+    private static boolean add(@Nullable JsonNode parent, Deque<String> keys, JsonNode created) {
         if (parent instanceof ObjectNode object) {
-            object.set(keys.pop().substring(1), made);
+            object.set(keys.pop().substring(1), created);
             keys.push("");
         } else if (parent instanceof ArrayNode array) {
-            array.add(made);
+            array.add(created);
         }
         return parent != null;
     }
@@ -92,7 +92,7 @@ public final class PlainYaml {
         if (TRUE.matcher(text).matches() || FALSE.matcher(text).matches()) {
             return BooleanNode.valueOf(TRUE.matcher(text).matches());
         }
-        if (WHOLE.matcher(text).matches()) {
+        if (INTEGER.matcher(text).matches()) {
             return BigIntegerNode.valueOf(new BigInteger(text.replace("_", "").replace("+", "")));
         }
         return FLOAT.matcher(text).matches()

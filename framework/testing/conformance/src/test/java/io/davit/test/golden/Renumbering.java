@@ -25,30 +25,30 @@ final class Renumbering {
 
     private Renumbering() {}
 
-    static List<JsonNode> of(List<JsonNode> answers) {
+    static List<JsonNode> of(List<JsonNode> responses) {
         Renumbering renumbering = new Renumbering();
-        answers.forEach(renumbering::learn);
+        responses.forEach(renumbering::register);
         List<JsonNode> out = new ArrayList<>();
-        answers.forEach(each -> out.add(renumbering.value(each)));
+        responses.forEach(each -> out.add(renumbering.value(each)));
         return out;
     }
 
-    private void learn(JsonNode value) {
+    private void register(JsonNode value) {
         if (value.isString()) {
-            learn(value.stringValue());
+            register(value.stringValue());
         } else if (value.isObject()) {
             Map<String, JsonNode> sorted = new TreeMap<>();
             value.properties().forEach(each -> sorted.put(each.getKey(), each.getValue()));
             sorted.forEach((key, each) -> {
-                learn(key);
-                learn(each);
+                register(key);
+                register(each);
             });
         } else {
-            value.forEach(this::learn);
+            value.forEach(this::register);
         }
     }
 
-    private void learn(String text) {
+    private void register(String text) {
         Matcher matcher = NUMBERED.matcher(text);
         while (matcher.find()) {
             String word = matcher.group(1);

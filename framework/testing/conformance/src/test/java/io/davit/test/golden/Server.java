@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Server {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY_BODY = new byte[0];
     private static final String SAFE = "/?&=%:,+;@!'*~$()[]-._";
 
     private final URI url;
@@ -53,15 +53,15 @@ final class Server {
     /** Sends a request and reads the whole answer. A body of null is no body. */
     Answer send(String method, String path, Map<String, List<String>> headers, byte @Nullable [] body, String user)
             throws IOException {
-        Connection kept = idle.poll();
-        if (kept != null) {
+        Connection retained = idle.poll();
+        if (retained != null) {
             try {
-                return exchange(kept, method, path, headers, body, user);
+                return exchange(retained, method, path, headers, body, user);
             } catch (SocketTimeoutException e) {
-                kept.close();
+                retained.close();
                 throw e; // the request may have been executed
             } catch (IOException e) {
-                kept.close(); // the server may have closed an idle connection: a fresh one tells
+                retained.close(); // the server may have closed an idle connection: a fresh one tells
             }
         }
         return exchange(new Connection(url, tls, TIMEOUT), method, path, headers, body, user);
@@ -75,20 +75,20 @@ final class Server {
             byte @Nullable [] body,
             String user)
             throws IOException {
-        connection.send(method, quoted(path), headers(headers, user), body == null ? NOTHING : body);
-        Answer answer = connection.answer(method);
-        if (connection.reusable() && answer.code() != 101) {
+        connection.send(method, quote(path), headers(headers, user), body == null ? EMPTY_BODY : body);
+        Answer response = connection.readResponse(method);
+        if (connection.reusable() && response.code() != 101) {
             idle.push(connection);
         } else {
             connection.close();
         }
-        return answer;
+        return response;
     }
 
     /** Begins a watch on a connection of its own. */
     Watch open(String path, Map<String, List<String>> headers, String user) throws IOException {
         Connection connection = new Connection(url, tls, TIMEOUT);
-        connection.send("GET", quoted(path), headers(headers, user), NOTHING);
+        connection.send("GET", quote(path), headers(headers, user), EMPTY_BODY);
         return new Watch(connection);
     }
 
@@ -109,7 +109,7 @@ final class Server {
     }
 
     /** Escapes what has no place in a request line; what is escaped already stays. */
-    private static String quoted(String path) {
+    private static String quote(String path) {
         StringBuilder text = new StringBuilder();
         for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
             char c = (char) (b & 0xff);

@@ -11,7 +11,7 @@ final class ShellWords {
     static List<String> of(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
-        boolean begun = false;
+        boolean started = false;
         char quote = 0;
         for (int i = 0; i < line.length(); i++) {
             char c = line.charAt(i);
@@ -19,22 +19,22 @@ final class ShellWords {
                 quote = 0;
             } else if (quote == 0 && (c == '\'' || c == '"')) {
                 quote = c;
-                begun = true;
+                started = true;
             } else if (quote == 0 && Character.isWhitespace(c)) {
-                if (begun) {
+                if (started) {
                     words.add(word.toString());
                     word.setLength(0);
-                    begun = false;
+                    started = false;
                 }
             } else if (c == '\\' && escapes(quote, line, i)) {
                 word.append(line.charAt(++i));
-                begun = true;
+                started = true;
             } else {
                 word.append(c);
-                begun = true;
+                started = true;
             }
         }
-        if (begun) {
+        if (started) {
             words.add(word.toString());
         }
         return words;

@@ -18,7 +18,7 @@ class ShellWordsTest {
     }
 
     @Test
-    void takesBackslashesAsEscapesOutsideQuotes() {
+    void treatsBackslashesAsEscapesOutsideQuotes() {
         assertThat(ShellWords.of("a\\ b \"c\\d\"")).containsExactly("a b", "c\\d");
     }
 }

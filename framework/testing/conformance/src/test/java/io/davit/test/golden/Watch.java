@@ -67,7 +67,7 @@ final class Watch implements AutoCloseable {
         if (count != null && !isClosed()) {
             Thread.sleep(settle);
         }
-        return take();
+        return drainEvents();
     }
 
     /** Returns when so many events are ready to be taken, the stream has ended, or the time is up. */
@@ -80,7 +80,7 @@ final class Watch implements AutoCloseable {
         }
     }
 
-    synchronized ArrayNode take() {
+    synchronized ArrayNode drainEvents() {
         ArrayNode taken = Json.array();
         events.forEach(taken::add);
         events.clear();

@@ -41,7 +41,7 @@ class EverydayCommandsTest {
     }
 
     @BeforeEach
-    void makeANamespace(TestInfo test) {
+    void createNamespace(TestInfo test) {
         String name = test.getTestMethod().orElseThrow().getName().toLowerCase(Locale.ROOT);
         assertThat(root.run("create", "namespace", name).lines()).containsExactly("namespace/" + name + " created");
         kubectl = root.in(name);
@@ -126,7 +126,7 @@ class EverydayCommandsTest {
     }
 
     @Test
-    void patchKnowsThreeTypes() {
+    void patchSupportsThreeTypes() {
         kubectl.run("create", "deployment", "web", "--image=nginx:1").ok();
         assertThat(kubectl.run(
                                 "patch",
@@ -164,14 +164,14 @@ class EverydayCommandsTest {
         assertThat(kubectl.run("scale", "deployment", "web", "--replicas=5").lines())
                 .containsExactly("deployment.apps/web scaled");
         assertThat(jsonpath("deployment/web", "{.spec.replicas}")).isEqualTo("5");
-        KubectlSession.Printed refused =
+        KubectlSession.Printed rejected =
                 kubectl.run("scale", "deployment", "web", "--current-replicas=9", "--replicas=1");
-        assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err()).contains("Expected replicas to be 9, was 5");
+        assertThat(rejected.exit()).isEqualTo(1);
+        assertThat(rejected.err()).contains("Expected replicas to be 9, was 5");
     }
 
     @Test
-    void editSavesWhatTheEditorLeaves() throws IOException {
+    void editSavesTheEditorsChanges() throws IOException {
         kubectl.run("create", "configmap", "a", "--from-literal=k=old").ok();
         Path editor = kubectl.file("editor.sh", "#!/bin/sh\nsed -i 's/k: old/k: new/' \"$1\"\n");
         Files.setPosixFilePermissions(editor, PosixFilePermissions.fromString("rwx------"));
@@ -195,7 +195,7 @@ class EverydayCommandsTest {
     }
 
     @Test
-    void waitSeesWhatHappens() {
+    void waitObservesChanges() {
         kubectl.run("create", "configmap", "a", "--from-literal=k=v").ok();
         assertThat(kubectl.run("wait", "configmap/a", "--for=jsonpath={.data.k}=v", "--timeout=5s")
                         .lines())
@@ -211,7 +211,7 @@ class EverydayCommandsTest {
     }
 
     @Test
-    void deleteKnowsThreePropagations() {
+    void deleteSupportsThreePropagationPolicies() {
         for (String cascade : List.of("background", "orphan", "foreground")) {
             kubectl.run("create", "deployment", cascade, "--image=nginx:1").ok();
             assertThat(kubectl.run("delete", "deployment", cascade, "--cascade=" + cascade, "--wait=false")
@@ -246,7 +246,7 @@ class EverydayCommandsTest {
     }
 
     @Test
-    void createMakesEverydayObjects() {
+    void createSupportsCommonKinds() {
         assertThat(created("configmap", "c", "--from-literal=a=1")).isEqualTo("configmap/c");
         assertThat(created("secret", "generic", "s", "--from-literal=p=w")).isEqualTo("secret/s");
         assertThat(created("deployment", "d", "--image=nginx:1", "--port=80")).isEqualTo("deployment.apps/d");
@@ -280,7 +280,7 @@ class EverydayCommandsTest {
     }
 
     @Test
-    void describeTellsOfManyKinds() {
+    void describeSupportsManyKinds() {
         kubectl.run("create", "deployment", "web", "--image=nginx:1").ok();
         kubectl.run("create", "service", "clusterip", "web", "--tcp=80").ok();
         kubectl.run("run", "p", "--image=nginx:1").ok();

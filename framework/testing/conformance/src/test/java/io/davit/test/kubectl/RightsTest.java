@@ -52,8 +52,8 @@ class RightsTest {
         "get /version, yes",
         "get /metrics, no"
     })
-    void janeCanBeToldWhatSheMay(String what, String answer) {
-        assertThat(as("jane", "auth can-i " + what).out().strip()).isEqualTo(answer);
+    void authCanIReportsAUsersAccess(String description, String response) {
+        assertThat(as("jane", "auth can-i " + description).out().strip()).isEqualTo(response);
     }
 
     @Test
@@ -70,7 +70,7 @@ class RightsTest {
     }
 
     @Test
-    void janeCanListHerRights() {
+    void janeCanListHerPermissions() {
         assertThat(as("jane", "auth can-i --list").lines())
                 .contains("pods|[]|[]|[get watch list]")
                 .noneMatch(line -> line.contains("*.*"));
@@ -78,7 +78,7 @@ class RightsTest {
     }
 
     @Test
-    void janeCannotGiveHerselfMore() {
+    void aUserCannotEscalatePrivileges() {
         assertThat(as("jane", "create rolebinding more --clusterrole=cluster-admin --user=jane")
                         .err())
                 .contains("User \"jane\" cannot create resource \"rolebindings\"");

@@ -54,7 +54,7 @@ class SeedManifestsTest {
                 "rbac-example | role.rbac.authorization.k8s.io/pod-reader rolebinding.rbac.authorization.k8s.io/read-pods",
                 "crd-example | customresourcedefinition.apiextensions.k8s.io/backups.example.com"
             })
-    void liveThroughEverydayCommands(String manifest, String names) throws IOException {
+    void manifestsWorkWithCommonCommands(String manifest, String names) throws IOException {
         String file = kubectl.file(manifest + ".yaml", read(manifest)).toString();
         List<String> objects = List.of(names.split(" "));
         // A list without merge keys is sent again whenever it differs, and claim templates come back with their
@@ -101,7 +101,7 @@ class SeedManifestsTest {
     }
 
     @Test
-    void customResourcesAreLikeAnyOther() throws IOException {
+    void customResourcesWorkWithCommonCommands() throws IOException {
         kubectl.run("apply", "-f", kubectl.file("crd.yaml", read("crd-example")).toString())
                 .ok();
         kubectl.run("wait", "crd/backups.example.com", "--for=condition=Established", "--timeout=10s")
@@ -120,10 +120,10 @@ class SeedManifestsTest {
         assertThat(kubectl.run("explain", "backup.spec").ok())
                 .contains("retention")
                 .contains("<integer>");
-        KubectlSession.Printed refused = kubectl.withStdin(
+        KubectlSession.Printed rejected = kubectl.withStdin(
                 read("custom-resource-example").replace("retention: 7", "retention: week"), "apply", "-f", "-");
-        assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err()).contains("spec.retention: Invalid value: \"string\"");
+        assertThat(rejected.exit()).isEqualTo(1);
+        assertThat(rejected.err()).contains("spec.retention: Invalid value: \"string\"");
         assertThat(kubectl.run("delete", "backup", "database-backup").ok()).contains("deleted");
     }
 
@@ -133,14 +133,14 @@ class SeedManifestsTest {
         "pod-affinity-example, .spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].weight, 100",
         "taint-toleration-example, .spec.tolerations[0].effect, NoSchedule"
     })
-    void fragmentsHoldInAPod(String fragment, String path, String value) throws IOException {
+    void fragmentsAreValidInAPod(String fragment, String path, String value) throws IOException {
         String pod = """
                 apiVersion: v1
                 kind: Pod
                 metadata: {name: with-%s}
                 spec:
                   containers: [{name: a, image: nginx}]
-                """.formatted(fragment) + indented(fragment(fragment));
+                """.formatted(fragment) + indent(fragment(fragment));
         assertThat(kubectl.withStdin(pod, "apply", "-f", "-").lines())
                 .containsExactly("pod/with-" + fragment + " created");
         assertThat(kubectl.run("get", "pod", "with-" + fragment, "-o", "jsonpath={" + path + "}")
@@ -149,7 +149,7 @@ class SeedManifestsTest {
     }
 
     @Test
-    void nodesTakeTaints() {
+    void nodesCanBeTainted() {
         kubectl.withStdin("apiVersion: v1\nkind: Node\nmetadata: {name: node1}\n", "create", "-f", "-")
                 .ok();
         assertThat(kubectl.run("taint", "nodes", "node1", "key=value:NoSchedule")
@@ -159,10 +159,10 @@ class SeedManifestsTest {
     }
 
     @Test
-    void aCertificateThatIsNoneIsRefused() throws IOException {
-        KubectlSession.Printed refused = kubectl.withStdin(read("webhook-example"), "create", "-f", "-");
-        assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err()).contains("BadRequest").contains("illegal base64 data at input byte 0");
+    void rejectsAnInvalidCertificate() throws IOException {
+        KubectlSession.Printed rejected = kubectl.withStdin(read("webhook-example"), "create", "-f", "-");
+        assertThat(rejected.exit()).isEqualTo(1);
+        assertThat(rejected.err()).contains("BadRequest").contains("illegal base64 data at input byte 0");
         String repaired = read("webhook-example").replace("<base64-encoded-ca-cert>", "");
         assertThat(kubectl.withStdin(repaired, "create", "-f", "-").lines())
                 .containsExactly(
@@ -178,7 +178,7 @@ class SeedManifestsTest {
         return start < 0 ? text : text.substring(start);
     }
 
-    private static String indented(String text) {
+    private static String indent(String text) {
         return text.lines().map(line -> "  " + line + "\n").reduce("", String::concat);
     }
 

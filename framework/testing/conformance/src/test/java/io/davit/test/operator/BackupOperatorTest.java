@@ -44,7 +44,7 @@ class BackupOperatorTest {
 
         Backup planned = client.resource(backup)
                 .waitUntilCondition(
-                        present -> present.getStatus() != null && "Planned".equals(present.getStatus().phase),
+                        existing -> existing.getStatus() != null && "Planned".equals(existing.getStatus().phase),
                         20,
                         TimeUnit.SECONDS);
         assertThat(planned.getStatus().observedGeneration).isEqualTo(1);
@@ -55,18 +55,18 @@ class BackupOperatorTest {
             assertThat(owner.getUid()).isEqualTo(planned.getMetadata().getUid());
         });
 
-        client.resource(planned).edit(present -> {
-            present.getSpec().schedule = "0 6 * * *";
-            return present;
+        client.resource(planned).edit(existing -> {
+            existing.getSpec().schedule = "0 6 * * *";
+            return existing;
         });
         client.configMaps()
                 .withName("database-backup-plan")
                 .waitUntilCondition(
-                        present -> present != null
-                                && "0 6 * * *".equals(present.getData().get("schedule")),
+                        existing -> existing != null
+                                && "0 6 * * *".equals(existing.getData().get("schedule")),
                         20,
                         TimeUnit.SECONDS);
         client.resource(planned)
-                .waitUntilCondition(present -> present.getStatus().observedGeneration == 2, 20, TimeUnit.SECONDS);
+                .waitUntilCondition(existing -> existing.getStatus().observedGeneration == 2, 20, TimeUnit.SECONDS);
     }
 }

@@ -34,14 +34,14 @@ class DependentResourcesTest {
     /** Without a change, and without an event, for so long means at rest. */
     private static final Duration REST = Duration.ofSeconds(2);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private final KubernetesClient client = davit.client();
     private final WorkloadReconciler reconciler = new WorkloadReconciler();
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void dependentsComeToRest(boolean serverSideApply) throws InterruptedException {
+    void dependentsConverge(boolean serverSideApply) throws InterruptedException {
         Operator operator = new Operator(configuration -> configuration
                 .withKubernetesClient(davit.running().client("admin"))
                 .withUseSSAToPatchPrimaryResource(serverSideApply)
@@ -52,26 +52,26 @@ class DependentResourcesTest {
             Backup backup = client.resource(backup(serverSideApply ? "applied" : "updated"))
                     .create();
             awaitGeneration(backup, 1);
-            int made = awaitRest();
+            int created = awaitRest();
             Map<String, String> versions = versions(backup);
             assertThat(versions).hasSize(4);
 
             // looking again changes nothing
-            named(backup).edit(present -> {
-                present.getMetadata().setAnnotations(Map.of("look", "again"));
-                return present;
+            named(backup).edit(existing -> {
+                existing.getMetadata().setAnnotations(Map.of("look", "again"));
+                return existing;
             });
-            named(backup).edit(present -> {
-                present.getMetadata().setAnnotations(Map.of("look", "once more"));
-                return present;
+            named(backup).edit(existing -> {
+                existing.getMetadata().setAnnotations(Map.of("look", "once more"));
+                return existing;
             });
             awaitRest();
             assertThat(versions(backup)).isEqualTo(versions);
 
             // one change is one update of what it concerns
-            named(backup).edit(present -> {
-                present.getSpec().retention = 3;
-                return present;
+            named(backup).edit(existing -> {
+                existing.getSpec().retention = 3;
+                return existing;
             });
             awaitGeneration(backup, 2);
             int changed = awaitRest();
@@ -83,8 +83,10 @@ class DependentResourcesTest {
                             .getReplicas())
                     .isEqualTo(3);
             assertThat(changes(versions, versions(backup))).containsExactly("workers");
-            assertThat(made).as("reconciliations to make everything").isLessThan(15);
-            assertThat(changed - made).as("reconciliations for three changes").isLessThan(15);
+            assertThat(created).as("reconciliations to make everything").isLessThan(15);
+            assertThat(changed - created)
+                    .as("reconciliations for three changes")
+                    .isLessThan(15);
         } finally {
             operator.stop();
             client.resources(Backup.class).delete();
@@ -98,17 +100,17 @@ class DependentResourcesTest {
     private void awaitGeneration(Backup backup, long generation) {
         client.resource(backup)
                 .waitUntilCondition(
-                        present -> present.getStatus() != null
-                                && present.getStatus().observedGeneration != null
-                                && present.getStatus().observedGeneration == generation,
-                        PATIENCE.toSeconds(),
+                        existing -> existing.getStatus() != null
+                                && existing.getStatus().observedGeneration != null
+                                && existing.getStatus().observedGeneration == generation,
+                        TIMEOUT.toSeconds(),
                         TimeUnit.SECONDS);
     }
 
     /** How often there was a reconciliation until there was none any more. */
     private int awaitRest() {
         AtomicInteger last = new AtomicInteger(-1);
-        return Await.atMost(PATIENCE).during(REST).until(reconciler::count, count -> last.getAndSet(count) == count);
+        return Await.atMost(TIMEOUT).during(REST).until(reconciler::count, count -> last.getAndSet(count) == count);
     }
 
     /** The resource versions of the dependents by what they are. */

@@ -141,16 +141,16 @@ final class Workloads {
                 .build();
     }
 
-    private static ObjectMeta meta(Backup backup, String what) {
+    private static ObjectMeta meta(Backup backup, String description) {
         return new ObjectMetaBuilder()
-                .withName(named(backup, what))
+                .withName(named(backup, description))
                 .withNamespace(backup.getMetadata().getNamespace())
                 .withLabels(labels(backup))
                 .build();
     }
 
-    private static String named(Backup backup, String what) {
-        return backup.getMetadata().getName() + "-" + what;
+    private static String named(Backup backup, String description) {
+        return backup.getMetadata().getName() + "-" + description;
     }
 
     private static Map<String, String> labels(Backup backup) {

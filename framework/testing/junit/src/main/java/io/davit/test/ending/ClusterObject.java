@@ -33,7 +33,7 @@ public final class ClusterObject {
                                 .properties()
                                 .forEach(each -> fields.put(
                                         ".data." + each.getKey(),
-                                        decoded(each.getValue().asText())));
+                                        decode(each.getValue().asText())));
                     } else {
                         add(".data", field.getValue(), fields);
                     }
@@ -83,7 +83,7 @@ public final class ClusterObject {
     }
 
     /** Decodes Base64 that holds text, so that the value can be matched elsewhere. */
-    private static String decoded(String base64) {
+    private static String decode(String base64) {
         byte[] bytes = Base64.getDecoder().decode(base64);
         try {
             return StandardCharsets.UTF_8

@@ -19,7 +19,7 @@ public record DestructiveStep(String group, String name, String path, String eff
     }
 
     /** Compares without names, which may be generated. */
-    boolean isLike(DestructiveStep other) {
+    boolean isEquivalentTo(DestructiveStep other) {
         return group.equals(other.group) && path.equals(other.path) && effect.equals(other.effect);
     }
 

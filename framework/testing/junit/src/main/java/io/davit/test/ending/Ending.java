@@ -17,13 +17,15 @@ public record Ending(List<Item> items) {
         items = List.copyOf(items);
     }
 
-    /** @param home the run's namespace, which becomes {@code ~} wherever it is named; times become {@code <time>} */
-    public static Ending of(Collection<Item> items, String home) {
+    /** @param homeNamespace the run's namespace, which becomes {@code ~} wherever it is named; times become {@code <time>} */
+    public static Ending of(Collection<Item> items, String homeNamespace) {
         return new Ending(items.stream()
                 .map(item -> {
                     Map<String, String> fields = new TreeMap<>();
-                    item.fields().forEach((path, value) -> fields.put(neutral(path, home), neutral(value, home)));
-                    return new Item(item.group(), neutral(item.name(), home), fields, item.isSecret());
+                    item.fields()
+                            .forEach((path, value) ->
+                                    fields.put(neutral(path, homeNamespace), neutral(value, homeNamespace)));
+                    return new Item(item.group(), neutral(item.name(), homeNamespace), fields, item.isSecret());
                 })
                 .toList());
     }
@@ -57,7 +59,7 @@ public record Ending(List<Item> items) {
         return new Ending(all);
     }
 
-    private static String neutral(String text, String home) {
-        return TIME.matcher(text.replace(home, "~")).replaceAll("<time>");
+    private static String neutral(String text, String homeNamespace) {
+        return TIME.matcher(text.replace(homeNamespace, "~")).replaceAll("<time>");
     }
 }

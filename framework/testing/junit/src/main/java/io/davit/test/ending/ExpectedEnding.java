@@ -35,8 +35,8 @@ public final class ExpectedEnding {
         this.first = first;
         this.second = second;
         this.ignored = List.copyOf(ignored);
-        this.values = values(labelled(first));
-        this.others = values(labelled(second));
+        this.values = values(itemsByLabel(first));
+        this.others = values(itemsByLabel(second));
     }
 
     /**
@@ -57,45 +57,46 @@ public final class ExpectedEnding {
     }
 
     /** Returns one line per difference, or none if the run ended as expected. */
-    public List<String> differences(Ending end) {
-        Map<String, Item> expected = labelled(first);
-        Map<String, Item> present = labelled(end);
-        List<String> differences = new ArrayList<>(numbers(end));
+    public List<String> differences(Ending state) {
+        Map<String, Item> expected = itemsByLabel(first);
+        Map<String, Item> existing = itemsByLabel(state);
+        List<String> differences = new ArrayList<>(numbers(state));
         if (differences.isEmpty()) {
-            List<String> missing = names(expected, present);
+            List<String> missing = names(expected, existing);
             if (!missing.isEmpty()) {
                 differences.add(
-                        String.join(", ", names(present, expected)) + " instead of " + String.join(", ", missing));
+                        String.join(", ", names(existing, expected)) + " instead of " + String.join(", ", missing));
             }
         }
-        Map<FieldOf, String> found = values(present);
-        present.forEach((label, item) -> {
+        Map<FieldOf, String> found = values(existing);
+        existing.forEach((label, item) -> {
             if (expected.containsKey(label)) {
                 differences.addAll(fields(label, item, found));
             }
         });
-        differences.addAll(partings(found));
+        differences.addAll(divergedFields(found));
         return differences;
     }
 
     /** Describes the groups whose number of items differs. */
-    private List<String> numbers(Ending end) {
-        Map<String, List<Item>> expected = grouped(first);
-        Map<String, List<Item>> present = grouped(end);
-        return Stream.of(expected, present)
+    private List<String> numbers(Ending state) {
+        Map<String, List<Item>> expected = itemsByGroup(first);
+        Map<String, List<Item>> existing = itemsByGroup(state);
+        return Stream.of(expected, existing)
                 .flatMap(groups -> groups.keySet().stream())
                 .distinct()
                 .flatMap(group -> {
-                    int wanted = expected.getOrDefault(group, List.of()).size();
-                    List<Item> there = present.getOrDefault(group, List.of());
-                    String names = there.stream()
+                    int desired = expected.getOrDefault(group, List.of()).size();
+                    List<Item> actual = existing.getOrDefault(group, List.of());
+                    String names = actual.stream()
                             .map(Item::name)
                             .filter(name -> !name.isEmpty())
                             .collect(Collectors.joining(", "));
-                    return there.size() == wanted
+                    return actual.size() == desired
                             ? Stream.empty()
                             : Stream.of("%s: %d instead of %d%s"
-                                    .formatted(group, there.size(), wanted, names.isEmpty() ? "" : " (" + names + ")"));
+                                    .formatted(
+                                            group, actual.size(), desired, names.isEmpty() ? "" : " (" + names + ")"));
                 })
                 .toList();
     }
@@ -104,15 +105,15 @@ public final class ExpectedEnding {
         List<String> differences = new ArrayList<>();
         Stream.of(values, found)
                 .flatMap(all -> all.keySet().stream())
-                .filter(place -> place.item().equals(label))
+                .filter(of -> of.item().equals(label))
                 .distinct()
                 .sorted()
-                .filter(place -> Objects.equals(values.get(place), others.get(place)))
-                .filter(place -> !Objects.equals(values.get(place), found.get(place)))
-                .forEach(place -> differences.add(place
+                .filter(of -> Objects.equals(values.get(of), others.get(of)))
+                .filter(of -> !Objects.equals(values.get(of), found.get(of)))
+                .forEach(of -> differences.add(of
                         + (item.isSecret()
                                 ? " has a different value"
-                                : ": %s instead of %s".formatted(text(found.get(place)), text(values.get(place))))));
+                                : ": %s instead of %s".formatted(text(found.get(of)), text(values.get(of))))));
         return differences;
     }
 
@@ -121,25 +122,25 @@ public final class ExpectedEnding {
     }
 
     /** Returns the fields that were equal to each other in both fault-free runs, but differ in this one. */
-    private List<String> partings(Map<FieldOf, String> found) {
+    private List<String> divergedFields(Map<FieldOf, String> found) {
         Map<String, FieldOf> leaders = new HashMap<>();
-        List<String> partings = new ArrayList<>();
+        List<String> diverged = new ArrayList<>();
         for (Map.Entry<FieldOf, String> each : new TreeMap<>(values).entrySet()) {
-            FieldOf place = each.getKey();
+            FieldOf of = each.getKey();
             String value = each.getValue();
-            String other = others.get(place);
+            String other = others.get(of);
             if (other == null || value.equals(other)) {
                 continue;
             }
-            FieldOf leader = leaders.putIfAbsent(value + "\n" + other, place);
+            FieldOf leader = leaders.putIfAbsent(value + "\n" + other, of);
             if (leader != null
-                    && found.containsKey(place)
+                    && found.containsKey(of)
                     && found.containsKey(leader)
-                    && !found.get(place).equals(found.get(leader))) {
-                partings.add("%s and %s are no longer equal".formatted(leader, place));
+                    && !found.get(of).equals(found.get(leader))) {
+                diverged.add("%s and %s are no longer equal".formatted(leader, of));
             }
         }
-        return partings;
+        return diverged;
     }
 
     /** Returns the names of the items that are in {@code of} but not in {@code without}. */
@@ -150,16 +151,16 @@ public final class ExpectedEnding {
                 .toList();
     }
 
-    private static Map<String, List<Item>> grouped(Ending end) {
-        return end.items().stream()
+    private static Map<String, List<Item>> itemsByGroup(Ending state) {
+        return state.items().stream()
                 .collect(Collectors.groupingBy(Item::group, LinkedHashMap::new, Collectors.toList()));
     }
 
     /** Returns the items by stable labels. Items with random names are numbered in creation order. */
-    private Map<String, Item> labelled(Ending end) {
+    private Map<String, Item> itemsByLabel(Ending state) {
         Map<String, Item> labelled = new LinkedHashMap<>();
-        for (Item item : end.ignoring(ignored).items()) {
-            String label = isIn(first, item) && isIn(second, item) ? item.toString() : "one " + item.group();
+        for (Item item : state.ignoring(ignored).items()) {
+            String label = contains(first, item) && contains(second, item) ? item.toString() : "one " + item.group();
             String unique = label;
             for (int i = 2; labelled.containsKey(unique); i++) {
                 unique = label + " (" + i + ")";
@@ -169,8 +170,8 @@ public final class ExpectedEnding {
         return labelled;
     }
 
-    private static boolean isIn(Ending end, Item item) {
-        return end.items().stream()
+    private static boolean contains(Ending state, Item item) {
+        return state.items().stream()
                 .anyMatch(
                         each -> each.group().equals(item.group()) && each.name().equals(item.name()));
     }

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 public final class FirstState {
 
     private final List<Runnable> steps = new ArrayList<>();
-    private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** Takes a deep snapshot of the beans' fields. */
     public FirstState(Collection<Object> beans) {
-        beans.forEach(this::note);
+        beans.forEach(this::capture);
     }
 
     /** Restores the snapshot. The beans must not be in use. */
@@ -32,13 +32,13 @@ public final class FirstState {
         steps.forEach(Runnable::run);
     }
 
-    private void note(@Nullable Object value) {
-        if (value == null || !seen.add(value)) {
+    private void capture(@Nullable Object value) {
+        if (value == null || !visited.add(value)) {
             return;
         }
         switch (value) {
-            case Map<?, ?> map -> noteMap(map);
-            case Collection<?> all -> noteCollection(all);
+            case Map<?, ?> map -> captureMap(map);
+            case Collection<?> all -> captureCollection(all);
             case AtomicInteger number -> {
                 int first = number.get();
                 steps.add(() -> number.set(first));
@@ -51,14 +51,14 @@ public final class FirstState {
                 boolean first = flag.get();
                 steps.add(() -> flag.set(first));
             }
-            case AtomicReference<?> reference -> noteReference(reference);
+            case AtomicReference<?> reference -> captureReference(reference);
             case Record ignored -> {}
             case Enum<?> ignored -> {}
-            default -> OutsideWorld.fields(value.getClass()).forEach(field -> noteField(field, value));
+            default -> OutsideWorld.fields(value.getClass()).forEach(field -> captureField(field, value));
         }
     }
 
-    private <K, V> void noteMap(Map<K, V> map) {
+    private <K, V> void captureMap(Map<K, V> map) {
         Map<K, V> first = new LinkedHashMap<>(map);
         steps.add(() -> {
             if (!map.equals(first)) {
@@ -66,10 +66,10 @@ public final class FirstState {
                 map.putAll(first);
             }
         });
-        first.values().forEach(this::note);
+        first.values().forEach(this::capture);
     }
 
-    private <E> void noteCollection(Collection<E> all) {
+    private <E> void captureCollection(Collection<E> all) {
         List<E> first = new ArrayList<>(all);
         steps.add(() -> {
             if (!first.equals(new ArrayList<>(all))) {
@@ -77,16 +77,16 @@ public final class FirstState {
                 all.addAll(first);
             }
         });
-        first.forEach(this::note);
+        first.forEach(this::capture);
     }
 
-    private <V> void noteReference(AtomicReference<V> reference) {
+    private <V> void captureReference(AtomicReference<V> reference) {
         V first = reference.get();
         steps.add(() -> reference.set(first));
-        note(first);
+        capture(first);
     }
 
-    private void noteField(Field field, Object owner) {
+    private void captureField(Field field, Object owner) {
         if (!field.trySetAccessible()) {
             return;
         }
@@ -94,7 +94,7 @@ public final class FirstState {
         if (!Modifier.isFinal(field.getModifiers())) {
             steps.add(() -> set(field, owner, first));
         }
-        note(first);
+        capture(first);
     }
 
     private static void set(Field field, Object owner, @Nullable Object first) {

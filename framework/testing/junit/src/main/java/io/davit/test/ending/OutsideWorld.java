@@ -23,7 +23,7 @@ public final class OutsideWorld {
 
     static final String ENTRY = "entry of ";
 
-    private static final int DEPTH = 4;
+    private static final int MAX_DEPTH = 4;
 
     private OutsideWorld() {}
 
@@ -44,15 +44,15 @@ public final class OutsideWorld {
                 map.entrySet().stream()
                         .map(entry -> new Item(
                                 ENTRY + field,
-                                text(entry.getKey(), DEPTH),
-                                Map.of("", text(entry.getValue(), DEPTH)),
+                                text(entry.getKey(), MAX_DEPTH),
+                                Map.of("", text(entry.getValue(), MAX_DEPTH)),
                                 false))
                         .sorted(java.util.Comparator.comparing(Item::name))
                         .forEach(items::add);
             case Collection<?> all ->
-                all.forEach(each -> items.add(new Item(ENTRY + field, text(each, DEPTH), Map.of(), false)));
+                all.forEach(each -> items.add(new Item(ENTRY + field, text(each, MAX_DEPTH), Map.of(), false)));
             default -> {
-                String text = text(value, DEPTH);
+                String text = text(value, MAX_DEPTH);
                 if (!text.isEmpty()) {
                     items.add(new Item(field, "", Map.of("", text), false));
                 }
@@ -63,7 +63,7 @@ public final class OutsideWorld {
     /** Returns the fields of the user's own classes. Library internals are not part of the state. */
     static List<Field> fields(Class<?> type) {
         List<Field> fields = new ArrayList<>();
-        for (Class<?> each = type; each != null && isOwn(each); each = each.getSuperclass()) {
+        for (Class<?> each = type; each != null && isApplicationType(each); each = each.getSuperclass()) {
             Arrays.stream(each.getDeclaredFields())
                     .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
                     .filter(field -> !field.getName().contains("$"))
@@ -72,7 +72,7 @@ public final class OutsideWorld {
         return fields;
     }
 
-    private static boolean isOwn(Class<?> type) {
+    private static boolean isApplicationType(Class<?> type) {
         return !type.isHidden()
                 && Stream.of("java.", "javax.", "jdk.", "sun.", "org.springframework.", "org.mockito.", "io.fabric8.")
                         .noneMatch(type.getName()::startsWith);
@@ -118,7 +118,7 @@ public final class OutsideWorld {
                             .map(i -> text(Array.get(value, i), depth - 1))
                             .collect(Collectors.joining(", ", "[", "]"));
                 }
-                if (isOwn(value.getClass())) {
+                if (isApplicationType(value.getClass())) {
                     yield depth == 0
                             ? ""
                             : fields(value.getClass()).stream()

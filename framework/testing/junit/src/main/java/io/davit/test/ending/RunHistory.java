@@ -52,7 +52,7 @@ public final class RunHistory {
             deleted.stream()
                     .filter(id -> id.group().equals(object.group()) && id.name().startsWith(generateName))
                     .findFirst()
-                    .ifPresent(this::recreated);
+                    .ifPresent(this::recordRecreation);
         }
     }
 
@@ -64,11 +64,11 @@ public final class RunHistory {
     /** Records that an object exists, whoever has created it. */
     public synchronized void exists(Item object) {
         if (!object.fields().containsKey(".metadata.deletionTimestamp")) {
-            recreated(Id.of(object));
+            recordRecreation(Id.of(object));
         }
     }
 
-    private void recreated(Id id) {
+    private void recordRecreation(Id id) {
         if (deleted.remove(id)) {
             add(id, "", "was deleted and created again", false);
         }
@@ -96,20 +96,20 @@ public final class RunHistory {
      *     result was lost.
      */
     public synchronized void outside(List<Item> items, boolean atTestStep) {
-        Map<Id, Item> present = new LinkedHashMap<>();
-        items.stream().filter(item -> !item.name().isEmpty()).forEach(item -> present.put(Id.of(item), item));
-        seen.addAll(present.values());
-        entries.stream().filter(id -> !present.containsKey(id)).forEach(id -> add(id, "", "was removed", false));
-        entries = present.keySet();
+        Map<Id, Item> existing = new LinkedHashMap<>();
+        items.stream().filter(item -> !item.name().isEmpty()).forEach(item -> existing.put(Id.of(item), item));
+        seen.addAll(existing.values());
+        entries.stream().filter(id -> !existing.containsKey(id)).forEach(id -> add(id, "", "was removed", false));
+        entries = existing.keySet();
         settled.keySet().retainAll(entries);
-        present.forEach((id, item) -> {
+        existing.forEach((id, item) -> {
             if (!settled.getOrDefault(id, item).equals(item)) {
                 settled.remove(id);
                 add(id, "", "was replaced", true);
             }
         });
         if (atTestStep) {
-            settled.putAll(present);
+            settled.putAll(existing);
         }
     }
 
@@ -126,13 +126,13 @@ public final class RunHistory {
 
         /** Returns the steps of which this run has more than each of two fault-free runs. */
         public List<DestructiveStep> beyond(Snapshot first, Snapshot second) {
-            Predicate<DestructiveStep> matters =
+            Predicate<DestructiveStep> isRelevant =
                     step -> !step.onlyIfRandom() || isRandom(first.values(step), second.values(step));
             return steps.stream()
                     .distinct()
-                    .filter(matters)
-                    .filter(step ->
-                            exceeds(step::equals, first, second) && exceeds(matters.and(step::isLike), first, second))
+                    .filter(isRelevant)
+                    .filter(step -> exceeds(step::equals, first, second)
+                            && exceeds(isRelevant.and(step::isEquivalentTo), first, second))
                     .toList();
         }
 

@@ -49,7 +49,7 @@ public final class ApiProxy implements AutoCloseable {
     public static final String STATE_KEY = "-state-key";
 
     /** Hop-by-hop headers and credentials, which are not forwarded. */
-    private static final Set<String> OF_THE_CONNECTION = Set.of(
+    private static final Set<String> HOP_BY_HOP_HEADERS = Set.of(
             "accept-encoding",
             "authorization",
             "connection",
@@ -65,13 +65,13 @@ public final class ApiProxy implements AutoCloseable {
     private static final Pattern WATCH = Pattern.compile("(.*&)?watch=(true|1)(&.*)?");
 
     /** How long the operator must be inactive before delayed watch events are released. */
-    private static final Duration PAUSE = Duration.ofMillis(40);
+    private static final Duration EVENT_RELEASE_DELAY = Duration.ofMillis(40);
 
     /** How long the operator must be inactive to count as idle. */
-    private static final Duration MOMENT = Duration.ofMillis(8);
+    private static final Duration IDLE_THRESHOLD = Duration.ofMillis(8);
 
     /** A slower response indicates a JVM pause, and does not predict the next one. */
-    private static final Duration SLOWEST = Duration.ofMillis(100);
+    private static final Duration MAX_LATENCY = Duration.ofMillis(100);
 
     static {
         // Otherwise the events of a watch wait for the acknowledgement of the one before.
@@ -79,18 +79,18 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     private final ApiServer server;
-    private final String home;
+    private final String testNamespace;
     private final WriteReader reader;
-    private final HttpServer entrance;
+    private final HttpServer httpServer;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final OpenWatches watches = new OpenWatches(this::touch);
-    private final AtomicInteger underway = new AtomicInteger();
+    private final AtomicInteger inFlight = new AtomicInteger();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile FaultPlan plan;
     private volatile RunObserver observer;
-    private volatile long last = System.nanoTime();
-    private volatile long slowness;
-    private volatile boolean holdsBack;
+    private volatile long lastActivity = System.nanoTime();
+    private volatile long latency;
+    private volatile boolean delaysEvents;
     private volatile boolean dead;
 
     /**
@@ -99,30 +99,30 @@ public final class ApiProxy implements AutoCloseable {
     private final String token = UUID.randomUUID().toString();
 
     /**
-     * @param home the run's namespace
+     * @param testNamespace the run's namespace
      */
-    public ApiProxy(ApiServer server, String home, FaultPlan plan, RunObserver observer) {
+    public ApiProxy(ApiServer server, String testNamespace, FaultPlan plan, RunObserver observer) {
         this.server = server;
-        this.home = home;
-        this.reader = new WriteReader(server.kinds(), home);
+        this.testNamespace = testNamespace;
+        this.reader = new WriteReader(server.kinds(), testNamespace);
         this.plan = plan;
         this.observer = observer;
         try {
-            entrance = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            httpServer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        entrance.setExecutor(threads);
-        entrance.createContext("/", this::handle);
-        entrance.start();
+        httpServer.setExecutor(threads);
+        httpServer.createContext("/", this::handle);
+        httpServer.start();
     }
 
     /** @param onDeath called once, when the plan crashes the process */
-    public ApiProxy(ApiServer server, String home, FaultPlan plan, Runnable onDeath) {
-        this(server, home, plan, observing(onDeath));
+    public ApiProxy(ApiServer server, String testNamespace, FaultPlan plan, Runnable onDeath) {
+        this(server, testNamespace, plan, observer(onDeath));
     }
 
-    private static RunObserver observing(Runnable onDeath) {
+    private static RunObserver observer(Runnable onDeath) {
         return new RunObserver() {
             @Override
             public void died() {
@@ -133,7 +133,7 @@ public final class ApiProxy implements AutoCloseable {
 
     /** Switches to a run that observes only the crash. */
     public void follow(FaultPlan plan, Runnable onDeath) {
-        follow(plan, observing(onDeath));
+        follow(plan, observer(onDeath));
     }
 
     /** Switches to another run in the same namespace. Call only while the operator is idle. */
@@ -144,7 +144,7 @@ public final class ApiProxy implements AutoCloseable {
 
     /** Returns the URL that the operator uses as its API server. */
     public String url() {
-        return "http://127.0.0.1:" + entrance.getAddress().getPort();
+        return "http://127.0.0.1:" + httpServer.getAddress().getPort();
     }
 
     /** Returns the operator's bearer token for the proxy. */
@@ -160,22 +160,22 @@ public final class ApiProxy implements AutoCloseable {
      */
     public boolean isIdle(LongStream handled) {
         boolean upToDate = Arrays.equals(handled.sorted().toArray(), watches.revisions());
-        return !holdsBack && isStill(upToDate ? MOMENT : patient(MOMENT));
+        return !delaysEvents && isIdleFor(upToDate ? IDLE_THRESHOLD : adjustForLatency(IDLE_THRESHOLD));
     }
 
     /** Returns whether there has been no request or event for the given time. */
-    private boolean isStill(Duration time) {
-        return underway.get() == 0 && System.nanoTime() - last > time.toNanos();
+    private boolean isIdleFor(Duration time) {
+        return inFlight.get() == 0 && System.nanoTime() - lastActivity > time.toNanos();
     }
 
     /** Extends the time if responses are slow, because watch events are then late too. */
-    private Duration patient(Duration time) {
-        return Duration.ofNanos(Math.max(time.toNanos(), 3 * slowness));
+    private Duration adjustForLatency(Duration time) {
+        return Duration.ofNanos(Math.max(time.toNanos(), 3 * latency));
     }
 
     /** Returns whether this version of an object has been delivered to the operator, if it watches the entire kind. */
     public boolean hasTold(String apiVersion, String kind, String resourceVersion) {
-        return watches.haveTold(apiVersion + "/" + kind, Long.parseLong(resourceVersion));
+        return watches.haveDelivered(apiVersion + "/" + kind, Long.parseLong(resourceVersion));
     }
 
     /** Returns whether the operator process has crashed. */
@@ -186,16 +186,16 @@ public final class ApiProxy implements AutoCloseable {
     @Override
     public void close() {
         dead = true;
-        watches.silence();
+        watches.dropSilently();
         closed.countDown();
-        entrance.stop(0);
+        httpServer.stop(0);
         threads.shutdownNow();
     }
 
     /** Makes an external call of the process, or injects the planned fault at it. A crashed process makes no more calls. */
     public @Nullable Object call(String method, Key resource, Callable<@Nullable Object> call) throws Exception {
         haltIfDead();
-        Fault fault = plan.meet(Write.call(method, resource, home));
+        Fault fault = plan.meet(Write.call(method, resource, testNamespace));
         if (fault == Fault.DEATH_BEFORE_CALL) {
             die();
             haltIfDead();
@@ -238,7 +238,7 @@ public final class ApiProxy implements AutoCloseable {
         }
         try {
             if (!("Bearer " + token).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
-                refuse(exchange, 401, "Unauthorized", "Unauthorized");
+                reject(exchange, 401, "Unauthorized", "Unauthorized");
                 return;
             }
             byte[] body = exchange.getRequestBody().readAllBytes();
@@ -246,14 +246,14 @@ public final class ApiProxy implements AutoCloseable {
             if (WATCH.matcher(query).matches()) {
                 watch(exchange);
             } else {
-                long began = System.nanoTime();
-                underway.incrementAndGet();
+                long startTime = System.nanoTime();
+                inFlight.incrementAndGet();
                 try {
-                    answer(exchange, body);
+                    respond(exchange, body);
                 } finally {
                     touch();
-                    slowness = Math.max(Math.min(last - began, SLOWEST.toNanos()), slowness / 2);
-                    underway.decrementAndGet();
+                    latency = Math.max(Math.min(lastActivity - startTime, MAX_LATENCY.toNanos()), latency / 2);
+                    inFlight.decrementAndGet();
                 }
             }
         } catch (InterruptedException e) {
@@ -266,13 +266,17 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     private void touch() {
-        last = System.nanoTime();
+        lastActivity = System.nanoTime();
     }
 
-    private void answer(HttpExchange exchange, byte[] body) throws IOException, InterruptedException {
+    private void respond(HttpExchange exchange, byte[] body) throws IOException, InterruptedException {
         UnreadableNeighbor neighbor = neighborAt(exchange);
         if (neighbor != null && !isCollection(exchange)) {
-            reply(exchange, 200, Map.of("Content-Type", List.of("application/json")), neighbor.respond(body, home));
+            reply(
+                    exchange,
+                    200,
+                    Map.of("Content-Type", List.of("application/json")),
+                    neighbor.respond(body, testNamespace));
             return;
         }
         Write write = reader.read(
@@ -286,7 +290,7 @@ public final class ApiProxy implements AutoCloseable {
             return;
         }
         if (fault == Fault.CONFLICT) {
-            refuse(
+            reject(
                     exchange,
                     409,
                     "Conflict",
@@ -298,23 +302,23 @@ public final class ApiProxy implements AutoCloseable {
         if (dead) {
             return;
         }
-        HttpResponse<byte[]> answer = send(exchange, body, BodyHandlers.ofByteArray());
-        if (write != null && answer.statusCode() < 300) {
-            Write made = reader.made(write, answer.body());
-            plan.done(made);
-            observer.wrote(made, answer.body());
+        HttpResponse<byte[]> response = send(exchange, body, BodyHandlers.ofByteArray());
+        if (write != null && response.statusCode() < 300) {
+            Write created = reader.withCreatedName(write, response.body());
+            plan.done(created);
+            observer.wrote(created, response.body());
         }
         if (fault == Fault.DEATH_AFTER) {
             die();
         } else if (fault == Fault.LOST_ANSWER) {
-            refuse(exchange, 504, "Timeout", "Timeout: request did not complete within the allotted timeout");
+            reject(exchange, 504, "Timeout", "Timeout: request did not complete within the allotted timeout");
         } else if (!dead) {
-            boolean isList = exchange.getRequestMethod().equals("GET") && answer.statusCode() == 200;
+            boolean isList = exchange.getRequestMethod().equals("GET") && response.statusCode() == 200;
             reply(
                     exchange,
-                    answer.statusCode(),
-                    answer.headers().map(),
-                    neighbor != null && isList ? neighbor.addTo(answer.body(), home) : answer.body());
+                    response.statusCode(),
+                    response.headers().map(),
+                    neighbor != null && isList ? neighbor.addTo(response.body(), testNamespace) : response.body());
         }
     }
 
@@ -324,8 +328,8 @@ public final class ApiProxy implements AutoCloseable {
         ApiPath path = ApiPath.of(exchange.getRequestURI().getPath());
         return neighbor != null
                         && path != null
-                        && asksForWholeObjects(exchange)
-                        && neighbor.isAt(path, kind(exchange.getRequestURI()), home)
+                        && requestsFullObjects(exchange)
+                        && neighbor.isAt(path, kind(exchange.getRequestURI()), testNamespace)
                 ? neighbor
                 : null;
     }
@@ -334,7 +338,7 @@ public final class ApiProxy implements AutoCloseable {
      * Returns whether the request is for full objects, rather than for metadata only, for one object by field selector,
      * or for a later page.
      */
-    private static boolean asksForWholeObjects(HttpExchange exchange) {
+    private static boolean requestsFullObjects(HttpExchange exchange) {
         String query = Objects.toString(exchange.getRequestURI().getQuery(), "");
         return !Objects.toString(exchange.getRequestHeaders().getFirst("Accept"), "")
                         .contains(";as=")
@@ -350,25 +354,25 @@ public final class ApiProxy implements AutoCloseable {
     /** Disrupts the watches until the operator has done all that it can without new events. */
     private void disturb(@Nullable Fault fault, URI written) {
         if (fault == Fault.ENDED_WATCHES) {
-            watches.end();
+            watches.closeAll();
         } else if (fault == Fault.LATE_WATCH || fault == Fault.EXPIRED_WATCHES) {
             if (fault == Fault.LATE_WATCH) {
                 watches.delay(kind(written));
             } else {
                 watches.expire();
             }
-            holdsBack = true;
+            delaysEvents = true;
             threads.execute(() -> {
                 try {
                     do {
-                        Thread.sleep(PAUSE.dividedBy(10));
-                    } while (!isStill(patient(PAUSE)));
+                        Thread.sleep(EVENT_RELEASE_DELAY.dividedBy(10));
+                    } while (!isIdleFor(adjustForLatency(EVENT_RELEASE_DELAY)));
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
-                watches.goOn();
+                watches.resume();
                 touch();
-                holdsBack = false;
+                delaysEvents = false;
             });
         }
     }
@@ -376,29 +380,29 @@ public final class ApiProxy implements AutoCloseable {
     private void watch(HttpExchange exchange) throws IOException, InterruptedException {
         String request = objects(exchange.getRequestURI());
         if (watches.hasExpired(request)) {
-            refuse(exchange, 410, "Expired", "too old resource version");
+            reject(exchange, 410, "Expired", "too old resource version");
             return;
         }
-        HttpResponse<InputStream> answer = send(exchange, new byte[0], BodyHandlers.ofInputStream());
-        if (answer.statusCode() != 200) {
+        HttpResponse<InputStream> response = send(exchange, new byte[0], BodyHandlers.ofInputStream());
+        if (response.statusCode() != 200) {
             reply(
                     exchange,
-                    answer.statusCode(),
-                    answer.headers().map(),
-                    answer.body().readAllBytes());
+                    response.statusCode(),
+                    response.headers().map(),
+                    response.body().readAllBytes());
             return;
         }
-        copy(answer.headers().map(), exchange.getResponseHeaders());
+        copy(response.headers().map(), exchange.getResponseHeaders());
         exchange.sendResponseHeaders(200, 0);
-        if (asksForWholeObjects(exchange)) {
-            plan.watched(kind(exchange.getRequestURI()));
+        if (requestsFullObjects(exchange)) {
+            plan.recordWatch(kind(exchange.getRequestURI()));
         }
         UnreadableNeighbor neighbor = neighborAt(exchange);
         if (neighbor != null) {
-            exchange.getResponseBody().write(neighbor.event(since(exchange.getRequestURI()), home));
+            exchange.getResponseBody().write(neighbor.event(since(exchange.getRequestURI()), testNamespace));
         }
         watches.carry(
-                exchange, kind(exchange.getRequestURI()), request, since(exchange.getRequestURI()), answer.body());
+                exchange, kind(exchange.getRequestURI()), request, since(exchange.getRequestURI()), response.body());
     }
 
     /** Identifies a watch's objects, regardless of its starting {@code resourceVersion}. */
@@ -431,7 +435,7 @@ public final class ApiProxy implements AutoCloseable {
             }
             dead = true;
         }
-        watches.silence();
+        watches.dropSilently();
         observer.died();
     }
 
@@ -442,7 +446,7 @@ public final class ApiProxy implements AutoCloseable {
                         exchange.getRequestMethod(),
                         body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
         exchange.getRequestHeaders().forEach((name, values) -> {
-            if (!OF_THE_CONNECTION.contains(name.toLowerCase(Locale.ROOT))) {
+            if (!HOP_BY_HOP_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
                 values.forEach(value -> request.header(name, value));
             }
         });
@@ -453,7 +457,7 @@ public final class ApiProxy implements AutoCloseable {
         return server.client().send(request.build(), handler);
     }
 
-    private static void refuse(HttpExchange exchange, int code, String reason, String message) throws IOException {
+    private static void reject(HttpExchange exchange, int code, String reason, String message) throws IOException {
         String status =
                 "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Failure\",\"message\":\"%s\",\"reason\":\"%s\",\"code\":%d}"
                         .formatted(message, reason, code);
@@ -476,7 +480,7 @@ public final class ApiProxy implements AutoCloseable {
 
     private static void copy(Map<String, List<String>> from, Headers to) {
         from.forEach((name, values) -> {
-            if (!OF_THE_CONNECTION.contains(name.toLowerCase(Locale.ROOT))) {
+            if (!HOP_BY_HOP_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
                 to.put(name, values);
             }
         });

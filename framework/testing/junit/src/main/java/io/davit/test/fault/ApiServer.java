@@ -49,8 +49,8 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /** Resolves a request path against the API server's URL, which may have a path prefix. */
-    URI at(URI asked) {
-        return URI.create(url + asked.getRawPath() + (asked.getRawQuery() == null ? "" : "?" + asked.getRawQuery()));
+    URI at(URI uri) {
+        return URI.create(url + uri.getRawPath() + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery()));
     }
 
     /** Returns the operators' Authorization header, or null if they use only a client certificate. */

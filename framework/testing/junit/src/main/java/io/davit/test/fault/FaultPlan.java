@@ -20,7 +20,7 @@ public final class FaultPlan {
     private final Map<String, Write> appliedKinds = new LinkedHashMap<>();
     private final Set<String> watchedKinds = new HashSet<>();
     private final @Nullable UnreadableNeighbor neighbor;
-    private int met;
+    private int matchCount;
 
     /** @param planned null for a run without a fault */
     public FaultPlan(@Nullable PlannedFault planned) {
@@ -46,7 +46,7 @@ public final class FaultPlan {
 
     /** Whether the fault has happened, if one was planned. */
     public synchronized boolean isDone() {
-        return planned == null || met >= planned.nth() || (neighbor != null && neighbor.wasDelivered());
+        return planned == null || matchCount >= planned.nth() || (neighbor != null && neighbor.wasDelivered());
     }
 
     /** What the test has applied and deleted, in order. */
@@ -65,8 +65,8 @@ public final class FaultPlan {
     /** Records a change that the test is about to make, and returns the fault to inject around it. */
     public synchronized @Nullable Fault beforeChange(Write write) {
         Write apply = new Write("apply", "", write.apiVersion(), write.kind(), write.namespace(), write.name());
-        List<Write> earlier = changes.stream().map(TestChange::write).toList();
-        TestChange change = new TestChange(write, Collections.frequency(earlier, write) + 1, earlier.contains(apply));
+        List<Write> previous = changes.stream().map(TestChange::write).toList();
+        TestChange change = new TestChange(write, Collections.frequency(previous, write) + 1, previous.contains(apply));
         changes.add(change);
         return faultAt(change);
     }
@@ -80,7 +80,7 @@ public final class FaultPlan {
         if (planned == null || planned.fault().isAtWrite() || !planned.equals(change.with(planned.fault()))) {
             return null;
         }
-        met = planned.nth();
+        matchCount = planned.nth();
         return planned.fault();
     }
 
@@ -102,7 +102,7 @@ public final class FaultPlan {
     }
 
     /** @param kind such as {@code apps/v1/Deployment} */
-    synchronized void watched(String kind) {
+    synchronized void recordWatch(String kind) {
         watchedKinds.add(kind);
     }
 
@@ -116,8 +116,8 @@ public final class FaultPlan {
         writes.add(write);
         return planned != null
                         && write.admits(planned.fault())
-                        && planned.write().isLike(write)
-                        && ++met == planned.nth()
+                        && planned.write().isEquivalentTo(write)
+                        && ++matchCount == planned.nth()
                 ? planned.fault()
                 : null;
     }

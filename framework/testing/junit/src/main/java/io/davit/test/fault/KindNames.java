@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 /** Maps plural resource names to kinds. */
 final class KindNames {
 
-    private final Function<String, Map<String, String>> ask;
-    private final Map<String, Map<String, String>> known = new ConcurrentHashMap<>();
+    private final Function<String, Map<String, String>> discovery;
+    private final Map<String, Map<String, String>> cache = new ConcurrentHashMap<>();
 
     KindNames(KubernetesClient client) {
         this(apiVersion -> {
@@ -26,10 +26,10 @@ final class KindNames {
     }
 
     /**
-     * @param ask returns the kinds of an {@code apiVersion} by plural resource name
+     * @param discovery returns the kinds of an {@code apiVersion} by plural resource name
      */
-    KindNames(Function<String, Map<String, String>> ask) {
-        this.ask = ask;
+    KindNames(Function<String, Map<String, String>> discovery) {
+        this.discovery = discovery;
     }
 
     /**
@@ -37,11 +37,11 @@ final class KindNames {
      * does not know it.
      */
     String of(String apiVersion, String resource) {
-        Map<String, String> names = known.getOrDefault(apiVersion, Map.of());
+        Map<String, String> names = cache.getOrDefault(apiVersion, Map.of());
         if (!names.containsKey(resource)) {
             // CRDs may have been added since.
-            names = ask.apply(apiVersion);
-            known.put(apiVersion, names);
+            names = discovery.apply(apiVersion);
+            cache.put(apiVersion, names);
         }
         return names.getOrDefault(resource, resource);
     }

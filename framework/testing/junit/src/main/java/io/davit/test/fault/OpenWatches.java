@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** The open watches of an operator, which can be delayed and closed. */
 final class OpenWatches {
 
-    private static final int PART = 1 << 13;
-    private static final int LONGEST_VERSION = 40;
+    private static final int BUFFER_SIZE = 1 << 13;
+    private static final int MAX_VERSION_LENGTH = 40;
     private static final Pattern VERSION = Pattern.compile("\"resourceVersion\":\"(\\d{1,18})\"");
 
     private final Set<Open> open = new HashSet<>();
@@ -24,9 +24,9 @@ final class OpenWatches {
     private final List<String> expired = new ArrayList<>();
 
     private final Runnable onEvent;
-    private @Nullable String late;
-    private boolean shut;
-    private boolean silent;
+    private @Nullable String delayedKind;
+    private boolean closed;
+    private boolean muted;
 
     /**
      * @param onEvent called before an event is delivered
@@ -40,12 +40,12 @@ final class OpenWatches {
         final String kind;
         final String request;
         final InputStream events;
-        long told;
+        long deliveredRevision;
 
-        Open(String kind, String request, long told, InputStream events) {
+        Open(String kind, String request, long deliveredRevision, InputStream events) {
             this.kind = kind;
             this.request = request;
-            this.told = told;
+            this.deliveredRevision = deliveredRevision;
             this.events = events;
         }
 
@@ -67,14 +67,14 @@ final class OpenWatches {
         try {
             OutputStream client = exchange.getResponseBody();
             client.flush();
-            byte[] part = new byte[PART];
+            byte[] part = new byte[BUFFER_SIZE];
             String text = "";
-            for (int size = events.read(part); size > 0 && mayPass(kind); size = events.read(part)) {
+            for (int size = events.read(part); size > 0 && canDeliver(kind); size = events.read(part)) {
                 onEvent.run();
                 // A resource version may be split across two chunks.
-                text = text.substring(Math.max(0, text.length() - LONGEST_VERSION))
+                text = text.substring(Math.max(0, text.length() - MAX_VERSION_LENGTH))
                         + new String(part, 0, size, StandardCharsets.ISO_8859_1);
-                tell(watch, text);
+                deliver(watch, text);
                 client.write(part, 0, size);
                 client.flush();
             }
@@ -91,67 +91,71 @@ final class OpenWatches {
     /**
      * Returns whether all unfiltered watches of a kind have delivered the events up to this {@code resourceVersion}.
      */
-    synchronized boolean haveTold(String kind, long revision) {
+    synchronized boolean haveDelivered(String kind, long revision) {
         return open.stream()
                 .filter(watch -> watch.kind.equals(kind) && !watch.hasSelector())
-                .allMatch(watch -> watch.told >= revision);
+                .allMatch(watch -> watch.deliveredRevision >= revision);
     }
 
     /** Returns the last delivered {@code resourceVersion} of each watch, sorted. */
     synchronized long[] revisions() {
-        return open.stream().mapToLong(watch -> watch.told).sorted().toArray();
+        return open.stream()
+                .mapToLong(watch -> watch.deliveredRevision)
+                .sorted()
+                .toArray();
     }
 
-    private synchronized void tell(Open watch, String events) {
+    private synchronized void deliver(Open watch, String events) {
         VERSION.matcher(events)
                 .results()
-                .forEach(found -> watch.told = Math.max(watch.told, Long.parseLong(found.group(1))));
+                .forEach(match ->
+                        watch.deliveredRevision = Math.max(watch.deliveredRevision, Long.parseLong(match.group(1))));
     }
 
-    /** Holds back the events of this kind until {@link #goOn}. */
+    /** Holds back the events of this kind until {@link #resume}. */
     synchronized void delay(String kind) {
-        late = kind;
+        delayedKind = kind;
     }
 
     /** Closes all watches. */
-    synchronized void end() {
-        open.forEach(watch -> end(watch.events));
+    synchronized void closeAll() {
+        open.forEach(watch -> closeAll(watch.events));
     }
 
-    /** Closes all watches and blocks new ones until {@link #goOn}. Each then gets 410 Gone. */
+    /** Closes all watches and blocks new ones until {@link #resume}. Each then gets 410 Gone. */
     synchronized void expire() {
-        shut = true;
+        closed = true;
         open.forEach(watch -> expired.add(watch.request));
-        end();
+        closeAll();
     }
 
-    synchronized void goOn() {
-        late = null;
-        shut = false;
+    synchronized void resume() {
+        delayedKind = null;
+        closed = false;
         notifyAll();
     }
 
     /** Drops all watches without notifying the operator. */
-    synchronized void silence() {
-        silent = true;
-        end();
+    synchronized void dropSilently() {
+        muted = true;
+        closeAll();
         notifyAll();
     }
 
     /** Blocks until a watch may start. Returns true once for each expired watch. */
     synchronized boolean hasExpired(String request) throws InterruptedException {
-        while (shut && !silent) {
+        while (closed && !muted) {
             wait();
         }
         return expired.remove(request);
     }
 
-    private synchronized boolean mayPass(String kind) {
+    private synchronized boolean canDeliver(String kind) {
         try {
-            while (kind.equals(late) && !silent) {
+            while (kind.equals(delayedKind) && !muted) {
                 wait();
             }
-            return !silent;
+            return !muted;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -160,18 +164,18 @@ final class OpenWatches {
 
     private synchronized void add(Open watch) {
         open.add(watch);
-        if (silent) {
-            end(watch.events);
+        if (muted) {
+            closeAll(watch.events);
         }
     }
 
     /** @return whether the operator must not notice */
     private synchronized boolean remove(Open watch) {
         open.remove(watch);
-        return silent;
+        return muted;
     }
 
-    private static void end(InputStream events) {
+    private static void closeAll(InputStream events) {
         try {
             events.close();
         } catch (IOException e) {

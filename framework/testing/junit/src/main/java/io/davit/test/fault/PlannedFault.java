@@ -22,11 +22,12 @@ public record PlannedFault(Fault fault, Write write, int nth) {
         Set<PlannedFault> all = new LinkedHashSet<>();
         for (Fault fault : Fault.values()) {
             List<Write> before = new ArrayList<>();
-            for (Write made : first.stream().filter(each -> each.admits(fault)).toList()) {
-                Write write = second.contains(made) ? made : made.ofAnyName();
-                before.add(made);
+            for (Write created :
+                    first.stream().filter(each -> each.admits(fault)).toList()) {
+                Write write = second.contains(created) ? created : created.ofAnyName();
+                before.add(created);
                 all.add(new PlannedFault(fault, write, (int)
-                        before.stream().filter(write::isLike).count()));
+                        before.stream().filter(write::isEquivalentTo).count()));
             }
         }
         return List.copyOf(all);

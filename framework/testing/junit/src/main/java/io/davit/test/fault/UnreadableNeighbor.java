@@ -35,9 +35,9 @@ final class UnreadableNeighbor {
     }
 
     /** Whether a request for a collection of this kind, or for an object in it, concerns the neighbor. */
-    boolean isAt(ApiPath path, String kind, String home) {
+    boolean isAt(ApiPath path, String kind, String homeNamespace) {
         return kind.equals(template.apiVersion() + "/" + template.kind())
-                && (path.namespace() == null || path.namespace().equals(home))
+                && (path.namespace() == null || path.namespace().equals(homeNamespace))
                 && (path.name().isEmpty() || path.name().equals(NAME));
     }
 
@@ -46,37 +46,37 @@ final class UnreadableNeighbor {
     }
 
     /** The response to a list request, with the neighbor if it belongs there. */
-    byte[] addTo(byte[] list, String home) throws IOException {
+    byte[] addTo(byte[] list, String homeNamespace) throws IOException {
         JsonNode response = JSON.readTree(list);
         if (!listed || !(response.get("items") instanceof ArrayNode items)) {
             return list;
         }
         resourceVersion = response.path("metadata").path("resourceVersion").asText(resourceVersion);
-        items.insert(0, object(home));
+        items.insert(0, object(homeNamespace));
         delivered = true;
         return JSON.writeValueAsBytes(response);
     }
 
     /** The first event of a watch; empty if the list had the neighbor. It does not move the position of the watch. */
-    byte[] event(long since, String home) {
+    byte[] event(long since, String homeNamespace) {
         if (listed) {
             return new byte[0];
         }
         resourceVersion = Long.toString(Math.max(since, 1));
         delivered = true;
-        ObjectNode event = JSON.createObjectNode().put("type", "ADDED").set("object", object(home));
+        ObjectNode event = JSON.createObjectNode().put("type", "ADDED").set("object", object(homeNamespace));
         return (event + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** The response to any request for the neighbor itself. A written status is kept, or the operator would conclude that the CRD prunes it. */
-    byte[] respond(byte[] request, String home) throws IOException {
+    byte[] respond(byte[] request, String homeNamespace) throws IOException {
         if (JSON.readTree(request).get("status") instanceof ObjectNode written) {
             status = written;
         }
-        return JSON.writeValueAsBytes(object(home));
+        return JSON.writeValueAsBytes(object(homeNamespace));
     }
 
-    private ObjectNode object(String home) {
+    private ObjectNode object(String homeNamespace) {
         ObjectNode object =
                 JSON.createObjectNode().put("apiVersion", template.apiVersion()).put("kind", template.kind());
         ObjectNode metadata = object.putObject("metadata")
@@ -86,7 +86,7 @@ final class UnreadableNeighbor {
                 .put("generation", 1)
                 .put("creationTimestamp", "2020-01-01T00:00:00Z");
         if (template.namespace() != null) {
-            metadata.put("namespace", home);
+            metadata.put("namespace", homeNamespace);
         }
         if (status != null) {
             object.set("status", status);

@@ -26,16 +26,16 @@ public record Write(
 
     private static final String CALL = "call";
 
-    /** @param home the run's namespace */
-    static Write call(String method, Key resource, String home) {
+    /** @param homeNamespace the run's namespace */
+    static Write call(String method, Key resource, String homeNamespace) {
         String namespace = resource.namespace();
         return new Write(
                 CALL,
                 "",
                 "",
                 method,
-                namespace == null ? null : namespace.replace(home, HOME),
-                resource.name().replace(home, HOME));
+                namespace == null ? null : namespace.replace(homeNamespace, HOME),
+                resource.name().replace(homeNamespace, HOME));
     }
 
     /** Returns whether the fault can be injected here. */
@@ -54,14 +54,15 @@ public record Write(
     }
 
     /** Returns whether the other write corresponds to this one, in this run or another. */
-    boolean isLike(Write other) {
+    boolean isEquivalentTo(Write other) {
         return equals(other) || (name.equals(ANY) && equals(other.ofAnyName()));
     }
 
     /** Returns a description such as {@code apply Secret login} or {@code apply status of Schema shop}. */
     @Override
     public String toString() {
-        String where = namespace == null || namespace.equals(HOME) ? "" : namespace + "/";
-        return verb + " " + (part.isEmpty() ? "" : part + " of ") + kind + (name.equals(ANY) ? "" : " " + where + name);
+        String location = namespace == null || namespace.equals(HOME) ? "" : namespace + "/";
+        return verb + " " + (part.isEmpty() ? "" : part + " of ") + kind
+                + (name.equals(ANY) ? "" : " " + location + name);
     }
 }

@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
 final class WriteReader {
 
     /** API groups for Events, Leases and reviews, whose writes do not affect reconciliation. */
-    private static final Set<String> ASIDE =
+    private static final Set<String> IGNORED_GROUPS =
             Set.of("events.k8s.io", "coordination.k8s.io", "authentication.k8s.io", "authorization.k8s.io");
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final KindNames kinds;
-    private final String home;
+    private final String testNamespace;
 
-    /** @param home the run's namespace */
-    WriteReader(KindNames kinds, String home) {
+    /** @param testNamespace the run's namespace */
+    WriteReader(KindNames kinds, String testNamespace) {
         this.kinds = kinds;
-        this.home = home;
+        this.testNamespace = testNamespace;
     }
 
     /** Returns null for a request that is not a relevant write. */
@@ -34,7 +34,7 @@ final class WriteReader {
             return null;
         }
         String kind = kinds.of(path.apiVersion(), path.resource());
-        if (ASIDE.contains(path.apiVersion().split("/")[0])
+        if (IGNORED_GROUPS.contains(path.apiVersion().split("/")[0])
                 || (path.apiVersion().equals("v1") && path.resource().equals("events"))) {
             return null;
         }
@@ -52,12 +52,17 @@ final class WriteReader {
     }
 
     /** Returns the write with the object name from the response. */
-    Write made(Write write, byte[] answer) {
+    Write withCreatedName(Write write, byte[] response) {
         if (!write.name().endsWith(Write.ANY)) {
             return write;
         }
         return new Write(
-                write.verb(), write.part(), write.apiVersion(), write.kind(), write.namespace(), neutral(name(answer)));
+                write.verb(),
+                write.part(),
+                write.apiVersion(),
+                write.kind(),
+                write.namespace(),
+                neutral(name(response)));
     }
 
     private static String verb(String method, @Nullable String contentType) {
@@ -79,6 +84,6 @@ final class WriteReader {
     }
 
     private String neutral(String name) {
-        return name.replace(home, Write.HOME);
+        return name.replace(testNamespace, Write.HOME);
     }
 }

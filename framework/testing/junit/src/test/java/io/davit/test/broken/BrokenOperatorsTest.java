@@ -76,13 +76,13 @@ class BrokenOperatorsTest {
     static class Creating {
 
         @ExploreFaults
-        void makesAnInvoice(TestCluster cluster) {
+        void createsAnInvoice(TestCluster cluster) {
             order(cluster);
         }
     }
 
     @Test
-    void findsWhatIsCreatedWithoutALook() {
+    void findsACreateWithoutAnExistenceCheck() {
         assertThat(failureOf(Creating.class))
                 .startsWith(
                         "When the operator dies before 'apply status of Order tea', the test ends in a different state:")
@@ -107,13 +107,13 @@ class BrokenOperatorsTest {
     static class Caching {
 
         @ExploreFaults("the watch is late to tell of 'create ConfigMap tea-*'")
-        void makesAnInvoice(TestCluster cluster) {
+        void createsAnInvoice(TestCluster cluster) {
             order(cluster);
         }
     }
 
     @Test
-    void findsWhatIsReadFromAStaleCache() {
+    void findsAStaleCacheRead() {
         assertThat(failureOf(Caching.class))
                 .startsWith(
                         "When the watch is late to tell of 'create ConfigMap tea-*', the test ends in a different state:")
@@ -147,13 +147,13 @@ class BrokenOperatorsTest {
     static class Naming {
 
         @ExploreFaults
-        void makesAnInvoice(TestCluster cluster) {
+        void createsAnInvoice(TestCluster cluster) {
             order(cluster);
         }
     }
 
     @Test
-    void findsNamesThatChange() {
+    void findsUnstableNames() {
         assertThat(failureOf(Naming.class)).contains("ConfigMap: 2 instead of 1 (tea-");
     }
 
@@ -178,7 +178,7 @@ class BrokenOperatorsTest {
     }
 
     @Test
-    void findsWhatIsDoneTwiceOutside() {
+    void findsADuplicatedSideEffect() {
         assertThat(failureOf(Sending.class))
                 .contains(
                         "entry of Warehouse.sent: 2 instead of 1 (tea, tea)", "Warehouse.parcels: '2' instead of '1'");
@@ -284,7 +284,7 @@ class BrokenOperatorsTest {
     }
 
     @Test
-    void findsAWaitForWhatHasHappened() {
+    void findsAWaitForAMissedEvent() {
         assertThat(failureOf(Waiting.class))
                 .contains("When the operator dies before 'apply status of Order tea'", "Order tea is not as expected");
     }
@@ -299,7 +299,7 @@ class BrokenOperatorsTest {
     }
 
     @Test
-    void doesNotBlameAFaultForWhatAProcessRemembersOfEarlierRuns() {
+    void doesNotBlameAFaultForStateFromEarlierRuns() {
         Map<Status, List<String>> messages = messagesOf(Remembering.class);
 
         assertThat(messages).doesNotContainKey(Status.FAILED);
@@ -318,7 +318,7 @@ class BrokenOperatorsTest {
     }
 
     @Test
-    void findsWhatARestartBetweenTwoChangesForgets() {
+    void findsStateLostInARestartBetweenTwoChanges() {
         assertThat(failureOf(Changing.class))
                 .startsWith(
                         "When the operator is down during the 2nd 'apply Order tea' of the test, the test ends in a different state:")
@@ -381,7 +381,7 @@ class BrokenOperatorsTest {
     }
 
     @Test
-    void findsRightsThatOnlyTheCleanUpNeeds() {
+    void findsPermissionsThatOnlyTheCleanUpNeeds() {
         assertThat(failureOf(CleaningUp.class))
                 .startsWith("the operators lack permissions:\n  ReleasesWithoutRight.cleanup (")
                 .contains("may not get secrets");

@@ -29,9 +29,9 @@ class ReleasesTooEarly implements Reconciler<Order>, Cleaner<Order> {
 
     @Override
     public DeleteControl cleanup(Order order, Context<Order> context) {
-        context.getClient().resource(order).edit(present -> {
-            present.getMetadata().setFinalizers(List.of());
-            return present;
+        context.getClient().resource(order).edit(existing -> {
+            existing.getMetadata().setFinalizers(List.of());
+            return existing;
         });
         warehouse.release(order.getSpec().item());
         return DeleteControl.noFinalizerRemoval();

@@ -28,8 +28,8 @@ class ReplacesPasswords implements Reconciler<Order> {
                 .addToStringData("password", UUID.randomUUID().toString())
                 .build();
         login.addOwnerReference(order);
-        Secret present = context.getClient().resource(login).get();
-        if (present == null || !present.hasOwnerReferenceFor(order)) {
+        Secret existing = context.getClient().resource(login).get();
+        if (existing == null || !existing.hasOwnerReferenceFor(order)) {
             context.getClient().resource(login).forceConflicts().serverSideApply();
         }
         order.setStatus(new Order.Status("done"));

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class ExpectedEndingTest {
 
-    static Item map(String name, String colour) {
-        return new Item("ConfigMap", name, Map.of(".data.colour", colour), false);
+    static Item map(String name, String color) {
+        return new Item("ConfigMap", name, Map.of(".data.colour", color), false);
     }
 
     static Item login(String password) {
@@ -23,12 +23,12 @@ class ExpectedEndingTest {
     }
 
     /** In a namespace of its own. */
-    static Ending end(String home, Item... items) {
-        return Ending.of(Arrays.asList(items), home);
+    static Ending end(String homeNamespace, Item... items) {
+        return Ending.of(Arrays.asList(items), homeNamespace);
     }
 
     @Test
-    void passesWhatIsTheSame() {
+    void acceptsAnIdenticalFinalState() {
         ExpectedEnding expected = new ExpectedEnding(
                 end("run-1", map("sea", "blue of run-1"), login("a")),
                 end("run-2", map("sea", "blue of run-2"), login("b")));
@@ -37,7 +37,7 @@ class ExpectedEndingTest {
     }
 
     @Test
-    void countsObjectsWithNamesOfChance() {
+    void countsObjectsWithRandomNames() {
         ExpectedEnding expected =
                 new ExpectedEnding(end("run-1", map("sea-x", "blue")), end("run-2", map("sea-y", "blue")));
         assertThat(expected.differences(end("run-3", map("sea-z", "blue")))).isEmpty();
@@ -49,19 +49,19 @@ class ExpectedEndingTest {
 
     @Test
     void ignoresOnlyTheNamedFields() {
-        Ending usual = end("run-1", map("sea", "blue"));
+        Ending defaultValue = end("run-1", map("sea", "blue"));
         Ending other = end("run-2", map("sea", "red"));
 
-        assertThat(new ExpectedEnding(usual, usual, List.of("data")).differences(other))
+        assertThat(new ExpectedEnding(defaultValue, defaultValue, List.of("data")).differences(other))
                 .isEmpty();
-        assertThat(new ExpectedEnding(usual, usual, List.of("data.colour")).differences(other))
+        assertThat(new ExpectedEnding(defaultValue, defaultValue, List.of("data.colour")).differences(other))
                 .isEmpty();
-        assertThat(new ExpectedEnding(usual, usual, List.of("data.col")).differences(other))
+        assertThat(new ExpectedEnding(defaultValue, defaultValue, List.of("data.col")).differences(other))
                 .hasSize(1);
     }
 
     @Test
-    void namesWhatIsMissing() {
+    void reportsMissingObjects() {
         ExpectedEnding expected =
                 new ExpectedEnding(end("run-1", map("sea", "blue")), end("run-2", map("sea", "blue")));
         assertThat(expected.differences(end("run-3"))).containsExactly("ConfigMap: 0 instead of 1");
@@ -70,14 +70,14 @@ class ExpectedEndingTest {
     }
 
     @Test
-    void keepsSecrets() {
+    void redactsSecrets() {
         ExpectedEnding expected = new ExpectedEnding(end("run-1", login("hush")), end("run-2", login("hush")));
         assertThat(expected.differences(end("run-3", login("quiet"))))
                 .containsExactly("Secret login .data.password has a different value");
     }
 
     @Test
-    void noticesWhenEqualValuesPart() {
+    void detectsEqualValuesThatDiverge() {
         ExpectedEnding expected =
                 new ExpectedEnding(end("run-1", login("a"), user("a")), end("run-2", login("b"), user("b")));
         assertThat(expected.differences(end("run-3", login("c"), user("c")))).isEmpty();
@@ -95,7 +95,7 @@ class ExpectedEndingTest {
     }
 
     @Test
-    void seesWhatABeanRemembers() {
+    void comparesBeanState() {
         Database database = new Database();
         Ending before = Ending.of(OutsideWorld.of(List.of(database)), "run");
         database.users.add("ann");

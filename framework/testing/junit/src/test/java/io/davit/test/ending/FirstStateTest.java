@@ -25,7 +25,7 @@ class FirstStateTest {
     }
 
     @Test
-    void returnsWhateverHappened() {
+    void restoresTheInitialState() {
         Office office = new Office();
         FirstState first = new FirstState(List.of(office));
         for (int run = 0; run < 2; run++) {

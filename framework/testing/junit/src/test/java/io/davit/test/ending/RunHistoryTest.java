@@ -18,8 +18,8 @@ class RunHistoryTest {
     }
 
     /** Returns what is reported for a run that takes the usual steps, and then further ones. */
-    private static List<String> reported(Consumer<RunHistory> usual, Consumer<RunHistory> further) {
-        return run(usual.andThen(further)).beyond(run(usual), run(usual)).stream()
+    private static List<String> reported(Consumer<RunHistory> defaultValue, Consumer<RunHistory> further) {
+        return run(defaultValue.andThen(further)).beyond(run(defaultValue), run(defaultValue)).stream()
                 .map(Object::toString)
                 .toList();
     }

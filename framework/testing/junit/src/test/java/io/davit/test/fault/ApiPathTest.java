@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class ApiPathTest {
 
     @Test
-    void findsTheObjectAndItsPart() {
+    void parsesAnObjectAndItsSubresource() {
         assertThat(ApiPath.of("/api/v1/namespaces/shop/secrets/login"))
                 .isEqualTo(new ApiPath("v1", "shop", "secrets", "login", ""));
         assertThat(ApiPath.of("/apis/apps/v1/namespaces/shop/deployments/web/scale"))
@@ -21,14 +21,14 @@ class ApiPathTest {
     }
 
     @Test
-    void takesANamespaceForAnObject() {
+    void parsesANamespaceAsAnObject() {
         assertThat(ApiPath.of("/api/v1/namespaces/shop")).isEqualTo(new ApiPath("v1", null, "namespaces", "shop", ""));
         assertThat(ApiPath.of("/api/v1/namespaces/shop/finalize"))
                 .isEqualTo(new ApiPath("v1", null, "namespaces", "shop", "finalize"));
     }
 
     @Test
-    void leavesOtherPathsAlone() {
+    void ignoresOtherPaths() {
         assertThat(ApiPath.of("/version")).isNull();
         assertThat(ApiPath.of("/apis/apps/v1")).isNull();
     }

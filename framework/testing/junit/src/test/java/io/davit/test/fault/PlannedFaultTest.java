@@ -12,7 +12,7 @@ class PlannedFaultTest {
     }
 
     @Test
-    void hasEachFaultMeetEachWrite() {
+    void combinesEachFaultWithEachWrite() {
         List<Write> writes = List.of(write("apply", "login"), write("apply", "login"));
         assertThat(PlannedFault.all(writes, writes))
                 .hasSize(2 * 7)
@@ -24,7 +24,7 @@ class PlannedFaultTest {
     }
 
     @Test
-    void doesNotNameWhatIsLeftToChance() {
+    void omitsRandomNames() {
         assertThat(PlannedFault.all(List.of(write("create", "a"), write("create", "b")), List.of(write("create", "c"))))
                 .extracting(PlannedFault::toString)
                 .contains(
@@ -32,7 +32,7 @@ class PlannedFaultTest {
     }
 
     @Test
-    void happensOnce() {
+    void firesOnlyOnce() {
         FaultPlan plan = new FaultPlan(new PlannedFault(Fault.CONFLICT, write("apply", "login"), 2));
         assertThat(plan.meet(write("apply", "login"))).isNull();
         assertThat(plan.meet(write("apply", "key"))).isNull();

@@ -41,8 +41,8 @@ public final class AcknowledgedCommand implements AutoCloseable {
      *
      * @throws IOException if the connection is lost, which says nothing about the container
      */
-    public static boolean isSupported(KubernetesClient client, PodContainer place) throws IOException {
-        try (RunningCommand probe = RunningCommand.start(client, place, List.of("sh", "-c", "exit 0"), false)) {
+    public static boolean isSupported(KubernetesClient client, PodContainer container) throws IOException {
+        try (RunningCommand probe = RunningCommand.start(client, container, List.of("sh", "-c", "exit 0"), false)) {
             try {
                 probe.await();
                 return true;
@@ -55,17 +55,17 @@ public final class AcknowledgedCommand implements AutoCloseable {
         }
     }
 
-    public static AcknowledgedCommand start(KubernetesClient client, PodContainer place, List<String> command)
+    public static AcknowledgedCommand start(KubernetesClient client, PodContainer container, List<String> command)
             throws IOException {
-        return start(client, place, command, Diagnostics.NONE);
+        return start(client, container, command, Diagnostics.NONE);
     }
 
     static AcknowledgedCommand start(
-            KubernetesClient client, PodContainer place, List<String> command, Diagnostics diagnostics)
+            KubernetesClient client, PodContainer container, List<String> command, Diagnostics diagnostics)
             throws IOException {
         String marker = "davit-" + UUID.randomUUID();
         return new AcknowledgedCommand(
-                RunningCommand.start(client, place, command, wrap(command, marker), true, diagnostics), marker);
+                RunningCommand.start(client, container, command, wrap(command, marker), true, diagnostics), marker);
     }
 
     /** Uses only syntax that simulated containers support too. {@code exec} prefers a program to a shell builtin. */
@@ -81,10 +81,10 @@ public final class AcknowledgedCommand implements AutoCloseable {
      * Starts a command that reads its standard input, in a shell that keeps the standard output open:
      * containerd ends the input as soon as the output is closed, as by {@code sh -c 'cat > file'}.
      */
-    public static RunningCommand startWithInput(KubernetesClient client, PodContainer place, List<String> command)
+    public static RunningCommand startWithInput(KubernetesClient client, PodContainer container, List<String> command)
             throws IOException {
         List<String> invocation = List.of("sh", "-c", inChildShell(command) + "; exit $?");
-        return RunningCommand.start(client, place, command, invocation, true, Diagnostics.NONE);
+        return RunningCommand.start(client, container, command, invocation, true, Diagnostics.NONE);
     }
 
     private static String inChildShell(List<String> command) {

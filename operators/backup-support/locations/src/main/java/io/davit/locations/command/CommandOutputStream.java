@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandOutputStream extends InputStream {
 
-    private static final int MUCH = 1 << 20;
+    private static final int HIGH_WATERMARK = 1 << 20;
 
     private final Runnable more;
-    private final Deque<ByteBuffer> waiting = new ArrayDeque<>();
+    private final Deque<ByteBuffer> buffers = new ArrayDeque<>();
     private int size;
     private boolean paused;
-    private boolean ended;
+    private boolean finished;
     private boolean discarding;
     private @Nullable IOException failure;
 
@@ -33,11 +33,11 @@ final class CommandOutputStream extends InputStream {
 
     synchronized void add(ByteBuffer message) {
         if (!discarding) {
-            waiting.add(message);
+            buffers.add(message);
             size += message.remaining();
         }
         notifyAll();
-        if (size < MUCH) {
+        if (size < HIGH_WATERMARK) {
             more.run();
         } else {
             paused = true;
@@ -47,7 +47,7 @@ final class CommandOutputStream extends InputStream {
     /** Discards all buffered and future output, so that the command never blocks on writing. */
     synchronized void discard() {
         discarding = true;
-        waiting.clear();
+        buffers.clear();
         size = 0;
         if (paused) {
             paused = false;
@@ -56,12 +56,12 @@ final class CommandOutputStream extends InputStream {
     }
 
     /**
-     * @param because why the output is incomplete; null if it is complete
+     * @param cause why the output is incomplete; null if it is complete
      */
-    synchronized void end(@Nullable IOException because) {
-        if (!ended) {
-            ended = true;
-            failure = because;
+    synchronized void finish(@Nullable IOException cause) {
+        if (!finished) {
+            finished = true;
+            failure = cause;
             notifyAll();
         }
     }
@@ -74,7 +74,7 @@ final class CommandOutputStream extends InputStream {
 
     @Override
     public synchronized int read(byte[] into, int offset, int length) throws IOException {
-        while (waiting.isEmpty() && !ended) {
+        while (buffers.isEmpty() && !finished) {
             try {
                 wait();
             } catch (InterruptedException e) {
@@ -82,7 +82,7 @@ final class CommandOutputStream extends InputStream {
                 throw new InterruptedIOException("interrupted while running a command");
             }
         }
-        ByteBuffer first = waiting.peek();
+        ByteBuffer first = buffers.peek();
         if (first == null) {
             if (failure != null) {
                 throw failure;
@@ -93,9 +93,9 @@ final class CommandOutputStream extends InputStream {
         first.get(into, offset, read);
         size -= read;
         if (!first.hasRemaining()) {
-            waiting.remove();
+            buffers.remove();
         }
-        if (paused && size < MUCH / 2) {
+        if (paused && size < HIGH_WATERMARK / 2) {
             paused = false;
             more.run();
         }

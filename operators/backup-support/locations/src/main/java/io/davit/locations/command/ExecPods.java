@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExecPods {
 
     /** Marks helper pods, which exist only for the duration of a command. */
-    public static final String OWN = "davit.io/backup-pod";
+    public static final String HELPER_LABEL = "davit.io/backup-pod";
 
     /** Identifies the run or restore that a helper pod belongs to. */
     private static final String OWNER = "davit.io/backup-pod-owner";
@@ -79,11 +79,11 @@ public final class ExecPods {
     /**
      * Returns the first ready pod in name order.
      *
-     * @param patience how long to wait for one
+     * @param timeout how long to wait for one
      */
-    public Pod ready(String namespace, LabelSelector selector, Duration patience) {
+    public Pod ready(String namespace, LabelSelector selector, Duration timeout) {
         accessChecker.requireCommands(namespace);
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         while (true) {
             Optional<Pod> found =
                     client.pods().inNamespace(namespace).withLabelSelector(selector).list().getItems().stream()
@@ -98,19 +98,19 @@ public final class ExecPods {
                         "cannot run the command: no pod in namespace %s with the labels %s is ready"
                                 .formatted(namespace, LabelSelectors.format(selector)));
             }
-            pause();
+            sleep();
         }
     }
 
     /** Returns whether the pod is a helper pod. A killed operator may have left one behind. */
-    public static boolean isOwn(Pod pod) {
+    public static boolean isHelperPod(Pod pod) {
         Map<String, String> labels = pod.getMetadata().getLabels();
-        return labels != null && labels.containsKey(OWN);
+        return labels != null && labels.containsKey(HELPER_LABEL);
     }
 
-    /** Returns the {@linkplain #isOwn helper pods} of all owners, in all namespaces. */
-    public List<Pod> allOwn() {
-        return client.pods().inAnyNamespace().withLabel(OWN).list().getItems();
+    /** Returns the {@linkplain #isHelperPod helper pods} of all owners, in all namespaces. */
+    public List<Pod> listHelperPods() {
+        return client.pods().inAnyNamespace().withLabel(HELPER_LABEL).list().getItems();
     }
 
     public static Optional<Requester> requester(Pod pod) {
@@ -121,40 +121,40 @@ public final class ExecPods {
                 .map(parts -> new Requester(parts[0], parts[1], parts[2]));
     }
 
-    /** Returns a scheduled pod that mounts the PVC; a {@linkplain #isOwn helper pod} only if there is no other. */
-    public Optional<Pod> using(String namespace, String claim) {
-        return mounting(namespace, claim)
+    /** Returns a scheduled pod that mounts the PVC; a {@linkplain #isHelperPod helper pod} only if there is no other. */
+    public Optional<Pod> findPodUsing(String namespace, String claim) {
+        return podsMounting(namespace, claim)
                 .filter(pod -> pod.getSpec().getNodeName() != null)
-                .min(Comparator.comparing(ExecPods::isOwn).thenComparing(pod -> !isReady(pod)));
+                .min(Comparator.comparing(ExecPods::isHelperPod).thenComparing(pod -> !isReady(pod)));
     }
 
     /**
      * Returns a pod that mounts the PVC, or will as soon as it can start. Pods of this owner are ignored.
      *
-     * @param patience how long to wait for pods that are about to be deleted: terminating ones, and those of other
+     * @param timeout how long to wait for pods that are about to be deleted: terminating ones, and those of other
      *     backups and restores
      */
-    public Optional<Pod> blocking(String namespace, String claim, Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
+    public Optional<Pod> findBlockingPod(String namespace, String claim, Duration timeout) {
+        long end = System.nanoTime() + timeout.toNanos();
         while (true) {
-            Optional<Pod> found = mounting(namespace, claim)
-                    .filter(pod -> !isOwn(pod)
+            Optional<Pod> found = podsMounting(namespace, claim)
+                    .filter(pod -> !isHelperPod(pod)
                             || !owner.equals(pod.getMetadata().getLabels().get(OWNER)))
                     .min(Comparator.comparing(ExecPods::isLeaving));
             if (found.filter(ExecPods::isLeaving).isEmpty() || System.nanoTime() >= end) {
                 return found;
             }
-            pause();
+            sleep();
         }
     }
 
     private static boolean isLeaving(Pod pod) {
-        return isOwn(pod) || pod.getMetadata().getDeletionTimestamp() != null;
+        return isHelperPod(pod) || pod.getMetadata().getDeletionTimestamp() != null;
     }
 
-    private Stream<Pod> mounting(String namespace, String claim) {
+    private Stream<Pod> podsMounting(String namespace, String claim) {
         return client.pods().inNamespace(namespace).list().getItems().stream()
-                .filter(pod -> !hasEnded(pod) && !volumesOf(pod, claim).isEmpty());
+                .filter(pod -> !isTerminated(pod) && !volumesOf(pod, claim).isEmpty());
     }
 
     /** Returns the names of the pod's volumes that refer to the PVC. */
@@ -178,7 +178,7 @@ public final class ExecPods {
     }
 
     /** Waits before the next poll. */
-    public static void pause() {
+    public static void sleep() {
         try {
             TimeUnit.MILLISECONDS.sleep(500);
         } catch (InterruptedException e) {
@@ -219,8 +219,8 @@ public final class ExecPods {
     }
 
     /** Starts a pod that must run as root. */
-    public HelperPod start(Pod wanted, Duration patience) {
-        return start(wanted, () -> new PodAdmission(mover.resources(), null, _ -> false), true, patience);
+    public HelperPod start(Pod desired, Duration timeout) {
+        return start(desired, () -> new PodAdmission(mover.resources(), null, _ -> false), true, timeout);
     }
 
     /**
@@ -228,34 +228,34 @@ public final class ExecPods {
      *
      * @param user the user to run as if the namespace rejects the pod as specified
      */
-    public HelperPod start(Pod wanted, @Nullable PodUser user, Duration patience) {
-        return start(wanted, () -> admission(user), true, patience);
+    public HelperPod start(Pod desired, @Nullable PodUser user, Duration timeout) {
+        return start(desired, () -> admission(user), true, timeout);
     }
 
     /** Starts a pod whose node decides where a volume is provisioned, so it never resorts to a node that it does not tolerate. */
-    public HelperPod startFirstConsumer(Pod wanted, @Nullable PodUser user, Duration patience) {
-        return start(wanted, () -> admission(user), false, patience);
+    public HelperPod startFirstConsumer(Pod desired, @Nullable PodUser user, Duration timeout) {
+        return start(desired, () -> admission(user), false, timeout);
     }
 
     private PodAdmission admission(@Nullable PodUser user) {
         return new PodAdmission(mover.resources(), user, pod -> HelperPodStarter.getsUser(client, pod));
     }
 
-    private HelperPod start(Pod wanted, Supplier<PodAdmission> admissions, boolean anyNode, Duration patience) {
-        accessChecker.requireCommands(wanted.getMetadata().getNamespace());
+    private HelperPod start(Pod desired, Supplier<PodAdmission> admissions, boolean anyNode, Duration timeout) {
+        accessChecker.requireCommands(desired.getMetadata().getNamespace());
         client.pods()
-                .inNamespace(wanted.getMetadata().getNamespace())
-                .withLabel(OWN)
+                .inNamespace(desired.getMetadata().getNamespace())
+                .withLabel(HELPER_LABEL)
                 .withField("status.phase", "Failed")
                 .delete();
-        return new HelperPodStarter(client, admissions, patience)
+        return new HelperPodStarter(client, admissions, timeout)
                 .start(
-                        configured(wanted),
-                        anyNode && !wanted.getSpec().getVolumes().isEmpty());
+                        applySettings(desired),
+                        anyNode && !desired.getSpec().getVolumes().isEmpty());
     }
 
-    private Pod configured(Pod wanted) {
-        Pod pod = new PodBuilder(wanted)
+    private Pod applySettings(Pod desired) {
+        Pod pod = new PodBuilder(desired)
                 .editMetadata()
                 .addToLabels(OWNER, owner)
                 .addToAnnotations(
@@ -315,7 +315,7 @@ public final class ExecPods {
         pods.forEach(pod -> new HelperPod(client, pod).close());
     }
 
-    static boolean hasEnded(Pod pod) {
+    static boolean isTerminated(Pod pod) {
         String phase = pod.getStatus() == null
                 ? ""
                 : Objects.requireNonNullElse(pod.getStatus().getPhase(), "");

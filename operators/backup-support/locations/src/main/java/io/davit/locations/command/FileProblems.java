@@ -20,14 +20,14 @@ public final class FileProblems {
 
     private static final int MAX_LENGTH = 200;
 
-    private final int named;
+    private final int listedCount;
     private final Map<String, Long> counts = new LinkedHashMap<>();
     private final Map<String, Set<String>> names = new HashMap<>();
     private String previous = "";
     private String firstCause = "";
 
-    private FileProblems(int named) {
-        this.named = named;
+    private FileProblems(int listedCount) {
+        this.listedCount = listedCount;
     }
 
     static FileProblems warnings() {
@@ -39,11 +39,11 @@ public final class FileProblems {
     }
 
     void add(String problem, String file) {
-        Set<String> some = names.computeIfAbsent(problem, _ -> new LinkedHashSet<>());
-        if (!some.contains(shorten(file)) && !previous.equals(problem + file)) {
+        Set<String> paths = names.computeIfAbsent(problem, _ -> new LinkedHashSet<>());
+        if (!paths.contains(shorten(file)) && !previous.equals(problem + file)) {
             counts.merge(problem, 1L, Long::sum);
-            if (some.size() < named) {
-                some.add(shorten(file));
+            if (paths.size() < listedCount) {
+                paths.add(shorten(file));
             }
         }
         previous = problem + file;
@@ -66,7 +66,7 @@ public final class FileProblems {
                                 each.getKey(),
                                 each.getValue(),
                                 String.join(", ", names.getOrDefault(each.getKey(), Set.of())),
-                                each.getValue() > named ? ", …" : ""))
+                                each.getValue() > listedCount ? ", …" : ""))
                 .toList();
     }
 

@@ -66,7 +66,7 @@ public final class HelperPod implements AutoCloseable {
 
     /** Returns the user ID that the pod runs as; empty unless it was created to run as a user other than root. */
     Optional<Long> nonRootUser() {
-        return ownContainer()
+        return helperContainer()
                 .map(Container::getSecurityContext)
                 .map(SecurityContext::getRunAsUser)
                 .or(() ->
@@ -76,13 +76,13 @@ public final class HelperPod implements AutoCloseable {
 
     /** Returns the resource limits after admission. */
     Map<String, Quantity> limits() {
-        return ownContainer()
+        return helperContainer()
                 .map(Container::getResources)
                 .map(ResourceRequirements::getLimits)
                 .orElse(Map.of());
     }
 
-    private Optional<Container> ownContainer() {
+    private Optional<Container> helperContainer() {
         return pod.getSpec().getContainers().stream()
                 .filter(container -> container.getName().equals(HelperPodSpecs.CONTAINER))
                 .findFirst();

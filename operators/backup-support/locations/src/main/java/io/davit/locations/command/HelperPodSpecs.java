@@ -31,16 +31,16 @@ public final class HelperPodSpecs {
     private static final String SCRATCH_VOLUME = "scratch";
 
     /** The maximum lifetime of a helper pod, so that it terminates even if the operator that started it is gone. */
-    private static final Duration LONGEST = Duration.ofDays(1);
+    private static final Duration ACTIVE_DEADLINE = Duration.ofDays(1);
 
     /**
      * The capabilities that root needs to restore owners, modes, devices and file capabilities. The baseline Pod
      * Security Standard allows all of them.
      */
-    private static final List<String> TO_WRITE =
+    private static final List<String> WRITE_CAPABILITIES =
             List.of("CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "MKNOD", "SETFCAP");
 
-    private static final List<String> TO_READ = List.of("DAC_OVERRIDE");
+    private static final List<String> READ_CAPABILITIES = List.of("DAC_OVERRIDE");
 
     private HelperPodSpecs() {}
 
@@ -50,20 +50,20 @@ public final class HelperPodSpecs {
                 .withNewMetadata()
                 .withNamespace(namespace)
                 .withGenerateName("davit-backup-")
-                .addToLabels(ExecPods.OWN, "true")
+                .addToLabels(ExecPods.HELPER_LABEL, "true")
                 .addToAnnotations(ExecPods.DEFAULT_CONTAINER, CONTAINER)
                 .endMetadata()
                 .withNewSpec()
                 .addToNodeSelector("kubernetes.io/os", "linux")
                 .withRestartPolicy("Never")
-                .withActiveDeadlineSeconds(LONGEST.toSeconds())
+                .withActiveDeadlineSeconds(ACTIVE_DEADLINE.toSeconds())
                 .withTerminationGracePeriodSeconds(0L)
                 .withAutomountServiceAccountToken(false)
                 .withEnableServiceLinks(false)
                 .addNewContainer()
                 .withName(CONTAINER)
                 .withImage(image)
-                .withCommand("sleep", Long.toString(LONGEST.toSeconds()))
+                .withCommand("sleep", Long.toString(ACTIVE_DEADLINE.toSeconds()))
                 .withEnv(environment)
                 .endContainer()
                 .endSpec()
@@ -90,12 +90,12 @@ public final class HelperPodSpecs {
                 .withNewPersistentVolumeClaim(claim, readOnly)
                 .endVolume()
                 .editFirstContainer()
-                .withSecurityContext(hardened()
+                .withSecurityContext(hardenedContext()
                         .withRunAsUser(0L)
                         .withRunAsNonRoot(false)
                         .withReadOnlyRootFilesystem(true)
                         .editCapabilities()
-                        .withAdd(readOnly ? TO_READ : TO_WRITE)
+                        .withAdd(readOnly ? READ_CAPABILITIES : WRITE_CAPABILITIES)
                         .endCapabilities()
                         .build())
                 .addNewVolumeMount()
@@ -107,7 +107,7 @@ public final class HelperPodSpecs {
                 .endSpec()
                 .build();
         if (workload != null) {
-            follow(pod, workload);
+            colocateWith(pod, workload);
         }
         return pod;
     }
@@ -116,9 +116,9 @@ public final class HelperPodSpecs {
      * Uses the workload's node and SELinux label. Many volumes attach to only one node, and a different label would
      * lock the workload out of its files.
      */
-    private static void follow(Pod pod, Pod workload) {
+    private static void colocateWith(Pod pod, Pod workload) {
         pod.getSpec().setNodeName(workload.getSpec().getNodeName());
-        PodPlacement.tolerateLike(pod.getSpec(), workload.getSpec());
+        PodPlacement.copyTolerations(pod.getSpec(), workload.getSpec());
         pod.getSpec().setImagePullSecrets(workload.getSpec().getImagePullSecrets());
         workload.getSpec().getContainers().stream()
                 .map(Container::getSecurityContext)
@@ -153,7 +153,7 @@ public final class HelperPodSpecs {
         Pod pod = new PodBuilder(original).build();
         Container container = pod.getSpec().getContainers().getFirst();
         SecurityContext before = Objects.requireNonNullElseGet(container.getSecurityContext(), SecurityContext::new);
-        container.setSecurityContext(hardened()
+        container.setSecurityContext(hardenedContext()
                 .withRunAsUser(user.uid())
                 .withRunAsGroup(user.gid())
                 .withRunAsNonRoot(true)
@@ -185,7 +185,7 @@ public final class HelperPodSpecs {
         return pod;
     }
 
-    private static SecurityContextBuilder hardened() {
+    private static SecurityContextBuilder hardenedContext() {
         return new SecurityContextBuilder()
                 .withAllowPrivilegeEscalation(false)
                 .withSeccompProfile(

@@ -37,12 +37,12 @@ final class HelperPodStarter {
 
     private final KubernetesClient client;
     private final Supplier<PodAdmission> admissions;
-    private final Duration patience;
+    private final Duration timeout;
 
-    HelperPodStarter(KubernetesClient client, Supplier<PodAdmission> admissions, Duration patience) {
+    HelperPodStarter(KubernetesClient client, Supplier<PodAdmission> admissions, Duration timeout) {
         this.client = client;
         this.admissions = admissions;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Returns whether the namespace admits the pod and assigns it a user, using a dry run. */
@@ -60,8 +60,8 @@ final class HelperPodStarter {
     }
 
     /** @param anyNode whether to tolerate all taints if no other node fits, as for a local volume on a cordoned node */
-    HelperPod start(Pod wanted, boolean anyNode) {
-        Pod created = create(wanted);
+    HelperPod start(Pod desired, boolean anyNode) {
+        Pod created = create(desired);
         Pod pod = null;
         try {
             pod = await(created, anyNode);
@@ -78,23 +78,23 @@ final class HelperPodStarter {
             return new HelperPod(client, pod);
         }
         if (anyNode && isBlockedByTaints(pod)) {
-            Pod tolerant = new PodBuilder(wanted).build();
+            Pod tolerant = new PodBuilder(desired).build();
             PodPlacement.tolerateAll(tolerant.getSpec());
             return start(tolerant, false);
         }
         // The scheduler can choose another node than one that has died or has rejected the pod.
-        boolean nodeFailed = !PodPlacement.toleratesAll(wanted.getSpec())
+        boolean nodeFailed = !PodPlacement.toleratesAll(desired.getSpec())
                 && pod.getSpec().getNodeName() != null
                 && (statuses(pod).findAny().isEmpty() || pod.getStatus().getReason() != null);
         throw new BackupException(
                 nodeFailed ? Disruptions.REASON : "PodNotStarted",
-                name + " did not start: " + why(pod) + imageAdvice(pod));
+                name + " did not start: " + pendingReason(pod) + imageAdvice(pod));
     }
 
-    private Pod create(Pod wanted) {
-        long end = System.nanoTime() + patience.toNanos();
+    private Pod create(Pod desired) {
+        long end = System.nanoTime() + timeout.toNanos();
         PodAdmission admission = admissions.get();
-        Pod pod = wanted;
+        Pod pod = desired;
         while (true) {
             try {
                 return client.resource(pod).create();
@@ -102,7 +102,7 @@ final class HelperPodStarter {
                 String message = FailureCause.describe(e);
                 boolean temporary = PodAdmission.isTemporary(message);
                 if (temporary && System.nanoTime() < end) {
-                    ExecPods.pause();
+                    ExecPods.sleep();
                 } else if (temporary
                         || !REJECTED.contains(e.getCode())
                         || message.contains("cannot create resource")
@@ -122,14 +122,14 @@ final class HelperPodStarter {
             try {
                 return client.resource(created)
                         .waitUntilCondition(
-                                pod -> pod == null || isUsable(pod) || ExecPods.hasEnded(pod),
-                                Math.min(patience.toMillis(), CHECK_INTERVAL.toMillis()),
+                                pod -> pod == null || isUsable(pod) || ExecPods.isTerminated(pod),
+                                Math.min(timeout.toMillis(), CHECK_INTERVAL.toMillis()),
                                 TimeUnit.MILLISECONDS);
             } catch (KubernetesClientTimeoutException e) {
                 Pod pod = client.resource(created).get();
                 long waited = System.nanoTime() - start;
                 if (pod == null
-                        || waited >= patience.toNanos()
+                        || waited >= timeout.toNanos()
                         || (waited >= STUCK_TIMEOUT.toNanos() && isStuck(pod))
                         || (anyNode && isBlockedByTaints(pod))) {
                     return pod;
@@ -147,7 +147,7 @@ final class HelperPodStarter {
     }
 
     static boolean isRunning(Pod pod) {
-        return !ExecPods.hasEnded(pod)
+        return !ExecPods.isTerminated(pod)
                 && statuses(pod)
                         .anyMatch(status -> status.getName().equals(HelperPodSpecs.CONTAINER)
                                 && status.getState() != null
@@ -156,37 +156,38 @@ final class HelperPodStarter {
 
     private static boolean isBlockedByTaints(Pod pod) {
         return pod.getSpec().getNodeName() == null
-                && Stream.of("taint", "were unschedulable").anyMatch(why(pod)::contains);
+                && Stream.of("taint", "were unschedulable").anyMatch(pendingReason(pod)::contains);
     }
 
     private static boolean isStuck(Pod pod) {
-        return waiting(pod).anyMatch(state -> STUCK.contains(String.valueOf(state.getReason())));
+        return waitingStates(pod).anyMatch(state -> STUCK.contains(String.valueOf(state.getReason())));
     }
 
     private static Stream<ContainerStatus> statuses(Pod pod) {
         return Stream.ofNullable(pod.getStatus()).flatMap(status -> status.getContainerStatuses().stream());
     }
 
-    private static Stream<ContainerStateWaiting> waiting(Pod pod) {
+    private static Stream<ContainerStateWaiting> waitingStates(Pod pod) {
         return statuses(pod)
                 .flatMap(status -> Optional.ofNullable(status.getState()).map(ContainerState::getWaiting).stream());
     }
 
     private static String imageAdvice(Pod pod) {
-        return waiting(pod).anyMatch(state -> String.valueOf(state.getReason()).contains("Image"))
+        return waitingStates(pod)
+                        .anyMatch(state -> String.valueOf(state.getReason()).contains("Image"))
                 ? ". Check that the registry has the image, and that its pull secret exists in namespace "
                         + pod.getMetadata().getNamespace()
                 : "";
     }
 
-    private static String why(Pod pod) {
+    private static String pendingReason(Pod pod) {
         if (pod.getStatus() == null) {
             return "it has no status";
         }
         if (pod.getStatus().getMessage() != null) {
             return pod.getStatus().getMessage();
         }
-        String waiting = waiting(pod)
+        String waiting = waitingStates(pod)
                 .map(state -> state.getReason() + " " + Objects.requireNonNullElse(state.getMessage(), ""))
                 .collect(Collectors.joining(", "));
         return !waiting.isEmpty()

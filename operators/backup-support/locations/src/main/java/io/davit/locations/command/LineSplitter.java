@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /** Splits a command's output into lines. Blank ones are dropped, and very long ones are truncated. */
 final class LineSplitter {
 
-    private static final int LONGEST_LINE = 1 << 15;
+    private static final int MAX_LINE_LENGTH = 1 << 15;
 
     private final Consumer<String> lines;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -23,7 +23,7 @@ final class LineSplitter {
             byte next = bytes.get();
             if (next == '\n') {
                 endLine();
-            } else if (line.size() < LONGEST_LINE) {
+            } else if (line.size() < MAX_LINE_LENGTH) {
                 line.write(next);
             }
         }

@@ -57,7 +57,7 @@ public final class LiveDatabases {
     }
 
     /** Returns a database file that has been written since this object was created. */
-    public Optional<String> written() throws IOException {
+    public Optional<String> findModified() throws IOException {
         return firstLine("find . %s-type f -newer %s -exec sh -c '%s' sh {} +"
                 .formatted(excluded.prune(), timestamp, FIRST_DATABASE));
     }

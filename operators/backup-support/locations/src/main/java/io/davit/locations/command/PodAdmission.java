@@ -20,7 +20,7 @@ final class PodAdmission {
         ASSIGNED_USER
     }
 
-    private final Set<Change> tried = EnumSet.noneOf(Change.class);
+    private final Set<Change> attempted = EnumSet.noneOf(Change.class);
     private final ResourceRequirements resources;
     private final @Nullable PodUser user;
 
@@ -51,17 +51,17 @@ final class PodAdmission {
     Pod next(Pod rejected, String message) {
         boolean quota = message.contains("exceeded quota") || message.contains("failed quota");
         boolean limitRange = message.contains(" per Container is ") || message.contains(" per Pod is ");
-        if (quota && message.contains("must specify") && tried.add(Change.LIMITS)) {
+        if (quota && message.contains("must specify") && attempted.add(Change.LIMITS)) {
             return with(rejected, resources);
         }
-        if (limitRange && tried.add(Change.NO_RESOURCES)) {
+        if (limitRange && attempted.add(Change.NO_RESOURCES)) {
             // The LimitRange then applies its own defaults.
             return with(rejected, new ResourceRequirements());
         }
-        if (!quota && !limitRange && user != null && tried.add(Change.NON_ROOT)) {
+        if (!quota && !limitRange && user != null && attempted.add(Change.NON_ROOT)) {
             return HelperPodSpecs.restricted(rejected, user);
         }
-        if (!quota && !limitRange && tried.add(Change.ASSIGNED_USER)) {
+        if (!quota && !limitRange && attempted.add(Change.ASSIGNED_USER)) {
             Pod assigned = HelperPodSpecs.withAssignedUser(rejected);
             if (getsUser.test(assigned)) {
                 return assigned;
@@ -76,7 +76,7 @@ final class PodAdmission {
                     "The pod must run as root, because the owner of the files is unknown. Allow the baseline Pod Security"
                             + " Standard until it has finished";
         } else {
-            advice = "Exempt pods with the label " + ExecPods.OWN
+            advice = "Exempt pods with the label " + ExecPods.HELPER_LABEL
                     + " from the policy, or set what it requires in the chart's dataMover values";
         }
         throw new BackupException(

@@ -29,7 +29,7 @@ public final class PodPlacement {
     private PodPlacement() {}
 
     /** Adds the tolerations of a workload, except those for unhealthy and cordoned nodes. */
-    public static void tolerateLike(PodSpec pod, PodSpec workload) {
+    public static void copyTolerations(PodSpec pod, PodSpec workload) {
         tolerate(
                 pod,
                 workload.getTolerations().stream()
@@ -70,11 +70,11 @@ public final class PodPlacement {
 
     /** Requires one of the terms. Terms are alternatives, so each is combined with each that the pod has. */
     public static void require(PodSpec pod, List<NodeSelectorTerm> terms) {
-        NodeSelector own = nodeAffinity(pod).getRequiredDuringSchedulingIgnoredDuringExecution();
-        List<NodeSelectorTerm> combined = own == null
+        NodeSelector existing = nodeAffinity(pod).getRequiredDuringSchedulingIgnoredDuringExecution();
+        List<NodeSelectorTerm> combined = existing == null
                 ? terms
-                : own.getNodeSelectorTerms().stream()
-                        .flatMap(one -> terms.stream().map(other -> both(one, other)))
+                : existing.getNodeSelectorTerms().stream()
+                        .flatMap(one -> terms.stream().map(other -> intersect(one, other)))
                         .toList();
         nodeAffinity(pod).setRequiredDuringSchedulingIgnoredDuringExecution(new NodeSelector(combined));
     }
@@ -98,7 +98,7 @@ public final class PodPlacement {
         return pod.getAffinity();
     }
 
-    private static NodeSelectorTerm both(NodeSelectorTerm one, NodeSelectorTerm other) {
+    private static NodeSelectorTerm intersect(NodeSelectorTerm one, NodeSelectorTerm other) {
         return one.edit()
                 .addAllToMatchExpressions(other.getMatchExpressions())
                 .addAllToMatchFields(other.getMatchFields())

@@ -31,7 +31,7 @@ public record PodUser(
     }
 
     private static Optional<PodUser> of(Pod pod, Container container) {
-        Optional<SecurityContext> own = Optional.ofNullable(container.getSecurityContext());
+        Optional<SecurityContext> containerContext = Optional.ofNullable(container.getSecurityContext());
         Optional<PodSecurityContext> shared = Optional.ofNullable(pod.getSpec().getSecurityContext());
         // The status also reports a user that is set only by the image.
         Optional<LinuxContainerUser> reported = Optional.ofNullable(pod.getStatus()).stream()
@@ -40,11 +40,13 @@ public record PodUser(
                 .findFirst()
                 .map(ContainerStatus::getUser)
                 .map(ContainerUser::getLinux);
-        long gid = own.map(SecurityContext::getRunAsGroup)
+        long gid = containerContext
+                .map(SecurityContext::getRunAsGroup)
                 .or(() -> shared.map(PodSecurityContext::getRunAsGroup))
                 .or(() -> reported.map(LinuxContainerUser::getGid))
                 .orElse(0L);
-        return own.map(SecurityContext::getRunAsUser)
+        return containerContext
+                .map(SecurityContext::getRunAsUser)
                 .or(() -> shared.map(PodSecurityContext::getRunAsUser))
                 .or(() -> reported.map(LinuxContainerUser::getUid))
                 .filter(uid -> uid != 0)

@@ -81,13 +81,13 @@ public final class Restic {
                         .map(each ->
                                 "export " + each.getKey() + "=" + AcknowledgedCommand.quote(each.getValue()) + "\n")
                         .collect(Collectors.joining()));
-        lastLine(configured(
+        lastLine(withEnvironment(
                 "echo \"$CA_BUNDLE\" > \"$RESTIC_CACERT\"; timeout -s KILL %d restic cat config --no-lock > /dev/null 2>&1; true"
                         .formatted(SECONDS_TO_CONNECT)));
         if (!session.wasContacted()) {
             throw new UnusableException(
                     "the data mover cannot reach the operator at %s: in your NetworkPolicies, allow that port of the operator's pod from pods with the label %s"
-                            .formatted(session.url(), ExecPods.OWN));
+                            .formatted(session.url(), ExecPods.HELPER_LABEL));
         }
     }
 
@@ -181,14 +181,14 @@ public final class Restic {
             throws IOException, UnusableException {
         String script = "restic --json -o rest.connections=%d %s 2>&1; printf '\\n%s%%d\\n' $?"
                 .formatted(
-                        ResticSession.CONNECTIONS,
+                        ResticSession.MAX_CONNECTIONS,
                         arguments.stream().map(AcknowledgedCommand::quote).collect(Collectors.joining(" ")),
                         ResticMessages.EXIT);
-        shell.run(configured(script), messages.andThen(_ -> session.throwFailure()));
+        shell.run(withEnvironment(script), messages.andThen(_ -> session.throwFailure()));
         return messages.result();
     }
 
-    private String configured(String script) {
+    private String withEnvironment(String script) {
         return "cd %s && . %s || exit 1; %s"
                 .formatted(
                         AcknowledgedCommand.quote(parent), AcknowledgedCommand.quote(scratch + "/environment"), script);

@@ -34,8 +34,8 @@ public final class RunningCommand implements AutoCloseable {
 
     private static final String PROTOCOL = "v5.channel.k8s.io";
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int PIECE = 1 << 15;
-    private static final int QUEUE = 1 << 20;
+    private static final int CHUNK_SIZE = 1 << 15;
+    private static final int MAX_QUEUED_BYTES = 1 << 20;
     private static final int SECONDS_TO_START = 60;
     private static final int KEEP_ALIVE_SECONDS = 5;
 
@@ -74,26 +74,30 @@ public final class RunningCommand implements AutoCloseable {
     private volatile boolean hasStatus;
     private volatile boolean idle = true;
 
-    private RunningCommand(List<String> command, PodContainer place, Diagnostics diagnostics) {
+    private RunningCommand(List<String> command, PodContainer container, Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
         this.errors = new StandardError(diagnostics);
-        this.name = command.getFirst() + " in " + place;
+        this.name = command.getFirst() + " in " + container;
         this.command = command;
     }
 
     /**
-     * @param place the container to run the command in
+     * @param container the container to run the command in
      * @param input whether the command reads its standard input
      */
-    public static RunningCommand start(KubernetesClient client, PodContainer place, List<String> command, boolean input)
-            throws IOException {
-        return start(client, place, command, input, Diagnostics.NONE);
+    public static RunningCommand start(
+            KubernetesClient client, PodContainer container, List<String> command, boolean input) throws IOException {
+        return start(client, container, command, input, Diagnostics.NONE);
     }
 
     static RunningCommand start(
-            KubernetesClient client, PodContainer place, List<String> command, boolean input, Diagnostics diagnostics)
+            KubernetesClient client,
+            PodContainer container,
+            List<String> command,
+            boolean input,
+            Diagnostics diagnostics)
             throws IOException {
-        return start(client, place, command, command, input, diagnostics);
+        return start(client, container, command, command, input, diagnostics);
     }
 
     /**
@@ -102,7 +106,7 @@ public final class RunningCommand implements AutoCloseable {
      */
     static RunningCommand start(
             KubernetesClient client,
-            PodContainer place,
+            PodContainer container,
             List<String> command,
             List<String> invocation,
             boolean input,
@@ -110,12 +114,12 @@ public final class RunningCommand implements AutoCloseable {
             throws IOException {
         StringBuilder uri = new StringBuilder(client.getMasterUrl().toString().replaceAll("/$", ""))
                 .append("/api/v1/namespaces/%s/pods/%s/exec?stdout=true&stderr=true"
-                        .formatted(place.namespace(), place.pod()))
+                        .formatted(container.namespace(), container.pod()))
                 .append(input ? "&stdin=true" : "")
                 .append("&container=")
-                .append(encoded(place.container()));
-        invocation.forEach(word -> uri.append("&command=").append(encoded(word)));
-        RunningCommand running = new RunningCommand(command, place, diagnostics);
+                .append(encode(container.container()));
+        invocation.forEach(word -> uri.append("&command=").append(encode(word)));
+        RunningCommand running = new RunningCommand(command, container, diagnostics);
         CompletableFuture<WebSocket> opening = client.getHttpClient()
                 .newWebSocketBuilder()
                 .subprotocol(PROTOCOL)
@@ -134,9 +138,9 @@ public final class RunningCommand implements AutoCloseable {
             // A connection that opens later is closed immediately.
             opening.cancel(true);
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            String message = running.name + " could not be started: " + why(cause);
-            boolean invalid = cause instanceof WebSocketHandshakeException refused
-                    && refused.getResponse().code() == 400;
+            String message = running.name + " could not be started: " + reason(cause);
+            boolean invalid = cause instanceof WebSocketHandshakeException rejection
+                    && rejection.getResponse().code() == 400;
             throw invalid ? new IOException(message, cause) : new ConnectionLostException(message, cause);
         }
     }
@@ -158,17 +162,17 @@ public final class RunningCommand implements AutoCloseable {
                 });
     }
 
-    private static String why(Throwable cause) {
+    private static String reason(Throwable cause) {
         return switch (cause) {
-            case WebSocketHandshakeException refused ->
+            case WebSocketHandshakeException rejection ->
                 "the API server responded with HTTP status "
-                        + refused.getResponse().code();
+                        + rejection.getResponse().code();
             case TimeoutException _ -> "there was no response for %d seconds".formatted(SECONDS_TO_START);
             default -> cause.toString();
         };
     }
 
-    private static String encoded(String text) {
+    private static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
@@ -181,7 +185,7 @@ public final class RunningCommand implements AutoCloseable {
     }
 
     /** Sends the data to standard input, and waits for the command to exit with 0. Standard output is discarded. */
-    public void feed(InputStream data) throws IOException {
+    public void sendInput(InputStream data) throws IOException {
         output.discard();
         try (OutputStream input = new Input()) {
             data.transferTo(input);
@@ -215,13 +219,13 @@ public final class RunningCommand implements AutoCloseable {
 
     @Override
     public void close() {
-        end(new IOException(name + " was abandoned"));
+        complete(new IOException(name + " was abandoned"));
         socket.thenAccept(open -> open.sendClose(1000, "done"));
     }
 
-    private void end(@Nullable IOException failure) {
+    private void complete(@Nullable IOException failure) {
         if (outcome.complete(failure)) {
-            output.end(failure);
+            output.finish(failure);
         }
     }
 
@@ -244,19 +248,19 @@ public final class RunningCommand implements AutoCloseable {
             if (stream == 2) {
                 errors.add(bytes);
             } else if (stream == 3 && bytes.hasRemaining()) {
-                end(failure(StandardCharsets.UTF_8.decode(bytes).toString()));
+                complete(failure(StandardCharsets.UTF_8.decode(bytes).toString()));
             }
             from.request();
         }
 
         @Override
         public void onClose(WebSocket from, int code, String reason) {
-            end(new ConnectionLostException(name + ": the connection closed before the command finished", null));
+            complete(new ConnectionLostException(name + ": the connection closed before the command finished", null));
         }
 
         @Override
         public void onError(WebSocket from, Throwable error) {
-            end(new ConnectionLostException(
+            complete(new ConnectionLostException(
                     name + ": the connection failed before the command finished: " + error.getMessage(), error));
         }
     }
@@ -267,7 +271,7 @@ public final class RunningCommand implements AutoCloseable {
     private @Nullable IOException failure(String status) {
         try {
             JsonNode read = JSON.readTree(status);
-            String said = errors.end();
+            String stderr = errors.finish();
             int code = read.path("reason").asText().equals("NonZeroExitCode")
                     ? read.at("/details/causes/0/message").asInt()
                     : 0;
@@ -276,7 +280,7 @@ public final class RunningCommand implements AutoCloseable {
                 hasStatus = true;
                 return null;
             }
-            String message = name + " failed: " + outcome(read, command) + (said.isEmpty() ? "" : ": " + said);
+            String message = name + " failed: " + outcome(read, command) + (stderr.isEmpty() ? "" : ": " + stderr);
             boolean lost = code == 0
                     && NODE_UNREACHABLE.stream().anyMatch(read.path("message").asText()::contains);
             hasStatus = !lost;
@@ -312,8 +316,8 @@ public final class RunningCommand implements AutoCloseable {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            for (int at = offset; at < offset + length; at += PIECE) {
-                int size = Math.min(PIECE, offset + length - at);
+            for (int at = offset; at < offset + length; at += CHUNK_SIZE) {
+                int size = Math.min(CHUNK_SIZE, offset + length - at);
                 send(ByteBuffer.allocate(size + 1).put((byte) 0).put(bytes, at, size));
             }
         }
@@ -321,7 +325,7 @@ public final class RunningCommand implements AutoCloseable {
         private void send(ByteBuffer message) throws IOException {
             WebSocket open = socket.join();
             try {
-                while (open.queueSize() > QUEUE && !outcome.isDone()) {
+                while (open.queueSize() > MAX_QUEUED_BYTES && !outcome.isDone()) {
                     TimeUnit.MILLISECONDS.sleep(2);
                 }
             } catch (InterruptedException e) {
@@ -329,8 +333,8 @@ public final class RunningCommand implements AutoCloseable {
                 throw new InterruptedIOException(name + " was interrupted");
             }
             if (outcome.isDone() || !open.send(message.flip())) {
-                IOException why = outcome.getNow(new ConnectionLostException(name + ": the connection closed", null));
-                throw why == null ? new IOException(name + " exited before reading all its input") : why;
+                IOException cause = outcome.getNow(new ConnectionLostException(name + ": the connection closed", null));
+                throw cause == null ? new IOException(name + " exited before reading all its input") : cause;
             }
         }
 

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 /** Splits a command's standard error into lines, and keeps the last ones that are not warnings. */
 final class StandardError {
 
-    private static final int KEPT = 2_000;
+    private static final int MAX_LENGTH = 2_000;
 
     private final RunningCommand.Diagnostics diagnostics;
     private final LineSplitter lines = new LineSplitter(this::onLine);
@@ -20,7 +20,7 @@ final class StandardError {
     }
 
     /** Returns the error lines, once the command has exited. */
-    String end() {
+    String finish() {
         lines.endLine();
         return errors.toString().strip();
     }
@@ -28,7 +28,7 @@ final class StandardError {
     private void onLine(String text) {
         if (!diagnostics.isWarning(text)) {
             errors.append(text).append('\n');
-            errors.delete(0, Math.max(0, errors.length() - KEPT));
+            errors.delete(0, Math.max(0, errors.length() - MAX_LENGTH));
         }
     }
 }

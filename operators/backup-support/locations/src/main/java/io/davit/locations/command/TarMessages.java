@@ -20,7 +20,7 @@ final class TarMessages implements RunningCommand.Diagnostics {
             "tar: error exit delayed from previous errors");
 
     /** Messages about files that belong to the file system and that only root can access. */
-    private static final List<String> OF_STORAGE = List.of(
+    private static final List<String> FILE_SYSTEM_MESSAGES = List.of(
             "tar: ./lost+found: Cannot open: Permission denied",
             "tar: can't open './lost+found': Permission denied",
             "tar: ./lost+found: Permission denied");
@@ -71,7 +71,7 @@ final class TarMessages implements RunningCommand.Diagnostics {
                 .filter(each -> !backup || line.indexOf(": ", each.position(line) + 1) < 0);
         // The mount point also belongs to the file system, but without it there is no archive.
         boolean mountPoint = line.startsWith("tar: .: ");
-        if (OF_STORAGE.contains(line) || (!backup && mountPoint && warning.isPresent())) {
+        if (FILE_SYSTEM_MESSAGES.contains(line) || (!backup && mountPoint && warning.isPresent())) {
             explained = true;
         } else if (warning.isEmpty() || (mountPoint && warning.get() == Warning.REMOVED)) {
             error = error == null ? line : error;

@@ -27,7 +27,7 @@ final class TrailerInputStream extends InputStream {
 
     private int released;
     private int limit;
-    private boolean found;
+    private boolean trailerFound;
 
     /**
      * @param marker the start of the trailer, which must not occur in the data
@@ -69,14 +69,14 @@ final class TrailerInputStream extends InputStream {
             return false;
         }
         limit += count;
-        int start = found ? -1 : indexOfTrailer();
+        int start = trailerFound ? -1 : indexOfTrailer();
         if (start >= 0) {
-            found = true;
+            trailerFound = true;
             byte[] value = Arrays.copyOfRange(buffer, start + marker.length, start + trailerLength);
             remove(start, trailerLength);
             listener.onTrailer(value);
         }
-        released = found ? limit : Math.max(0, limit - trailerLength + 1);
+        released = trailerFound ? limit : Math.max(0, limit - trailerLength + 1);
         return true;
     }
 

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /** The files of a volume, accessed through a data mover pod. Closing this deletes the pod. */
 public final class VolumeFiles implements AutoCloseable {
 
-    private static final int LONGEST_OUTPUT = 1 << 16;
+    private static final int MAX_OUTPUT_BYTES = 1 << 16;
 
     /**
      * Prefers {@code find}, because the expansion of a shell pattern is limited in size, but not every image has it.
@@ -121,7 +121,7 @@ public final class VolumeFiles implements AutoCloseable {
         TarMessages messages = new TarMessages(false);
         try (RunningCommand running =
                 RunningCommand.start(client, pod.container(), tar.extract(HelperPodSpecs.FILES), true, messages)) {
-            running.feed(archive);
+            running.sendInput(archive);
         } catch (IOException e) {
             requireAccess(messages.isPermissionDenied(), e);
             requirePod(e);
@@ -177,7 +177,7 @@ public final class VolumeFiles implements AutoCloseable {
     private String run(String script) throws IOException {
         List<String> command = List.of("sh", "-c", "cd " + HelperPodSpecs.FILES + " || exit 1\n" + script);
         try (RunningCommand running = RunningCommand.start(client, pod.container(), command, false)) {
-            String output = new String(running.output().readNBytes(LONGEST_OUTPUT), StandardCharsets.UTF_8);
+            String output = new String(running.output().readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8);
             running.await();
             return output.strip();
         } catch (IOException e) {
@@ -213,7 +213,7 @@ public final class VolumeFiles implements AutoCloseable {
         public void write(String file, String content) throws IOException {
             try (RunningCommand running = AcknowledgedCommand.startWithInput(
                     client, pod.container(), List.of("sh", "-c", "umask 077; cat > " + file))) {
-                running.feed(new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)));
+                running.sendInput(new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)));
             } catch (IOException e) {
                 requirePod(e);
                 throw e;

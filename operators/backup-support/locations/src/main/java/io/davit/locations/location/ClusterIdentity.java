@@ -36,12 +36,12 @@ public final class ClusterIdentity {
     private static final String SEPARATOR = ".";
 
     /** The revision bump that Davit applies, and that the etcd documentation recommends. */
-    private static final long BUMP = 1_000_000_000;
+    private static final long REVISION_BUMP = 1_000_000_000;
 
     /** Some stores use timestamps as resource versions. Gaps between those mean nothing. */
-    private static final long TIMESTAMPS = 100_000_000_000_000L;
+    private static final long TIMESTAMP_THRESHOLD = 100_000_000_000_000L;
 
-    private static final int ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
     private final ClusterClient api;
     private final String namespace;
@@ -72,7 +72,7 @@ public final class ClusterIdentity {
             try {
                 return identifyOnce(runs);
             } catch (KubernetesClientException e) {
-                if (e.getCode() != 409 || attempt == ATTEMPTS) {
+                if (e.getCode() != 409 || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -99,7 +99,7 @@ public final class ClusterIdentity {
         boolean rolledBack = revision > 0
                 && runs.stream()
                         .anyMatch(run -> run.cluster().equals(Optional.of(id)) && run.clusterRevision() > revision);
-        if (gap >= BUMP || rolledBack) {
+        if (gap >= REVISION_BUMP || rolledBack) {
             String fresh = system.getUid()
                     + SEPARATOR
                     + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
@@ -110,7 +110,7 @@ public final class ClusterIdentity {
                     fresh);
             return new Origin(fresh, revision);
         }
-        if (lease.isEmpty() || gap >= BUMP / 10) {
+        if (lease.isEmpty() || gap >= REVISION_BUMP / 10) {
             renew(lease, id);
         }
         return new Origin(id, revision);
@@ -155,7 +155,7 @@ public final class ClusterIdentity {
     private static long revision(String resourceVersion) {
         try {
             long revision = Long.parseLong(resourceVersion);
-            return revision < TIMESTAMPS ? revision : 0;
+            return revision < TIMESTAMP_THRESHOLD ? revision : 0;
         } catch (NumberFormatException e) {
             return 0;
         }

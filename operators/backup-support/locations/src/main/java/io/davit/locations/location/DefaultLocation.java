@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record DefaultLocation(@Nullable Path root, @Nullable Path keyFile) {
 
     /** Returns the directory for backups that specify no location. */
-    public Path own() {
+    public Path defaultDirectory() {
         return directory().resolve("own");
     }
 

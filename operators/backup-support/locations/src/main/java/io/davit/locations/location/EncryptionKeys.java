@@ -53,7 +53,7 @@ final class EncryptionKeys {
             // A new key could not decrypt the contents of a read-only location.
             return LocationResolver.isReadOnly(location)
                     ? of(secret(namespace, new LocalObjectReference(SECRET)))
-                    : own(namespace, location);
+                    : defaultKey(namespace, location);
         }
         return encryption.kms() != null
                 ? KeyEncryptionKey.ofKms(socket(encryption.kms().endpoint()))
@@ -108,14 +108,14 @@ final class EncryptionKeys {
     }
 
     /**
-     * @param about the object that gets an Event if a key is generated; null for none
+     * @param eventTarget the object that gets an Event if a key is generated; null for none
      */
-    KeyEncryptionKey own(String namespace, @Nullable HasMetadata about) {
-        Optional<Secret> found = api.get(Secret.class, namespace, SECRET);
-        return of(found.orElseGet(() -> make(namespace, about)));
+    KeyEncryptionKey defaultKey(String namespace, @Nullable HasMetadata eventTarget) {
+        Optional<Secret> secret = api.get(Secret.class, namespace, SECRET);
+        return of(secret.orElseGet(() -> generate(namespace, eventTarget)));
     }
 
-    private Secret make(String namespace, @Nullable HasMetadata about) {
+    private Secret generate(String namespace, @Nullable HasMetadata eventTarget) {
         Secret secret = new SecretBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
@@ -125,13 +125,13 @@ final class EncryptionKeys {
                 .addToData(KEY, Base64.getEncoder().encodeToString(KeyEncryptionKey.random()))
                 .build();
         try {
-            Secret made = api.create(secret);
+            Secret created = api.create(secret);
             String message = SAVE.formatted("Secret " + namespace + "/" + SECRET);
             LOG.warn(message);
-            if (about != null) {
-                events.from("davit-backup").warning(about, "KeyMade", message);
+            if (eventTarget != null) {
+                events.from("davit-backup").warning(eventTarget, "KeyMade", message);
             }
-            return made;
+            return created;
         } catch (KubernetesClientException e) {
             if (e.getCode() == 409) {
                 return secret(namespace, new LocalObjectReference(SECRET)); // created concurrently
@@ -144,7 +144,7 @@ final class EncryptionKeys {
     static KeyEncryptionKey of(Path file) {
         try {
             if (!Files.exists(file)) {
-                make(file);
+                generate(file);
                 LOG.warn(SAVE.formatted(file));
             }
             return KeyEncryptionKey.of(Files.readAllBytes(file));
@@ -153,17 +153,17 @@ final class EncryptionKeys {
         }
     }
 
-    private static void make(Path file) throws IOException {
+    private static void generate(Path file) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         Files.createDirectories(folder);
-        Path whole = Files.createTempFile(folder, "key", "", PortableFiles.ownerOnlyFile(file));
+        Path temporary = Files.createTempFile(folder, "key", "", PortableFiles.ownerOnlyFile(file));
         try {
-            Files.write(whole, KeyEncryptionKey.random());
-            Files.createLink(file, whole);
+            Files.write(temporary, KeyEncryptionKey.random());
+            Files.createLink(file, temporary);
         } catch (FileAlreadyExistsException e) {
             LOG.debug("{} was created concurrently", file);
         } finally {
-            Files.delete(whole);
+            Files.delete(temporary);
         }
     }
 }

@@ -63,7 +63,7 @@ public final class LocationResolver {
     /** Checks that the location can be opened and, unless it is read-only, written, and checks it for corruption.
      * Carries out a key rotation. */
     public BackupLocation.Status check(BackupLocation location) {
-        try (Repository repository = open(location, place(location))) {
+        try (Repository repository = open(location, blobStore(location))) {
             boolean writable = !repository.isReadOnly();
             boolean deletesDenied = writable && !repository.probe();
             if (writable) {
@@ -82,10 +82,10 @@ public final class LocationResolver {
     }
 
     /** Returns the named location. A missing one is a retryable failure, because it may not have been created yet. */
-    public BackupLocation find(String where, LocalObjectReference reference) {
-        return api.get(BackupLocation.class, where, reference.getName())
+    public BackupLocation find(String location, LocalObjectReference reference) {
+        return api.get(BackupLocation.class, location, reference.getName())
                 .orElseThrow(() -> new Waiting(
-                        "Missing", "BackupLocation %s/%s does not exist".formatted(where, reference.getName())));
+                        "Missing", "BackupLocation %s/%s does not exist".formatted(location, reference.getName())));
     }
 
     /**
@@ -93,15 +93,15 @@ public final class LocationResolver {
      *
      * @param reference null for the operator's default location
      */
-    public Repository open(String where, @Nullable LocalObjectReference reference) {
+    public Repository open(String path, @Nullable LocalObjectReference reference) {
         if (reference != null) {
-            BackupLocation location = find(where, reference);
-            return open(location, place(location));
+            BackupLocation location = find(path, reference);
+            return open(location, blobStore(location));
         }
-        Path own = defaultLocation.own();
+        Path defaultDirectory = defaultLocation.defaultDirectory();
         Path keyFile = defaultLocation.keyFile();
-        KeyEncryptionKey key = keyFile == null ? keys.own(namespace, null) : EncryptionKeys.of(keyFile);
-        return Repository.open(directories.apply(own), key, clock).usedBy(identity::identify);
+        KeyEncryptionKey key = keyFile == null ? keys.defaultKey(namespace, null) : EncryptionKeys.of(keyFile);
+        return Repository.open(directories.apply(defaultDirectory), key, clock).usedBy(identity::identify);
     }
 
     /**
@@ -137,7 +137,7 @@ public final class LocationResolver {
                 .usedBy(identity::identify);
     }
 
-    private BlobStore place(BackupLocation location) {
+    private BlobStore blobStore(BackupLocation location) {
         BackupLocation.Spec spec = location.getSpec();
         if (spec.directory() != null) {
             return directories.apply(defaultLocation.of(

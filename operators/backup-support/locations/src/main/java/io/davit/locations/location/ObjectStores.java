@@ -113,12 +113,12 @@ final class ObjectStores {
                 Objects.requireNonNullElse(settings.prefix(), ""),
                 endpoint("azure", settings.endpoint(), "https://example.blob.core.windows.net"),
                 settings.secretRef() == null
-                        ? ownAzureCredentials()
+                        ? ambientAzureCredentials()
                         : azureCredentials(secrets.apply(settings.secretRef())),
                 Optional.ofNullable(settings.caBundle())));
     }
 
-    private AzureCredentials ownAzureCredentials() {
+    private AzureCredentials ambientAzureCredentials() {
         return AzureCredentials.of(environment)
                 .orElseThrow(() -> new BackupException(
                         "Denied",

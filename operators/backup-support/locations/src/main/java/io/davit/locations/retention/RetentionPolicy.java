@@ -33,10 +33,10 @@ public record RetentionPolicy(
         @Nullable Integer days) {
 
     /** How long an unverified backup is kept for troubleshooting. */
-    private static final Duration DOUBT = Duration.ofDays(7);
+    private static final Duration UNVERIFIED_RETENTION = Duration.ofDays(7);
 
     /** The tolerated clock skew. Runs further in the future have a wrong timestamp, and count as the oldest. */
-    private static final Duration AHEAD = Duration.ofDays(1);
+    private static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
     public RetentionPolicy(@Nullable Integer newest, Backup.@Nullable Gfs periods, ZoneId zone) {
         this(newest, periods, zone, null);
@@ -48,7 +48,7 @@ public record RetentionPolicy(
 
     /** Returns the backups that may be deleted. */
     public List<Run> expired(List<Run> runs, Instant now) {
-        Instant latest = now.plus(AHEAD);
+        Instant latest = now.plus(CLOCK_SKEW);
         List<Run> verified = runs.stream()
                 .filter(Run::isVerified)
                 .sorted(Comparator.comparing((Run run) -> run.started().isBefore(latest))
@@ -58,28 +58,29 @@ public record RetentionPolicy(
         if (verified.isEmpty() || (newest == null && periods == null && days == null)) {
             return List.of();
         }
-        Set<RunId> kept = kept(verified);
+        Set<RunId> retained = retained(verified);
         // A partial run never displaces a complete one.
-        kept.addAll(kept(verified.stream().filter(run -> !run.isPartial()).toList()));
+        retained.addAll(
+                retained(verified.stream().filter(run -> !run.isPartial()).toList()));
         Run last = verified.getFirst();
         return runs.stream()
-                .filter(run -> run.isVerified() ? !kept.contains(run.id()) : isForgotten(run, last, now))
+                .filter(run -> run.isVerified() ? !retained.contains(run.id()) : isForgotten(run, last, now))
                 .filter(run -> days == null
                         || run.started().plus(Duration.ofDays(days)).isBefore(now))
                 .toList();
     }
 
-    private Set<RunId> kept(List<Run> verified) {
-        Set<RunId> kept = new HashSet<>();
-        verified.stream().limit(newest == null ? 1 : Math.max(1, newest)).forEach(run -> kept.add(run.id()));
-        verified.stream().filter(RetentionPolicy::isComplete).findFirst().ifPresent(run -> kept.add(run.id()));
+    private Set<RunId> retained(List<Run> verified) {
+        Set<RunId> retained = new HashSet<>();
+        verified.stream().limit(newest == null ? 1 : Math.max(1, newest)).forEach(run -> retained.add(run.id()));
+        verified.stream().filter(RetentionPolicy::isComplete).findFirst().ifPresent(run -> retained.add(run.id()));
         if (periods != null) {
-            keep(verified, periods.daily(), day -> day, kept);
-            keep(verified, periods.weekly(), RetentionPolicy::week, kept);
-            keep(verified, periods.monthly(), day -> day.withDayOfMonth(1), kept);
-            keep(verified, periods.yearly(), day -> day.withDayOfYear(1), kept);
+            retainPerPeriod(verified, periods.daily(), day -> day, retained);
+            retainPerPeriod(verified, periods.weekly(), RetentionPolicy::week, retained);
+            retainPerPeriod(verified, periods.monthly(), day -> day.withDayOfMonth(1), retained);
+            retainPerPeriod(verified, periods.yearly(), day -> day.withDayOfYear(1), retained);
         }
-        return kept;
+        return retained;
     }
 
     private static boolean isComplete(Run run) {
@@ -91,13 +92,13 @@ public record RetentionPolicy(
     }
 
     /** Keeps the newest backup from each of the most recent periods that have one. */
-    private void keep(List<Run> verified, int count, UnaryOperator<LocalDate> period, Set<RunId> kept) {
+    private void retainPerPeriod(List<Run> verified, int count, UnaryOperator<LocalDate> period, Set<RunId> retained) {
         Set<LocalDate> seen = new HashSet<>();
         for (Run run : verified) {
             LocalDate start = period.apply(LocalDate.ofInstant(run.started(), zone));
             if (!seen.contains(start) && seen.size() < count) {
                 seen.add(start);
-                kept.add(run.id());
+                retained.add(run.id());
             }
         }
     }
@@ -105,6 +106,7 @@ public record RetentionPolicy(
     private static boolean isForgotten(Run run, Run last, Instant now) {
         // Damage can be found long after the run, and its files may still be recovered from a replica.
         Instant since = run.verification().map(Verification::time).orElse(run.completed());
-        return run.started().isBefore(last.started()) && since.plus(DOUBT).isBefore(now);
+        return run.started().isBefore(last.started())
+                && since.plus(UNVERIFIED_RETENTION).isBefore(now);
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster its ID
  */
-public record RunOwnership(String cluster, List<Run> own, List<Run> foreign) {
+public record RunOwnership(String cluster, List<Run> owned, List<Run> foreign) {
 
     /** The placeholder for runs that record no cluster. */
     private static final String UNKNOWN = "unknown";
@@ -25,9 +25,9 @@ public record RunOwnership(String cluster, List<Run> own, List<Run> foreign) {
     /** @param hasObject whether the object that wrote a run is in this cluster: the only proof for a run that records no cluster, and none in a cluster that was restored from a snapshot */
     public static RunOwnership of(
             List<Run> runs, String cluster, @Nullable Takeover takeover, Predicate<Run> hasObject) {
-        List<String> taken = takeover != null && takeover.by().equals(cluster) ? takeover.from() : List.of();
+        List<String> takenOver = takeover != null && takeover.by().equals(cluster) ? takeover.from() : List.of();
         Map<Boolean, List<Run>> parts = runs.stream()
-                .collect(Collectors.partitioningBy(run -> taken.contains(writer(run))
+                .collect(Collectors.partitioningBy(run -> takenOver.contains(writer(run))
                         || run.cluster()
                                 .map(cluster::equals)
                                 .orElseGet(() -> !ClusterIdentity.isRestored(cluster) && hasObject.test(run))));

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * The result of evaluating a schedule at the current time.
  *
  * @param start the scheduled time whose run should start now, if any
- * @param last the latest scheduled time that has been handled: its run has started or never will
+ * @param lastScheduleTime the latest scheduled time that has been handled: its run has started or never will
  * @param missed how many scheduled times have passed without a run since the last evaluation
  */
-public record ScheduleDecision(Optional<Instant> start, Instant last, long missed) {
+public record ScheduleDecision(Optional<Instant> start, Instant lastScheduleTime, long missed) {
 
-    private static final int MOST = 10_000;
+    private static final int MAX_MISSED = 10_000;
 
     /**
      * The settings of a schedule other than its cron expression.
@@ -44,10 +44,10 @@ public record ScheduleDecision(Optional<Instant> start, Instant last, long misse
      */
     public static ScheduleDecision of(
             Rules rules, CronSchedule schedule, Instant before, Collection<Instant> runs, boolean busy, Now now) {
-        Instant told = now.reached(before) ? before : now.instant();
+        Instant since = now.reached(before) ? before : now.instant();
         List<Instant> started = runs.stream().filter(now::reached).toList();
-        Instant settled =
-                Collections.max(Stream.concat(Stream.of(told), started.stream()).toList());
+        Instant settled = Collections.max(
+                Stream.concat(Stream.of(since), started.stream()).toList());
         schedule.next(settled, now.instant()).ifPresent(now::reached);
         Optional<Instant> latest = schedule.latest(settled, now.instant());
         if (rules.suspend()) {
@@ -56,10 +56,11 @@ public record ScheduleDecision(Optional<Instant> start, Instant last, long misse
         boolean late = latest.isPresent() && isTooLate(rules, latest.get(), now);
         boolean waits = busy && rules.concurrencyPolicy() == ConcurrencyPolicy.Forbid;
         Optional<Instant> start = late || waits ? Optional.empty() : latest;
-        Instant last = late ? latest.get() : start.orElse(settled);
-        long made =
-                started.stream().filter(time -> time.isAfter(told)).distinct().count() + (start.isPresent() ? 1 : 0);
-        return new ScheduleDecision(start, last, Math.max(0, schedule.count(told, last, MOST) - made));
+        Instant lastScheduleTime = late ? latest.get() : start.orElse(settled);
+        long created =
+                started.stream().filter(time -> time.isAfter(since)).distinct().count() + (start.isPresent() ? 1 : 0);
+        return new ScheduleDecision(
+                start, lastScheduleTime, Math.max(0, schedule.count(since, lastScheduleTime, MAX_MISSED) - created));
     }
 
     private static boolean isTooLate(Rules rules, Instant time, Now now) {

@@ -45,13 +45,13 @@ class LiveDatabasesTest {
                 temp.resolve("started").toString(),
                 new ExcludedPaths(List.of("*/cache", "*notes")));
         assertThat(databases.server()).contains("./pg/PG_VERSION");
-        assertThat(databases.written()).isEmpty();
+        assertThat(databases.findModified()).isEmpty();
 
         Files.writeString(volume.resolve(written), "more", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         Files.setLastModifiedTime(
                 volume.resolve(written), FileTime.from(Instant.now().plusSeconds(1)));
 
         assertThat(databases.changes().toString().contains(written)).isEqualTo(!written.equals("pg/cache"));
-        assertThat(databases.written()).isEqualTo(Optional.ofNullable(expected));
+        assertThat(databases.findModified()).isEqualTo(Optional.ofNullable(expected));
     }
 }

@@ -38,7 +38,7 @@ class ResticMessagesTest {
     }
 
     @Test
-    void aRestoreThatLosesItsConnectionIsLeftToTar() {
+    void aDisconnectedRestoreFallsBackToTar() {
         assertThatThrownBy(() -> result(
                         false,
                         error("StreamPack: Get \\\"https://operator/data\\\": i/o timeout"),

@@ -20,7 +20,7 @@ class RunningCommandTest {
 
     /** Container runtimes put the whole command into their messages. */
     @Test
-    void saysWhyItFailedWithoutThePasswords() throws JsonProcessingException {
+    void redactsPasswordsInFailures() throws JsonProcessingException {
         assertThat(outcome("NonZeroExitCode", "error executing [mysqldump -psecret], exit code 2", "2"))
                 .isEqualTo("exit code 2");
         assertThat(outcome("InternalError", "error executing [mysqldump -psecret]", ""))

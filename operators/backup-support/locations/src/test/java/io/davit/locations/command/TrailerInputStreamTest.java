@@ -18,17 +18,17 @@ class TrailerInputStreamTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 7, 4096, 1 << 20})
-    void removesTheTrailerHoweverTheStreamIsSplit(int piece) throws IOException {
+    void removesTheTrailerHoweverTheStreamIsSplit(int part) throws IOException {
         String data = "MARMAR-MARK".repeat(10_000);
 
-        assertThat(read(pieces(data + "MARKER007late", piece))).isEqualTo(data + "late");
+        assertThat(read(inChunks(data + "MARKER007late", part))).isEqualTo(data + "late");
         assertThat(events).containsExactly("007", "end");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "data", "dataMARKER00"})
     void reportsNoTrailerForATruncatedStream(String truncated) throws IOException {
-        read(pieces(truncated, 3));
+        read(inChunks(truncated, 3));
 
         assertThat(events).containsExactly("end");
     }
@@ -67,7 +67,7 @@ class TrailerInputStreamTest {
         });
     }
 
-    private static InputStream pieces(String text, int size) {
+    private static InputStream inChunks(String text, int size) {
         return new ByteArrayInputStream(text.getBytes(US_ASCII)) {
             @Override
             public synchronized int read(byte[] into, int offset, int length) {

@@ -15,21 +15,22 @@ class DefaultLocationTest {
 
     @Test
     void givesEachNamespaceADirectory() {
-        assertThat(HOME.own()).isEqualTo(Path.of("/backups/own"));
+        assertThat(HOME.defaultDirectory()).isEqualTo(Path.of("/backups/own"));
         assertThat(HOME.of("a", "own")).isEqualTo(Path.of("/backups/namespaces/a/own"));
         assertThat(HOME.of("a", "x/y..z")).isEqualTo(Path.of("/backups/namespaces/a/x/y..z"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "/etc", "..", "../b/x", "x/../../b", "x/..", ".", "x\0"})
-    void refusesPathsThatLeadOut(String path) {
+    void rejectsPathTraversal(String path) {
         assertThatThrownBy(() -> HOME.of("a", path))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("spec.directory.path");
     }
 
     @Test
-    void saysWhatIsMissing() {
-        assertThatThrownBy(() -> new DefaultLocation(null, null).own()).hasMessageContaining("davit.backup.directory");
+    void reportsMissingConfiguration() {
+        assertThatThrownBy(() -> new DefaultLocation(null, null).defaultDirectory())
+                .hasMessageContaining("davit.backup.directory");
     }
 }

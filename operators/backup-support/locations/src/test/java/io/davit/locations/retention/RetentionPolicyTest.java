@@ -61,7 +61,7 @@ class RetentionPolicyTest {
         List<Run> runs = IntStream.rangeClosed(11, 16)
                 .mapToObj(day -> run("2026-12-%dT03:00".formatted(day)))
                 .toList();
-        runs.subList(3, 6).forEach(run -> run.facts().putObject(Run.MISSING).put("*.example.com", "unavailable"));
+        runs.subList(3, 6).forEach(run -> run.metadata().putObject(Run.MISSING).put("*.example.com", "unavailable"));
 
         assertThat(left(new RetentionPolicy(2, null, ZoneOffset.UTC), runs, NOW))
                 .isEqualTo("12-12T03 12-13T03 12-15T03 12-16T03");
@@ -77,7 +77,7 @@ class RetentionPolicyTest {
             a clock ahead   | 1 | 2031-01-01T03:00 2026-12-18T03:00 2026-12-19T03:00           | 12-19T03
             fresh doubts    | 1 | 2026-12-17T03:00! 2026-12-18T03:00? 2026-12-19T03:00         | 12-17T03 12-18T03 12-19T03
             """)
-    void countsVerifiedRunsOnly(String what, int newest, String runs, String left) {
+    void countsVerifiedRunsOnly(String description, int newest, String runs, String left) {
         RetentionPolicy rules = new RetentionPolicy(newest, null, ZoneOffset.UTC);
         assertThat(left(
                         rules,
@@ -85,7 +85,7 @@ class RetentionPolicyTest {
                                 .map(RetentionPolicyTest::run)
                                 .toList(),
                         NOW))
-                .as(what)
+                .as(description)
                 .isEqualTo(left);
     }
 
@@ -103,7 +103,7 @@ class RetentionPolicyTest {
     private static Run partly(String time) {
         Run run = run(time);
         Verification result = new Verification(run.started(), true, 2, "", 1, List.of());
-        return new Run(run.id(), run.started(), run.completed(), 2, 1, 1, run.facts(), Optional.of(result));
+        return new Run(run.id(), run.started(), run.completed(), 2, 1, 1, run.metadata(), Optional.of(result));
     }
 
     @Test

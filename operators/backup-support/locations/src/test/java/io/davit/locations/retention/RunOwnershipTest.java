@@ -19,43 +19,44 @@ class RunOwnershipTest {
             run("of-a", "a"), run("of-b", "b"), run("of-c", "c"), run("old-with-object", null), run("old", null));
 
     private static Run run(String name, @Nullable String cluster) {
-        ObjectNode facts = JsonNodeFactory.instance.objectNode();
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         if (cluster != null) {
-            facts.put("clusterUid", cluster);
+            metadata.put("clusterUid", cluster);
         }
-        return new Run(new RunId("shop/nightly", name), Instant.EPOCH, Instant.EPOCH, 1, 1, 1, facts, Optional.empty());
+        return new Run(
+                new RunId("shop/nightly", name), Instant.EPOCH, Instant.EPOCH, 1, 1, 1, metadata, Optional.empty());
     }
 
     private static RunOwnership inA(@Nullable Takeover takeover) {
         return RunOwnership.of(RUNS, "a", takeover, run -> !run.id().name().equals("old"));
     }
 
-    private static List<String> own(@Nullable Takeover takeover) {
-        return inA(takeover).own().stream().map(run -> run.id().name()).toList();
+    private static List<String> ownedRuns(@Nullable Takeover takeover) {
+        return inA(takeover).owned().stream().map(run -> run.id().name()).toList();
     }
 
     @Test
     void aRunThatRecordsNoClusterNeedsItsObjectAsProof() {
-        assertThat(own(null)).containsExactly("of-a", "old-with-object");
+        assertThat(ownedRuns(null)).containsExactly("of-a", "old-with-object");
         assertThat(inA(null).notice().condition().orElseThrow().getMessage())
                 .contains("(3)", "{by: a, from: [b, c, unknown]}");
     }
 
     @Test
     void aTakeoverCoversOnlyTheNamedClusters() {
-        assertThat(own(new Takeover("a", List.of("b", "unknown"))))
+        assertThat(ownedRuns(new Takeover("a", List.of("b", "unknown"))))
                 .containsExactly("of-a", "of-b", "old-with-object", "old");
     }
 
     @Test
     void aTakeoverByAnotherClusterHasNoEffect() {
-        assertThat(own(new Takeover("c", List.of("b", "unknown")))).isEqualTo(own(null));
+        assertThat(ownedRuns(new Takeover("c", List.of("b", "unknown")))).isEqualTo(ownedRuns(null));
     }
 
     @Test
     void aClusterThatWasRestoredFromASnapshotOwnsNothingOfTheOriginal() {
         assertThat(RunOwnership.of(RUNS, "a.0123abcd", new Takeover("a", List.of("b")), _ -> true)
-                        .own())
+                        .owned())
                 .isEmpty();
     }
 }

@@ -44,8 +44,8 @@ class ScheduleDecisionTest {
             made by a wrong clock   | Forbid  | false | -    | 12:30 | 23:00       | false | 13:05 | 13:00 | 13:00 | 0
             suspended               | Forbid  | true  | -    | 09:00 | -           | false | 13:05 | -     | 13:00 | 0
             """)
-    void isAsCronJobsHaveIt(
-            String what,
+    void followsCronJobSemantics(
+            String description,
             ConcurrencyPolicy policy,
             boolean suspend,
             @Nullable Long deadline,
@@ -65,13 +65,13 @@ class ScheduleDecisionTest {
         ScheduleDecision scheduleDecision = ScheduleDecision.of(
                 new Rules(suspend, policy, deadline), HOURLY, at(told), runs, busy, Now.at(at(now)));
 
-        assertThat(scheduleDecision.start().orElse(null)).as(what).isEqualTo(start == null ? null : at(start));
-        assertThat(scheduleDecision.last()).as(what).isEqualTo(at(last));
-        assertThat(scheduleDecision.missed()).as(what).isEqualTo(missed);
+        assertThat(scheduleDecision.start().orElse(null)).as(description).isEqualTo(start == null ? null : at(start));
+        assertThat(scheduleDecision.lastScheduleTime()).as(description).isEqualTo(at(last));
+        assertThat(scheduleDecision.missed()).as(description).isEqualTo(missed);
     }
 
     @Test
-    void setsTheAlarmForTheNextTimeAndForADeadline() {
+    void requeuesForTheNextRunAndTheDeadline() {
         Now early = Now.at(at("09:30"));
         ScheduleDecision.of(
                 new Rules(false, ConcurrencyPolicy.Forbid, 60L), HOURLY, at("09:00"), List.of(), false, early);
@@ -85,16 +85,16 @@ class ScheduleDecisionTest {
 
     /** Each time is started or missed, once, also where the operator ends between the start and the note of it. */
     @Test
-    void countsEachTimeOnce() {
+    void countsEachScheduledTimeOnce() {
         CronSchedule schedule = CronSchedule.parse("*/7 1-3 * * *", ZoneId.of("Europe/Berlin"));
         for (long seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
-            Instant begin = Instant.parse("2026-10-24T12:00:00Z"); // the night after has an hour twice
-            Instant now = begin;
-            Instant told = begin;
+            Instant start = Instant.parse("2026-10-24T12:00:00Z"); // the night after has an hour twice
+            Instant now = start;
+            Instant told = start;
             Set<Instant> started = new HashSet<>();
             long missed = 0;
-            while (now.isBefore(begin.plusSeconds(200_000))) {
+            while (now.isBefore(start.plusSeconds(200_000))) {
                 now = now.plusSeconds(random.nextInt(2000));
                 ScheduleDecision scheduleDecision = ScheduleDecision.of(
                         new Rules(false, ConcurrencyPolicy.Forbid, random.nextBoolean() ? null : 300L),
@@ -107,7 +107,7 @@ class ScheduleDecisionTest {
                         .start()
                         .ifPresent(time -> assertThat(started.add(time)).isTrue());
                 if (random.nextInt(4) != 0) {
-                    told = scheduleDecision.last();
+                    told = scheduleDecision.lastScheduleTime();
                     missed += scheduleDecision.missed();
                 }
             }
@@ -116,7 +116,7 @@ class ScheduleDecisionTest {
             last.start().ifPresent(started::add);
             assertThat(started.size() + missed + last.missed())
                     .as("seed %d", seed)
-                    .isEqualTo(schedule.count(begin, last.last(), 10_000));
+                    .isEqualTo(schedule.count(start, last.lastScheduleTime(), 10_000));
         }
     }
 }

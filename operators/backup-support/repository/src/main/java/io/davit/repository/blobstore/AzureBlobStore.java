@@ -47,7 +47,7 @@ public final class AzureBlobStore implements BlobStore {
 
     /** @throws IllegalArgumentException if the settings are invalid */
     public AzureBlobStore(AzureContainer container) {
-        this(container, Requests.ATTEMPTS);
+        this(container, Requests.MAX_ATTEMPTS);
     }
 
     /** @param attempts the maximum number of attempts per request, with backoff between them */
@@ -118,7 +118,7 @@ public final class AzureBlobStore implements BlobStore {
 
     @Override
     public int requests() {
-        return Requests.CONCURRENT;
+        return Requests.CONCURRENCY;
     }
 
     @Override
@@ -170,7 +170,7 @@ public final class AzureBlobStore implements BlobStore {
         Optional<MsalServiceException> entraId = cause(thrown, MsalServiceException.class);
         if (entraId.isPresent()) {
             String message = String.valueOf(entraId.get().getMessage());
-            return isRefusal(entraId.get())
+            return isRejection(entraId.get())
                     ? errors.noToken(message)
                     : errors.failure(Reason.Unavailable, "cannot get an access token: " + message, "try again later");
         }
@@ -197,7 +197,7 @@ public final class AzureBlobStore implements BlobStore {
     }
 
     /** MSAL provides the status only for a well-formed OAuth error. */
-    private static boolean isRefusal(MsalServiceException response) {
+    private static boolean isRejection(MsalServiceException response) {
         Integer status = response.statusCode();
         return response instanceof MsalInteractionRequiredException || (status != null && status < 429);
     }

@@ -25,7 +25,7 @@ public final class BlobContent {
     private static final Semaphore MEMORY = new Semaphore(MEMORY_LIMIT, true);
 
     /** The JDK copies each read of a file through a native buffer of the same size. */
-    private static final int BUFFER = 64 << 10;
+    private static final int BUFFER_SIZE = 64 << 10;
 
     private interface Source {
         void read(int from, byte[] into, int offset, int length) throws IOException;
@@ -48,8 +48,8 @@ public final class BlobContent {
     public static BlobContent of(RandomAccessFile file) throws IOException {
         return new BlobContent(Math.toIntExact(file.length()), (from, into, offset, length) -> {
             file.seek(from);
-            for (int done = 0; done < length; done += BUFFER) {
-                file.readFully(into, offset + done, Math.min(BUFFER, length - done));
+            for (int done = 0; done < length; done += BUFFER_SIZE) {
+                file.readFully(into, offset + done, Math.min(BUFFER_SIZE, length - done));
             }
         });
     }
@@ -83,7 +83,7 @@ public final class BlobContent {
                         return count == 0 ? -1 : count;
                     }
                 },
-                Math.clamp(size, 1, BUFFER));
+                Math.clamp(size, 1, BUFFER_SIZE));
     }
 
     /** Passes a copy to an upload once there is memory for it, and returns the upload's result. */
@@ -120,8 +120,8 @@ public final class BlobContent {
      */
     boolean isStoredAs(BlobStore store, String name) {
         try (InputStream stored = store.open(name, 0, size + 1)) {
-            for (int at = 0; at <= size; at += BUFFER) {
-                if (!Arrays.equals(stored.readNBytes(BUFFER), read(at, BUFFER))) {
+            for (int at = 0; at <= size; at += BUFFER_SIZE) {
+                if (!Arrays.equals(stored.readNBytes(BUFFER_SIZE), read(at, BUFFER_SIZE))) {
                     return false;
                 }
             }

@@ -40,11 +40,11 @@ public final class FileBlobStore implements BlobStore {
     private static final String UNFINISHED = ".unfinished";
 
     /** Directories that are not part of the repository. */
-    private static final Set<String> OTHERS = Set.of(UNFINISHED, "lost+found");
+    private static final Set<String> IGNORED_DIRECTORIES = Set.of(UNFINISHED, "lost+found");
 
-    private static final int SLICE = 256 << 10;
+    private static final int SLICE_SIZE = 256 << 10;
 
-    private static final Duration LONGEST_WRITE = Duration.ofDays(1);
+    private static final Duration MAX_WRITE_DURATION = Duration.ofDays(1);
 
     private final Path root;
     private final AtomicBoolean cleaned = new AtomicBoolean();
@@ -96,7 +96,8 @@ public final class FileBlobStore implements BlobStore {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             byte[] content = new byte[Math.clamp(channel.size() - from, 0, length)];
             for (int at = 0; at < content.length; ) {
-                int read = channel.read(ByteBuffer.wrap(content, at, Math.min(SLICE, content.length - at)), from + at);
+                int read = channel.read(
+                        ByteBuffer.wrap(content, at, Math.min(SLICE_SIZE, content.length - at)), from + at);
                 if (read < 0) {
                     return Arrays.copyOf(content, at);
                 }
@@ -131,7 +132,9 @@ public final class FileBlobStore implements BlobStore {
             Files.walkFileTree(folder, new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                    return OTHERS.contains(nameOf(directory)) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                    return IGNORED_DIRECTORIES.contains(nameOf(directory))
+                            ? FileVisitResult.SKIP_SUBTREE
+                            : FileVisitResult.CONTINUE;
                 }
 
                 @Override
@@ -186,18 +189,18 @@ public final class FileBlobStore implements BlobStore {
      * Deletes, once, the old temporary files of killed processes. Age is measured by the file system's clock, which may
      * differ from the local one.
      */
-    private void removeLeftovers(Path own) throws IOException {
+    private void removeLeftovers(Path ownFile) throws IOException {
         if (cleaned.getAndSet(true)) {
             return;
         }
-        Instant old = Files.getLastModifiedTime(own).toInstant().minus(LONGEST_WRITE);
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(own.getParent())) {
+        Instant old = Files.getLastModifiedTime(ownFile).toInstant().minus(MAX_WRITE_DURATION);
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(ownFile.getParent())) {
             for (Path file : files) {
                 if (Files.getLastModifiedTime(file).toInstant().isBefore(old)) {
                     Files.deleteIfExists(file);
                 }
             }
-        } catch (NoSuchFileException goneAlready) {
+        } catch (NoSuchFileException e) {
             cleaned.set(false);
         }
     }

@@ -41,7 +41,7 @@ public final class GcsBlobStore implements BlobStore {
 
     /** @throws IllegalArgumentException if the settings are invalid */
     public GcsBlobStore(GcsBucket bucket) {
-        this(bucket, GcsClients.transport(bucket), Requests.ATTEMPTS);
+        this(bucket, GcsClients.transport(bucket), Requests.MAX_ATTEMPTS);
     }
 
     /** @param attempts the maximum number of attempts per request, with backoff between them */
@@ -128,7 +128,7 @@ public final class GcsBlobStore implements BlobStore {
                 objects.delete(bucket.name(), folder + name).execute();
                 return true;
             } catch (HttpResponseException e) {
-                if (e.getStatusCode() == 404 && !lacksBucket(e)) {
+                if (e.getStatusCode() == 404 && !isBucketMissing(e)) {
                     return false;
                 }
                 throw e;
@@ -138,7 +138,7 @@ public final class GcsBlobStore implements BlobStore {
 
     @Override
     public int requests() {
-        return Requests.CONCURRENT;
+        return Requests.CONCURRENCY;
     }
 
     @Override
@@ -195,7 +195,7 @@ public final class GcsBlobStore implements BlobStore {
             if (e.getStatusCode() != 404) {
                 throw errors.response(e.getStatusCode(), reason(e));
             }
-            throw verb.equals("read") && !lacksBucket(e)
+            throw verb.equals("read") && !isBucketMissing(e)
                     ? errors.missingFile()
                     : ObjectStoreErrors.missingBucket("bucket " + bucket.name());
         } catch (IOException | IllegalArgumentException e) {
@@ -205,7 +205,7 @@ public final class GcsBlobStore implements BlobStore {
     }
 
     private RepositoryException tokenFailure(ObjectStoreErrors errors, TokenException thrown) {
-        boolean refused = cause(thrown, Retryable.class)
+        boolean rejected = cause(thrown, Retryable.class)
                 .filter(each -> !each.isRetryable())
                 .isPresent();
         Optional<HttpResponseException> response = cause(thrown, HttpResponseException.class);
@@ -227,13 +227,13 @@ public final class GcsBlobStore implements BlobStore {
                     "no credentials found",
                     "set spec.gcs.secretRef in the BackupLocation, or configure Application Default Credentials");
         }
-        return refused || cause(thrown, FileSystemException.class).isPresent()
+        return rejected || cause(thrown, FileSystemException.class).isPresent()
                 ? errors.noToken(String.valueOf(thrown.getMessage()))
                 : errors.unreachable("cannot get an access token: " + ObjectStoreErrors.describe(thrown));
     }
 
     /** A missing bucket and a missing object have the same error code. */
-    private static boolean lacksBucket(HttpResponseException response) {
+    private static boolean isBucketMissing(HttpResponseException response) {
         return String.valueOf(response.getMessage()).contains("bucket does not exist");
     }
 

@@ -38,9 +38,9 @@ record ObjectStoreErrors(String store, String verb, String name) {
      * @param code the provider's error code, such as {@code AccessDenied}
      */
     RepositoryException response(int status, @Nullable String code) {
-        String known = Objects.requireNonNullElse(code, "");
-        String response = ("the server responded with " + status + " " + known).strip();
-        String lower = known.toLowerCase(Locale.ROOT);
+        String errorCode = Objects.requireNonNullElse(code, "");
+        String response = ("the server responded with " + status + " " + errorCode).strip();
+        String lower = errorCode.toLowerCase(Locale.ROOT);
         if (status == 507) {
             return failure(Reason.NoSpace, response, "free up space on the server, or keep fewer runs");
         }
@@ -92,9 +92,9 @@ record ObjectStoreErrors(String store, String verb, String name) {
                 || cause(thrown, UnresolvedAddressException.class).isPresent()) {
             return "the host name cannot be resolved";
         }
-        Optional<ConnectException> refused = cause(thrown, ConnectException.class);
-        if (refused.isPresent()) {
-            return Objects.requireNonNullElse(refused.get().getMessage(), "Connection refused");
+        Optional<ConnectException> rejected = cause(thrown, ConnectException.class);
+        if (rejected.isPresent()) {
+            return Objects.requireNonNullElse(rejected.get().getMessage(), "Connection refused");
         }
         return causes(thrown)
                 .map(Throwable::getMessage)

@@ -11,7 +11,7 @@ import java.io.InputStream;
  */
 final class RangeInputStream extends BulkInputStream {
 
-    private static final int SLICE = 2 << 20;
+    private static final int SLICE_SIZE = 2 << 20;
 
     private final BlobStore store;
     private final String name;
@@ -36,7 +36,7 @@ final class RangeInputStream extends BulkInputStream {
         }
         int count = tryRead(into, offset, length);
         if (count < 0) {
-            source = new ByteArrayInputStream(store.read(name, position, (int) Math.min(SLICE, end - position)));
+            source = new ByteArrayInputStream(store.read(name, position, (int) Math.min(SLICE_SIZE, end - position)));
             count = tryRead(into, offset, length);
         }
         position += Math.max(count, 0);

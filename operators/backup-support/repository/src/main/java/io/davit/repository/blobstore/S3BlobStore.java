@@ -71,7 +71,7 @@ public final class S3BlobStore implements BlobStore {
     }
 
     public S3BlobStore(S3Bucket bucket, S3Upload upload) {
-        this(bucket, upload, Requests.ATTEMPTS);
+        this(bucket, upload, Requests.MAX_ATTEMPTS);
     }
 
     /**
@@ -152,7 +152,7 @@ public final class S3BlobStore implements BlobStore {
 
     @Override
     public List<BlobInfo> list(String prefix) {
-        int own = attempt("list", prefix, this::folder).length();
+        int prefixLength = attempt("list", prefix, this::folder).length();
         return attempt(
                 "list",
                 prefix,
@@ -162,7 +162,7 @@ public final class S3BlobStore implements BlobStore {
                                         list -> list.bucket(bucket.name()).prefix(key(prefix)))
                                 .contents()
                                 .stream()
-                                .map(file -> new BlobInfo(file.key().substring(own), file.size()))
+                                .map(file -> new BlobInfo(file.key().substring(prefixLength), file.size()))
                                 .toList());
     }
 
@@ -176,7 +176,7 @@ public final class S3BlobStore implements BlobStore {
 
     @Override
     public int requests() {
-        return Requests.CONCURRENT;
+        return Requests.CONCURRENCY;
     }
 
     @Override
@@ -195,13 +195,13 @@ public final class S3BlobStore implements BlobStore {
 
     /** Returns the folder to use. A repository that already exists under a prefix such as {@code /west} stays there. */
     private String folder() {
-        String known = folder;
-        if (known == null) {
+        String cached = folder;
+        if (cached == null) {
             String literal = bucket.literalFolder();
-            known = !literal.equals(bucket.folder()) && hasRepository(literal) ? literal : bucket.folder();
-            folder = known;
+            cached = !literal.equals(bucket.folder()) && hasRepository(literal) ? literal : bucket.folder();
+            folder = cached;
         }
-        return known;
+        return cached;
     }
 
     private boolean hasRepository(String prefix) {
@@ -274,7 +274,7 @@ public final class S3BlobStore implements BlobStore {
 
     private RepositoryException failure(String verb, String name, SdkException cause) {
         ObjectStoreErrors errors = new ObjectStoreErrors(toString(), verb, name);
-        if (!(cause instanceof S3Exception answer)) {
+        if (!(cause instanceof S3Exception response)) {
             String message = String.valueOf(cause.getMessage());
             return message.contains("credentials")
                     ? errors.failure(
@@ -284,10 +284,10 @@ public final class S3BlobStore implements BlobStore {
                                     + message + ")")
                     : errors.unreachable(message);
         }
-        String code = answer.awsErrorDetails() == null
+        String code = response.awsErrorDetails() == null
                 ? null
-                : answer.awsErrorDetails().errorCode();
-        return switch (answer.statusCode()) {
+                : response.awsErrorDetails().errorCode();
+        return switch (response.statusCode()) {
             case NOT_FOUND ->
                 "NoSuchBucket".equals(code)
                         ? ObjectStoreErrors.missingBucket("bucket " + bucket.name())
@@ -297,7 +297,7 @@ public final class S3BlobStore implements BlobStore {
                         Reason.Denied,
                         "the server responded with 301 " + code,
                         "the bucket is not in the region " + bucket.region());
-            default -> errors.response(answer.statusCode(), code);
+            default -> errors.response(response.statusCode(), code);
         };
     }
 
@@ -316,7 +316,7 @@ public final class S3BlobStore implements BlobStore {
                                         .build()))
                 .httpClient(
                         EnvironmentProxy.SYSTEM.hasHttpsProxy()
-                                ? proxied(bucket)
+                                ? httpClientFor(bucket)
                                 : http(bucket).build());
         bucket.endpoint().ifPresent(builder::endpointOverride);
         builder.forcePathStyle(bucket.pathStyle().orElse(bucket.endpoint().isPresent()));
@@ -348,7 +348,7 @@ public final class S3BlobStore implements BlobStore {
     }
 
     /** The SDK's own proxy support ignores {@code HTTPS_PROXY}, and the domains and CIDRs in {@code NO_PROXY}. */
-    private static SdkHttpClient proxied(S3Bucket bucket) {
+    private static SdkHttpClient httpClientFor(S3Bucket bucket) {
         Optional<SSLSocketFactory> tls = bucket.caBundle()
                 .map(bundle ->
                         ClientTls.trusting(CaBundles.certificates(bundle), null).getSocketFactory());

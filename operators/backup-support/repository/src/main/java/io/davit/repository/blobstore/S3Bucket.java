@@ -34,7 +34,7 @@ public record S3Bucket(
         }
     }
 
-    public static S3Bucket named(String name) {
+    public static S3Bucket withName(String name) {
         return new S3Bucket(
                 name,
                 "",
@@ -54,20 +54,20 @@ public record S3Bucket(
         return new S3Bucket(name, prefix, Optional.of(address), region, credentials, caBundle, profile, pathStyle);
     }
 
-    public S3Bucket withRegion(String place) {
-        return new S3Bucket(name, prefix, endpoint, place, credentials, caBundle, profile, pathStyle);
+    public S3Bucket withRegion(String newRegion) {
+        return new S3Bucket(name, prefix, endpoint, newRegion, credentials, caBundle, profile, pathStyle);
     }
 
     public S3Bucket withCredentials(String accessKeyId, String secretAccessKey) {
         return withCredentials(new Credentials(accessKeyId, secretAccessKey, Optional.empty()));
     }
 
-    public S3Bucket withCredentials(Credentials given) {
-        return new S3Bucket(name, prefix, endpoint, region, Optional.of(given), caBundle, profile, pathStyle);
+    public S3Bucket withCredentials(Credentials newProfile) {
+        return new S3Bucket(name, prefix, endpoint, region, Optional.of(newProfile), caBundle, profile, pathStyle);
     }
 
-    public S3Bucket withProfile(String given) {
-        return new S3Bucket(name, prefix, endpoint, region, credentials, caBundle, Optional.of(given), pathStyle);
+    public S3Bucket withProfile(String newProfile) {
+        return new S3Bucket(name, prefix, endpoint, region, credentials, caBundle, Optional.of(newProfile), pathStyle);
     }
 
     public S3Bucket withPathStyle(boolean forced) {

@@ -18,15 +18,15 @@ import java.util.OptionalInt;
  */
 public final class Chunker {
 
-    public static final int SMALLEST = 256 << 10;
-    static final int AVERAGE = 1 << 20;
-    public static final int LARGEST = 4 << 20;
+    public static final int MIN_SIZE = 256 << 10;
+    static final int AVERAGE_SIZE = 1 << 20;
+    public static final int MAX_SIZE = 4 << 20;
 
     /** Reading in small steps lets the producer work during the search. All sizes above are multiples of this. */
-    private static final int STEP = 64 << 10;
+    private static final int READ_SIZE = 64 << 10;
 
-    private static final long BEFORE_AVERAGE = -1L << (64 - 22);
-    private static final long AFTER_AVERAGE = -1L << (64 - 18);
+    private static final long STRICT_MASK = -1L << (64 - 22);
+    private static final long LOOSE_MASK = -1L << (64 - 18);
 
     /**
      * The gear table: a random number per byte value. It is secret to the repository, because chunk sizes would
@@ -50,23 +50,23 @@ public final class Chunker {
     /** Splits the content into chunks. There is at least one, which may be empty. */
     public void split(InputStream content, ChunkConsumer chunks) throws IOException {
         // Allocate no more than the content needs: most entries are single objects.
-        byte[] buffer = content.readNBytes(SMALLEST + 1);
-        if (buffer.length <= SMALLEST) {
+        byte[] buffer = content.readNBytes(MIN_SIZE + 1);
+        if (buffer.length <= MIN_SIZE) {
             chunks.next(buffer, true);
             return;
         }
         int filled = buffer.length;
-        int from = SMALLEST;
+        int from = MIN_SIZE;
         boolean first = true;
         while (filled > 0) {
             // The extra byte shows whether anything follows.
-            int wanted = from + STEP + 1;
-            if (buffer.length < wanted) {
-                buffer = Arrays.copyOf(buffer, Math.min(2 * wanted, LARGEST + 1));
+            int desired = from + READ_SIZE + 1;
+            if (buffer.length < desired) {
+                buffer = Arrays.copyOf(buffer, Math.min(2 * desired, MAX_SIZE + 1));
             }
-            filled += content.readNBytes(buffer, filled, wanted - filled);
-            int to = Math.min(filled, from + STEP);
-            int end = boundary(buffer, from, to).orElse(to == filled || to == LARGEST ? to : 0);
+            filled += content.readNBytes(buffer, filled, desired - filled);
+            int to = Math.min(filled, from + READ_SIZE);
+            int end = boundary(buffer, from, to).orElse(to == filled || to == MAX_SIZE ? to : 0);
             if (end == 0) {
                 from = to;
                 continue;
@@ -75,17 +75,17 @@ public final class Chunker {
             first = false;
             filled -= end;
             System.arraycopy(buffer, end, buffer, 0, filled);
-            from = SMALLEST;
+            from = MIN_SIZE;
         }
     }
 
     /** Searches one step of a chunk for its end. Changing the result would defeat deduplication against older runs. */
     private OptionalInt boundary(byte[] chunk, int from, int to) {
         long hash = 0;
-        for (int at = Math.max(SMALLEST, from - Long.SIZE); at < from; at++) {
+        for (int at = Math.max(MIN_SIZE, from - Long.SIZE); at < from; at++) {
             hash = (hash << 1) + numbers[chunk[at] & 0xff];
         }
-        long mask = from < AVERAGE ? BEFORE_AVERAGE : AFTER_AVERAGE;
+        long mask = from < AVERAGE_SIZE ? STRICT_MASK : LOOSE_MASK;
         for (int at = from; at < to; at++) {
             hash = (hash << 1) + numbers[chunk[at] & 0xff];
             if ((hash & mask) == 0) {

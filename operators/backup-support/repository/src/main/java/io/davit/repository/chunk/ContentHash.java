@@ -12,7 +12,7 @@ import java.util.HexFormat;
 public record ContentHash(long first, long second, long third, long fourth) {
 
     private static final int LENGTH = 32;
-    private static final int PART = 16 << 10;
+    private static final int SLICE_SIZE = 16 << 10;
 
     public static ContentHash of(byte[] content) {
         return of(content, content.length);
@@ -30,8 +30,8 @@ public record ContentHash(long first, long second, long third, long fourth) {
 
     /** In small parts, for the same reason as {@code FrameCipher}. */
     public static void update(MessageDigest digest, byte[] content, int from, int length) {
-        for (int done = 0; done < length; done += PART) {
-            digest.update(content, from + done, Math.min(PART, length - done));
+        for (int done = 0; done < length; done += SLICE_SIZE) {
+            digest.update(content, from + done, Math.min(SLICE_SIZE, length - done));
         }
     }
 

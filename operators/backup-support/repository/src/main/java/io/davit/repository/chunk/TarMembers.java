@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  */
 public final class TarMembers {
 
-    private static final int BLOCK = 512;
+    private static final int BLOCK_SIZE = 512;
     private static final int TYPE_AT = 156;
     private static final int MAGIC_AT = 257;
     private static final byte[] MAGIC = "ustar".getBytes(StandardCharsets.US_ASCII);
@@ -31,7 +31,7 @@ public final class TarMembers {
     public static int[] starts(byte[] chunk, long offset) {
         IntStream.Builder starts = IntStream.builder();
         boolean extended = false;
-        for (int at = Math.floorMod(-offset, BLOCK); at + BLOCK <= chunk.length; at += BLOCK) {
+        for (int at = Math.floorMod(-offset, BLOCK_SIZE); at + BLOCK_SIZE <= chunk.length; at += BLOCK_SIZE) {
             if (Arrays.equals(chunk, at + MAGIC_AT, at + MAGIC_AT + MAGIC.length, MAGIC, 0, MAGIC.length)) {
                 if (at > 0 && !extended) {
                     starts.add(at);

@@ -18,7 +18,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class DerivedKeys {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final SecretKey root;
 
@@ -34,7 +34,7 @@ public final class DerivedKeys {
     /** Encrypts an entire file. */
     public byte[] seal(String name, byte[] content) {
         try {
-            return AesGcm.encrypt(keyOf(name), NOTHING, NOTHING, content);
+            return AesGcm.encrypt(keyOf(name), EMPTY, EMPTY, content);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
@@ -42,7 +42,7 @@ public final class DerivedKeys {
 
     public byte[] open(BlobStore blobStore, String name, byte[] sealed) {
         try {
-            return AesGcm.decrypt(keyOf(name), 0, NOTHING, sealed);
+            return AesGcm.decrypt(keyOf(name), 0, EMPTY, sealed);
         } catch (GeneralSecurityException e) {
             throw new RepositoryException(
                     Reason.Damaged,

@@ -13,9 +13,9 @@ public final class EncryptedDocuments {
     private static final String FORMAT = "format";
 
     /** The format version, incremented for changes that older releases cannot read. */
-    private static final int PRESENT_FORMAT = 1;
+    private static final int CURRENT_FORMAT = 1;
 
-    private static final int COMPRESSION = 9;
+    private static final int COMPRESSION_LEVEL = 9;
 
     private final BlobStore blobStore;
     private final DerivedKeys derivedKeys;
@@ -33,15 +33,15 @@ public final class EncryptedDocuments {
     }
 
     byte[] seal(String name, ObjectNode document) {
-        byte[] json = Json.bytes(document.put(FORMAT, PRESENT_FORMAT));
-        return derivedKeys.seal(name, Zstd.compress(json, COMPRESSION));
+        byte[] json = Json.bytes(document.put(FORMAT, CURRENT_FORMAT));
+        return derivedKeys.seal(name, Zstd.compress(json, COMPRESSION_LEVEL));
     }
 
     public ObjectNode read(String name) {
         byte[] packed = derivedKeys.open(blobStore, name, blobStore.read(name));
         ObjectNode document = Json.parseObject(Zstd.decompress(packed, (int) Zstd.getFrameContentSize(packed)));
         int format = document.path(FORMAT).asInt();
-        if (format > PRESENT_FORMAT) {
+        if (format > CURRENT_FORMAT) {
             throw new RepositoryException(
                     Reason.Damaged,
                     blobStore + "/" + name + " has format " + format

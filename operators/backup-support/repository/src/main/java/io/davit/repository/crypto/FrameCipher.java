@@ -17,16 +17,16 @@ import javax.crypto.spec.GCMParameterSpec;
 public final class FrameCipher {
 
     private static final String ALGORITHM = "AES/GCM/NoPadding";
-    private static final int NONCE = 12;
-    private static final int TAG = 16;
-    private static final int PLAIN = 16 << 10;
-    private static final int SEALED = NONCE + PLAIN + TAG;
+    private static final int NONCE_LENGTH = 12;
+    private static final int TAG_LENGTH = 16;
+    private static final int PLAINTEXT_SIZE = 16 << 10;
+    private static final int CIPHERTEXT_SIZE = NONCE_LENGTH + PLAINTEXT_SIZE + TAG_LENGTH;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private FrameCipher() {}
 
     public static int sealedLength(int plainLength) {
-        return plainLength + Math.ceilDiv(plainLength, PLAIN) * (NONCE + TAG);
+        return plainLength + Math.ceilDiv(plainLength, PLAINTEXT_SIZE) * (NONCE_LENGTH + TAG_LENGTH);
     }
 
     /**
@@ -40,18 +40,21 @@ public final class FrameCipher {
 
     /** Encrypts the first {@code length} bytes of the content into {@code sealed}, starting at index {@code start}. */
     public static void seal(SecretKey packKey, int offset, byte[] content, int length, byte[] sealed, int start) {
-        int frames = Math.ceilDiv(length, PLAIN);
-        byte[] nonces = new byte[frames * NONCE];
+        int frames = Math.ceilDiv(length, PLAINTEXT_SIZE);
+        byte[] nonces = new byte[frames * NONCE_LENGTH];
         RANDOM.nextBytes(nonces);
         try {
             Cipher cipher = Cipher.getInstance(ALGORITHM);
             for (int frame = 0; frame < frames; frame++) {
-                int from = frame * PLAIN;
-                int to = start + frame * SEALED;
-                System.arraycopy(nonces, frame * NONCE, sealed, to, NONCE);
-                cipher.init(Cipher.ENCRYPT_MODE, packKey, new GCMParameterSpec(TAG * Byte.SIZE, sealed, to, NONCE));
-                cipher.updateAAD(place(offset, frame));
-                cipher.doFinal(content, from, Math.min(PLAIN, length - from), sealed, to + NONCE);
+                int from = frame * PLAINTEXT_SIZE;
+                int to = start + frame * CIPHERTEXT_SIZE;
+                System.arraycopy(nonces, frame * NONCE_LENGTH, sealed, to, NONCE_LENGTH);
+                cipher.init(
+                        Cipher.ENCRYPT_MODE,
+                        packKey,
+                        new GCMParameterSpec(TAG_LENGTH * Byte.SIZE, sealed, to, NONCE_LENGTH));
+                cipher.updateAAD(associatedData(offset, frame));
+                cipher.doFinal(content, from, Math.min(PLAINTEXT_SIZE, length - from), sealed, to + NONCE_LENGTH);
             }
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
@@ -59,23 +62,30 @@ public final class FrameCipher {
     }
 
     public static byte[] open(SecretKey packKey, int offset, byte[] sealed) throws GeneralSecurityException {
-        int frames = Math.ceilDiv(sealed.length, SEALED);
-        if (sealed.length - (frames - 1) * SEALED < NONCE + TAG) {
+        int frames = Math.ceilDiv(sealed.length, CIPHERTEXT_SIZE);
+        if (sealed.length - (frames - 1) * CIPHERTEXT_SIZE < NONCE_LENGTH + TAG_LENGTH) {
             throw new GeneralSecurityException("the stored data is too short");
         }
-        byte[] content = new byte[sealed.length - frames * (NONCE + TAG)];
+        byte[] content = new byte[sealed.length - frames * (NONCE_LENGTH + TAG_LENGTH)];
         Cipher cipher = Cipher.getInstance(ALGORITHM);
         for (int frame = 0; frame < frames; frame++) {
-            int from = frame * SEALED;
-            cipher.init(Cipher.DECRYPT_MODE, packKey, new GCMParameterSpec(TAG * Byte.SIZE, sealed, from, NONCE));
-            cipher.updateAAD(place(offset, frame));
+            int from = frame * CIPHERTEXT_SIZE;
+            cipher.init(
+                    Cipher.DECRYPT_MODE,
+                    packKey,
+                    new GCMParameterSpec(TAG_LENGTH * Byte.SIZE, sealed, from, NONCE_LENGTH));
+            cipher.updateAAD(associatedData(offset, frame));
             cipher.doFinal(
-                    sealed, from + NONCE, Math.min(SEALED, sealed.length - from) - NONCE, content, frame * PLAIN);
+                    sealed,
+                    from + NONCE_LENGTH,
+                    Math.min(CIPHERTEXT_SIZE, sealed.length - from) - NONCE_LENGTH,
+                    content,
+                    frame * PLAINTEXT_SIZE);
         }
         return content;
     }
 
-    private static byte[] place(int offset, int frame) {
+    private static byte[] associatedData(int offset, int frame) {
         return ByteBuffer.allocate(2 * Integer.BYTES)
                 .putInt(offset)
                 .putInt(frame)

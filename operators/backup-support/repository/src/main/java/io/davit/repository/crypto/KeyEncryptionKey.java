@@ -28,10 +28,10 @@ public final class KeyEncryptionKey {
     public static final int LENGTH = 32;
 
     /** The minimum length of a password, in characters. */
-    public static final int SHORTEST_PASSWORD = 12;
+    public static final int MIN_PASSWORD_LENGTH = 12;
 
     private static final String KMS = "kms";
-    private static final byte[] ABOUT = "davit repository key".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] ASSOCIATED_DATA = "davit repository key".getBytes(StandardCharsets.US_ASCII);
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final Duration KMS_TIMEOUT = Duration.ofSeconds(10);
 
@@ -55,16 +55,16 @@ public final class KeyEncryptionKey {
             throw new IllegalArgumentException("the key has " + key.length + " bytes, but must have " + LENGTH
                     + "; generate one with: openssl rand " + LENGTH);
         }
-        byte[] own = key.clone();
+        byte[] copy = key.clone();
         return new KeyEncryptionKey("key", new Wrapper() {
             @Override
             public byte[] wrap(byte[] plain, ObjectNode file) throws GeneralSecurityException {
-                return AesGcm.encrypt(new SecretKeySpec(own, "AES"), new byte[0], ABOUT, plain);
+                return AesGcm.encrypt(new SecretKeySpec(copy, "AES"), new byte[0], ASSOCIATED_DATA, plain);
             }
 
             @Override
             public byte[] unwrap(byte[] wrapped, ObjectNode file) throws GeneralSecurityException {
-                return AesGcm.decrypt(new SecretKeySpec(own, "AES"), 0, ABOUT, wrapped);
+                return AesGcm.decrypt(new SecretKeySpec(copy, "AES"), 0, ASSOCIATED_DATA, wrapped);
             }
         });
     }
@@ -74,26 +74,27 @@ public final class KeyEncryptionKey {
      * repository takes a moment.
      */
     public static KeyEncryptionKey ofPassword(String password) {
-        if (password.length() < SHORTEST_PASSWORD) {
+        if (password.length() < MIN_PASSWORD_LENGTH) {
             throw new IllegalArgumentException("the password has " + password.length() + " characters, but must have "
-                    + SHORTEST_PASSWORD + " or more");
+                    + MIN_PASSWORD_LENGTH + " or more");
         }
-        Map<String, KeyEncryptionKey> stretched = new ConcurrentHashMap<>();
+        Map<String, KeyEncryptionKey> derivedKeys = new ConcurrentHashMap<>();
         return new KeyEncryptionKey("password", new Wrapper() {
             @Override
             public byte[] wrap(byte[] plain, ObjectNode file) throws GeneralSecurityException {
-                return stretched(file.put("salt", random()).path("salt"))
+                return deriveKey(file.put("salt", random()).path("salt"))
                         .wrapper
                         .wrap(plain, file);
             }
 
             @Override
             public byte[] unwrap(byte[] wrapped, ObjectNode file) throws GeneralSecurityException {
-                return stretched(file.path("salt")).wrapper.unwrap(wrapped, file);
+                return deriveKey(file.path("salt")).wrapper.unwrap(wrapped, file);
             }
 
-            private KeyEncryptionKey stretched(JsonNode salt) {
-                return stretched.computeIfAbsent(salt.asString(), _ -> of(Stretched.of(password, salt.binaryValue())));
+            private KeyEncryptionKey deriveKey(JsonNode salt) {
+                return derivedKeys.computeIfAbsent(
+                        salt.asString(), _ -> of(Stretched.of(password, salt.binaryValue())));
             }
         });
     }
@@ -106,14 +107,14 @@ public final class KeyEncryptionKey {
             @Override
             public byte[] wrap(byte[] plain, ObjectNode file) throws GeneralSecurityException {
                 try (KmsProvider plugin = plugin()) {
-                    return plugin.encrypt(ABOUT, plain);
+                    return plugin.encrypt(ASSOCIATED_DATA, plain);
                 }
             }
 
             @Override
             public byte[] unwrap(byte[] wrapped, ObjectNode file) throws GeneralSecurityException {
                 try (KmsProvider plugin = plugin()) {
-                    return plugin.decrypt(ABOUT, wrapped);
+                    return plugin.decrypt(ASSOCIATED_DATA, wrapped);
                 }
             }
 
@@ -143,7 +144,7 @@ public final class KeyEncryptionKey {
     }
 
     /** Returns whether the file was written by a key of this type, though not necessarily by this key. */
-    boolean made(ObjectNode file) {
+    boolean matchesKeyFile(ObjectNode file) {
         return file.path("kind").asString("").equals(kind);
     }
 
@@ -164,7 +165,7 @@ public final class KeyEncryptionKey {
     /** Argon2id with the second recommended parameter set of RFC 9106: 64 MiB and three passes. */
     private static final class Stretched {
 
-        private static final int KIBIBYTES = 1 << 16;
+        private static final int MEMORY_KIB = 1 << 16;
         private static final int PASSES = 3;
         private static final int LANES = 4;
 
@@ -172,7 +173,7 @@ public final class KeyEncryptionKey {
         private static synchronized byte[] of(String password, byte[] salt) {
             Argon2BytesGenerator generator = new Argon2BytesGenerator();
             generator.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
-                    .withMemoryAsKB(KIBIBYTES)
+                    .withMemoryAsKB(MEMORY_KIB)
                     .withIterations(PASSES)
                     .withParallelism(LANES)
                     .withSalt(salt)

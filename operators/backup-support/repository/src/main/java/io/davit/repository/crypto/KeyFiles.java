@@ -64,7 +64,7 @@ public final class KeyFiles {
             byte[] content = content(file);
             try {
                 ObjectNode wrapped = Json.parseObject(content);
-                if (key.made(wrapped)) {
+                if (key.matchesKeyFile(wrapped)) {
                     return new Opened(content, key.unwrap(wrapped));
                 }
             } catch (GeneralSecurityException e) {
@@ -109,11 +109,11 @@ public final class KeyFiles {
         }
     }
 
-    public void removeAllBut(KeyEncryptionKey key) {
-        byte[] own = read(key).file;
+    public void removeAllExcept(KeyEncryptionKey key) {
+        byte[] retained = read(key).file;
         blobStore.list(FOLDER).stream()
                 .map(BlobInfo::name)
-                .filter(name -> !Arrays.equals(blobStore.read(name), own))
+                .filter(name -> !Arrays.equals(blobStore.read(name), retained))
                 .forEach(blobStore::delete);
     }
 
@@ -122,19 +122,19 @@ public final class KeyFiles {
         if (blobStore.list(FOLDER).stream().noneMatch(file -> opens(next, content(file)))) {
             add(next, derivedKeys);
         }
-        byte[] own = read(next).file;
+        byte[] retained = read(next).file;
         List<BlobInfo> files = blobStore.list(FOLDER);
         List<BlobInfo> others = files.stream()
-                .filter(file -> !Arrays.equals(content(file), own))
+                .filter(file -> !Arrays.equals(content(file), retained))
                 .toList();
-        store(own, COPIES - (files.size() - others.size()));
+        store(retained, COPIES - (files.size() - others.size()));
         others.stream().filter(file -> opens(previous, content(file))).forEach(file -> blobStore.delete(file.name()));
     }
 
     private static boolean opens(KeyEncryptionKey key, byte[] file) {
         try {
             ObjectNode wrapped = Json.parseObject(file);
-            return key.made(wrapped) && key.unwrap(wrapped).length > 0;
+            return key.matchesKeyFile(wrapped) && key.unwrap(wrapped).length > 0;
         } catch (GeneralSecurityException | ApiException | JacksonException e) {
             return false;
         }

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Spool implements AutoCloseable {
 
-    private static final int IN_MEMORY = 4 << 20;
-    private static final int COMPRESSION = 1;
+    private static final int MAX_MEMORY_BYTES = 4 << 20;
+    private static final int COMPRESSION_LEVEL = 1;
 
     /** Dirty pages count toward a container's memory limit, and cannot be reclaimed before they are written. */
     private static final int MAX_DIRTY = 16 << 20;
@@ -36,7 +36,7 @@ public final class Spool implements AutoCloseable {
     private final SecretKey key = new SecretKeySpec(KeyEncryptionKey.random(), "AES");
     private final AtomicInteger parts = new AtomicInteger();
     private @Nullable FileChannel file;
-    private int inMemory;
+    private int bytesInMemory;
     private long size;
     private long synced;
     private boolean closed;
@@ -58,7 +58,7 @@ public final class Spool implements AutoCloseable {
      */
     public Supplier<byte[]> add(byte[] content) {
         int plain = content.length;
-        byte[] compressed = Zstd.compress(content, COMPRESSION);
+        byte[] compressed = Zstd.compress(content, COMPRESSION_LEVEL);
         if (reserve(compressed.length)) {
             return () -> Zstd.decompress(compressed, plain);
         }
@@ -70,8 +70,8 @@ public final class Spool implements AutoCloseable {
     }
 
     private synchronized boolean reserve(int bytes) {
-        boolean fits = bytes <= IN_MEMORY - inMemory;
-        inMemory += fits ? bytes : 0;
+        boolean fits = bytes <= MAX_MEMORY_BYTES - bytesInMemory;
+        bytesInMemory += fits ? bytes : 0;
         return fits;
     }
 

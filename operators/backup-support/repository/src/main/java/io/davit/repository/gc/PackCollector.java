@@ -70,13 +70,13 @@ public final class PackCollector {
     private final List<BlobInfo> verifications;
 
     /** The results of earlier collections, by file name. */
-    private final Map<String, UnreferencedPacks> earlier;
+    private final Map<String, UnreferencedPacks> previousResults;
 
     /** The writers in progress, each with its latest heartbeat. */
     private final Map<RunSlot, String> writers;
 
-    private final Set<RunSlot> decided;
-    private final Set<String> needed;
+    private final Set<RunSlot> finishedSlots;
+    private final Set<String> referenced;
     private final Queue<StoredVolume> volumes = new ConcurrentLinkedQueue<>();
 
     /** The unreferenced files that unfinished backups have written. */
@@ -102,13 +102,14 @@ public final class PackCollector {
                 .toList();
         VolumeGarbage garbage = repositories.garbage();
         this.verifications = blobStore.list(RunSlot.VERIFICATIONS);
-        this.earlier = earlier();
+        this.previousResults = previousResults();
         this.writers = writers();
         List<BlobInfo> manifests = blobStore.list(RunSlot.MANIFESTS);
-        this.decided = manifests.stream().map(file -> RunSlot.of(file.name())).collect(Collectors.toSet());
-        giveUpSilentWriters();
+        this.finishedSlots =
+                manifests.stream().map(file -> RunSlot.of(file.name())).collect(Collectors.toSet());
+        abandonStaleWriters();
         removeMarks();
-        this.needed = needed(manifests);
+        this.referenced = referencedPacks(manifests);
         Map<Long, String> atWork = writers.keySet().stream()
                 .collect(Collectors.toMap(RunSlot::writer, RunSlot::series, (first, _) -> first));
         VolumeGarbage.Unreferenced unreferenced =
@@ -124,21 +125,21 @@ public final class PackCollector {
 
     public CollectionResult run() {
         verifications.stream()
-                .filter(file -> !decided.contains(RunSlot.of(file.name())) && !catalog.isOfLostRun(file.name()))
+                .filter(file -> !finishedSlots.contains(RunSlot.of(file.name())) && !catalog.isOfLostRun(file.name()))
                 .forEach(orphan -> blobStore.delete(orphan.name()));
-        Set<String> deleted = deleteCondemned();
+        Set<String> deleted = deleteMarked();
         blobStore.list(BlockReader.DAMAGED).stream()
                 .filter(file -> names().noneMatch(BlockReader.damagedPack(file.name())::equals))
                 .forEach(file -> blobStore.delete(file.name()));
-        Set<String> condemned = condemn(deleted);
+        Set<String> marked = markUnreferenced(deleted);
         long freed = packs.stream()
                 .filter(pack -> deleted.contains(pack.name()))
                 .mapToLong(BlobInfo::size)
                 .sum();
-        return new CollectionResult(condemned.size(), deleted.size(), freed);
+        return new CollectionResult(marked.size(), deleted.size(), freed);
     }
 
-    private Map<String, UnreferencedPacks> earlier() {
+    private Map<String, UnreferencedPacks> previousResults() {
         Map<String, UnreferencedPacks> read = UnreferencedPacks.all(blobStore, documents);
         // The clock was wrong then or is wrong now, so these records are discarded and rewritten.
         read.entrySet().removeIf(each -> {
@@ -158,22 +159,24 @@ public final class PackCollector {
                         RunSlot::of, sign -> sign, (one, other) -> one.compareTo(other) > 0 ? one : other));
     }
 
-    private void giveUpSilentWriters() {
+    private void abandonStaleWriters() {
         writers.forEach((writer, sign) -> {
-            boolean silent = ripe().anyMatch(
-                            each -> sign.equals(each.getValue().writers().get(writer.name())));
-            if (silent && !decided.contains(writer)) {
-                blobStore.create(writer.manifest(), RunSlot.GIVEN_UP);
+            boolean stale = pastGracePeriod()
+                    .anyMatch(each -> sign.equals(each.getValue().writers().get(writer.name())));
+            if (stale && !finishedSlots.contains(writer)) {
+                blobStore.create(writer.manifest(), RunSlot.ABANDONED);
             }
         });
     }
 
     private void removeMarks() {
-        writers.keySet().stream().filter(decided::contains).forEach(writer -> WriterMarker.remove(blobStore, writer));
-        writers.keySet().removeAll(decided);
+        writers.keySet().stream()
+                .filter(finishedSlots::contains)
+                .forEach(writer -> WriterMarker.remove(blobStore, writer));
+        writers.keySet().removeAll(finishedSlots);
     }
 
-    private Set<String> needed(List<BlobInfo> manifests) {
+    private Set<String> referencedPacks(List<BlobInfo> manifests) {
         Set<String> all = ConcurrentHashMap.newKeySet();
         Parallel.map(blobStore.requests(), RunCatalog.complete(manifests), slot -> all.addAll(neededBy(slot)));
         return all;
@@ -196,25 +199,26 @@ public final class PackCollector {
         }
     }
 
-    private Set<String> deleteCondemned() {
+    private Set<String> deleteMarked() {
         Set<String> deleted = new HashSet<>();
         // A concurrent collection may be ahead, and packs that it removed from the list may be in use again.
-        Set<String> present = blobStore.list(UnreferencedPacks.FOLDER).stream()
+        Set<String> existing = blobStore.list(UnreferencedPacks.FOLDER).stream()
                 .map(BlobInfo::name)
                 .collect(Collectors.toSet());
-        Map<String, UnreferencedPacks> known = ripe().filter(each -> present.contains(each.getKey()))
+        Map<String, UnreferencedPacks> eligible = pastGracePeriod()
+                .filter(each -> existing.contains(each.getKey()))
                 .filter(each -> isKnownToAllWriters(each.getKey()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        known.values()
-                .forEach(condemned -> names().filter(condemned.packs()::contains)
-                        .filter(Predicate.not(needed::contains))
+        eligible.values()
+                .forEach(marked -> names().filter(marked.packs()::contains)
+                        .filter(Predicate.not(referenced::contains))
                         .forEach(deleted::add));
         deleted.stream()
                 .collect(Collectors.groupingBy(VolumeGarbage::deletionRank, TreeMap::new, Collectors.toSet()))
                 .values()
                 .forEach(this::delete);
-        delete(known.keySet());
-        earlier.keySet().removeAll(known.keySet());
+        delete(eligible.keySet());
+        previousResults.keySet().removeAll(eligible.keySet());
         return deleted;
     }
 
@@ -225,42 +229,41 @@ public final class PackCollector {
         });
     }
 
-    private boolean isKnownToAllWriters(String condemned) {
-        Stream<Set<String>> listsMadeLater = earlier.values().stream()
-                .filter(each -> each.after().contains(condemned))
+    private boolean isKnownToAllWriters(String marked) {
+        Stream<Set<String>> laterLists = previousResults.values().stream()
+                .filter(each -> each.after().contains(marked))
                 .map(each -> each.writers().keySet());
         Set<String> undecided = writers.keySet().stream().map(RunSlot::name).collect(Collectors.toSet());
-        return undecided.isEmpty()
-                || listsMadeLater.anyMatch(list -> list.stream().noneMatch(undecided::contains));
+        return undecided.isEmpty() || laterLists.anyMatch(list -> list.stream().noneMatch(undecided::contains));
     }
 
-    private Set<String> condemn(Set<String> deleted) {
+    private Set<String> markUnreferenced(Set<String> deleted) {
 
-        Set<String> condemned = names().filter(pack -> !needed.contains(pack) && !deleted.contains(pack))
+        Set<String> marked = names().filter(pack -> !referenced.contains(pack) && !deleted.contains(pack))
                 .filter(pack -> !unfinished.contains(pack))
-                .filter(pack ->
-                        earlier.values().stream().noneMatch(each -> each.packs().contains(pack)))
+                .filter(pack -> previousResults.values().stream()
+                        .noneMatch(each -> each.packs().contains(pack)))
                 .collect(Collectors.toSet());
         Map<String, String> signs = new HashMap<>();
         writers.forEach((writer, sign) -> signs.put(writer.name(), sign));
-        boolean news = !earlier.values().stream()
+        boolean hasNewPacks = !previousResults.values().stream()
                 .flatMap(each -> each.writers().entrySet().stream())
                 .collect(Collectors.toSet())
                 .containsAll(signs.entrySet());
-        if (news || !condemned.isEmpty()) {
+        if (hasNewPacks || !marked.isEmpty()) {
             documents.create(
                     UnreferencedPacks.FOLDER + UUID.randomUUID(),
-                    new UnreferencedPacks(now, Set.copyOf(earlier.keySet()), signs, condemned).toJson());
+                    new UnreferencedPacks(now, Set.copyOf(previousResults.keySet()), signs, marked).toJson());
         }
-        return condemned;
+        return marked;
     }
 
     private Stream<String> names() {
         return packs.stream().map(BlobInfo::name);
     }
 
-    private Stream<Map.Entry<String, UnreferencedPacks>> ripe() {
-        return earlier.entrySet().stream()
+    private Stream<Map.Entry<String, UnreferencedPacks>> pastGracePeriod() {
+        return previousResults.entrySet().stream()
                 .filter(each -> !now.isBefore(each.getValue().time().plus(grace)));
     }
 }

@@ -18,9 +18,9 @@ import java.util.concurrent.CompletionException;
 final class ChunkInputStream extends InputStream {
 
     /** Limits the blocks in memory. Each takes three times its size while it is decrypted and decompressed. */
-    private static final int MOST_BYTES = HeapBudget.items(12, 3, 16 << 20);
+    private static final int MAX_BYTES = HeapBudget.items(12, 3, 16 << 20);
 
-    private static final int MOST_CHUNKS = 4096;
+    private static final int MAX_CHUNKS = 4096;
 
     private final ListReader list;
     private final BlockReader blocks;
@@ -63,15 +63,15 @@ final class ChunkInputStream extends InputStream {
             if (ahead.isEmpty()) {
                 return true;
             }
-            chunk = take(ahead.remove());
+            chunk = awaitChunk(ahead.remove());
         }
         return false;
     }
 
     private void readAhead() {
         while (requests.size() <= blocks.requests()
-                && requestedBytes < MOST_BYTES
-                && ahead.size() < MOST_CHUNKS
+                && requestedBytes < MAX_BYTES
+                && ahead.size() < MAX_CHUNKS
                 && !list.isAtEnd()) {
             list.hash();
             ChunkLocation next = list.location();
@@ -82,12 +82,13 @@ final class ChunkInputStream extends InputStream {
 
     private Request start(ChunkLocation next) {
         // A list does not record the size of a shared block.
-        Request request = new Request(blocks.startBlock(next), Math.max(next.size(), BlockReader.LARGEST_KEPT));
+        Request request =
+                new Request(blocks.startBlock(next), Math.max(next.size(), BlockReader.MAX_CACHED_BLOCK_SIZE));
         requestedBytes += request.bytes;
         return request;
     }
 
-    private ByteArrayInputStream take(ChunkLocation next) {
+    private ByteArrayInputStream awaitChunk(ChunkLocation next) {
         Request request = Objects.requireNonNull(requests.get(next.block()));
         if (--request.chunks == 0) {
             requests.remove(next.block());

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChunkListWriter {
 
-    private static final int SHORTEST = 4;
+    private static final int MIN_ENTRIES = 4;
     private static final int AVERAGE_EXTRA = 12;
-    private static final int LONGEST = 128;
+    private static final int MAX_ENTRIES = 128;
 
     /** The size of the pages that are stored together. */
-    private static final int BATCH = 256 << 10;
+    private static final int BATCH_SIZE = 256 << 10;
 
     private final PackWriter packWriter;
     private final ListWriter page = new ListWriter();
@@ -41,10 +41,11 @@ public final class ChunkListWriter {
         last = chunk;
         length++;
         pageLength++;
-        if (pageLength >= LONGEST || (pageLength >= SHORTEST && chunk.hash().fourth() % AVERAGE_EXTRA == 0)) {
+        if (pageLength >= MAX_ENTRIES
+                || (pageLength >= MIN_ENTRIES && chunk.hash().fourth() % AVERAGE_EXTRA == 0)) {
             endPage();
         }
-        if (batch.size() >= BATCH) {
+        if (batch.size() >= BATCH_SIZE) {
             storeBatch();
         }
     }
@@ -72,7 +73,7 @@ public final class ChunkListWriter {
             if (batch.size() > 0) {
                 cuts.add(batch.size());
             }
-            batch.writeBytes(page.take());
+            batch.writeBytes(page.drain());
             pageLength = 0;
         }
     }

@@ -14,22 +14,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IndexEntrySorter {
 
-    private static final int PART = 1 << 14;
+    private static final int RUN_SIZE = 1 << 14;
 
-    private final Runnable placeAll;
+    private final Runnable flushPending;
     private final List<IndexEntry> unsorted = new ArrayList<>();
     private final List<byte[]> parts = new ArrayList<>();
 
     /**
-     * @param placeAll assigns a location to every pending chunk
+     * @param flushPending assigns a location to every pending chunk
      */
-    public IndexEntrySorter(Runnable placeAll) {
-        this.placeAll = placeAll;
+    public IndexEntrySorter(Runnable flushPending) {
+        this.flushPending = flushPending;
     }
 
     public void add(IndexEntry indexEntry) {
         unsorted.add(indexEntry);
-        if (unsorted.size() >= PART) {
+        if (unsorted.size() >= RUN_SIZE) {
             finishPart();
         }
     }
@@ -41,12 +41,12 @@ public final class IndexEntrySorter {
     }
 
     private void finishPart() {
-        placeAll.run();
+        flushPending.run();
         unsorted.sort(Comparator.comparing(IndexEntry::path));
         ListWriter list = new ListWriter();
         unsorted.forEach(indexEntry -> indexEntry.write(list));
         unsorted.clear();
-        parts.add(list.take());
+        parts.add(list.drain());
     }
 
     private static final class Merged implements Iterator<IndexEntry> {

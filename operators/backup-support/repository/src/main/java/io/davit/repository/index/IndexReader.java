@@ -31,7 +31,7 @@ public final class IndexReader {
     public Optional<IndexEntry> find(String path) {
         ChunkLocation page = list.page();
         for (int height = list.height(); height > 0; height--) {
-            page = below(new ListReader(blocks.read(page)), path);
+            page = findChildPage(new ListReader(blocks.read(page)), path);
         }
         ListReader items = new ListReader(blocks.read(page));
         while (!items.isAtEnd()) {
@@ -44,7 +44,7 @@ public final class IndexReader {
     }
 
     /** Returns the only page that can contain the path: the last one that does not start after it. */
-    private static ChunkLocation below(ListReader pages, String path) {
+    private static ChunkLocation findChildPage(ListReader pages, String path) {
         pages.path();
         ChunkLocation page = pages.location();
         while (!pages.isAtEnd() && pages.path().compareTo(path) <= 0) {
@@ -54,11 +54,11 @@ public final class IndexReader {
     }
 
     public InputStream open(IndexEntry indexEntry) {
-        return below(blocks.read(indexEntry.content().location()), indexEntry.depth());
+        return findChildPage(blocks.read(indexEntry.content().location()), indexEntry.depth());
     }
 
     /** Streams the content that is the given number of levels below a chunk list. */
-    private InputStream below(byte[] list, int levels) {
+    private InputStream findChildPage(byte[] list, int levels) {
         InputStream content = new ByteArrayInputStream(list);
         for (int level = 0; level < levels; level++) {
             content = new ChunkInputStream(content, blocks);
@@ -88,7 +88,7 @@ public final class IndexReader {
         byte[] top = blocks.read(content);
         chunks.accept(ContentHash.of(top, top.length), content);
         for (int level = 0; level < depth; level++) {
-            ListReader parts = new ListReader(below(top, level));
+            ListReader parts = new ListReader(findChildPage(top, level));
             while (!parts.isAtEnd()) {
                 ContentHash hash = parts.hash();
                 chunks.accept(hash, parts.location());

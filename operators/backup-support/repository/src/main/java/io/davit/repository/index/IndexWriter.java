@@ -19,9 +19,9 @@ import java.util.function.Function;
  */
 public final class IndexWriter {
 
-    private static final int SHORTEST = 2;
+    private static final int MIN_ENTRIES = 2;
     private static final int AVERAGE = 5;
-    private static final int LONGEST = 128;
+    private static final int MAX_ENTRIES = 128;
 
     private final PackWriter packWriter;
 
@@ -80,12 +80,12 @@ public final class IndexWriter {
     }
 
     private Page page(String first, ListWriter list) {
-        byte[] chunk = list.take();
+        byte[] chunk = list.drain();
         return new Page(first, packWriter.store(ContentHash.of(chunk, chunk.length), chunk));
     }
 
     private static boolean endsPage(String path, int height, int length) {
         int spread = (path.hashCode() + height) * 0x9e3779b9;
-        return length >= LONGEST || (length >= SHORTEST && (spread >>> 16) % AVERAGE == 0);
+        return length >= MAX_ENTRIES || (length >= MIN_ENTRIES && (spread >>> 16) % AVERAGE == 0);
     }
 }

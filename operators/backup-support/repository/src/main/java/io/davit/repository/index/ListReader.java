@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads what a {@link ListWriter} wrote, in the same order. */
 public final class ListReader {
 
-    private static final int BUFFER = 4096;
+    private static final int BUFFER_SIZE = 4096;
 
     private final CodedInputStream in;
     private String path = "";
@@ -25,7 +25,7 @@ public final class ListReader {
     }
 
     ListReader(InputStream in) {
-        this.in = CodedInputStream.newInstance(in, BUFFER);
+        this.in = CodedInputStream.newInstance(in, BUFFER_SIZE);
         // Use the largest possible size limit, 2 GiB.
         this.in.setSizeLimit(Integer.MAX_VALUE);
     }

@@ -29,16 +29,16 @@ public final class ListWriter {
 
     ListWriter path(String next) {
         int shared = 0;
-        int most = Math.min(path.length(), next.length());
-        while (shared < most && path.charAt(shared) == next.charAt(shared)) {
+        int max = Math.min(path.length(), next.length());
+        while (shared < max && path.charAt(shared) == next.charAt(shared)) {
             shared++;
         }
         // Do not split a surrogate pair.
-        int kept = shared > 0 && Character.isHighSurrogate(next.charAt(shared - 1)) ? shared - 1 : shared;
+        int retained = shared > 0 && Character.isHighSurrogate(next.charAt(shared - 1)) ? shared - 1 : shared;
         path = next;
         return write(() -> {
-            out.writeUInt32NoTag(kept);
-            out.writeStringNoTag(next.substring(kept));
+            out.writeUInt32NoTag(retained);
+            out.writeStringNoTag(next.substring(retained));
         });
     }
 
@@ -79,13 +79,13 @@ public final class ListWriter {
     }
 
     /** Returns the bytes written so far, and resets the writer. */
-    public byte[] take() {
+    public byte[] drain() {
         write(out::flush);
-        byte[] taken = bytes.toByteArray();
+        byte[] result = bytes.toByteArray();
         bytes.reset();
         path = "";
         location = null;
-        return taken;
+        return result;
     }
 
     private ListWriter write(Step step) {

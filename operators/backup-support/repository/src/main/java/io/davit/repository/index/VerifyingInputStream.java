@@ -13,7 +13,7 @@ public final class VerifyingInputStream extends FilterInputStream {
 
     private final IndexEntry indexEntry;
     private final MessageDigest digest = ContentHash.digest();
-    private boolean checked;
+    private boolean verified;
 
     public VerifyingInputStream(InputStream content, IndexEntry indexEntry) {
         super(content);
@@ -31,14 +31,14 @@ public final class VerifyingInputStream extends FilterInputStream {
         int read = in.read(bytes, from, length);
         if (read > 0) {
             ContentHash.update(digest, bytes, from, read);
-        } else if (read < 0 && !checked) {
+        } else if (read < 0 && !verified) {
             if (!ContentHash.of(digest).equals(indexEntry.hash())) {
                 throw new RepositoryException(
                         Reason.Damaged,
                         "the content of " + indexEntry.path()
                                 + " is damaged: its hash does not match; take a new backup");
             }
-            checked = true;
+            verified = true;
         }
         return read;
     }

@@ -26,13 +26,13 @@ public final class BlockReader {
     public static final String DAMAGED = "damaged/";
 
     /** Larger blocks are not cached: they belong to large entries and are read once. */
-    public static final int LARGEST_KEPT = 1 << 20;
+    public static final int MAX_CACHED_BLOCK_SIZE = 1 << 20;
 
-    private static final long MOST_KEPT = HeapBudget.items(24, 1, 32 << 20);
+    private static final long MAX_KEPT = HeapBudget.items(24, 1, 32 << 20);
 
     private final BlobStore blobStore;
     private final DerivedKeys derivedKeys;
-    private final Map<Block, byte[]> kept = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Block, byte[]> cache = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<PackId, SecretKey> keys = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -41,7 +41,7 @@ public final class BlockReader {
             return size() > 1000;
         }
     };
-    private long bytesKept;
+    private long cachedBytes;
 
     public BlockReader(BlobStore blobStore, DerivedKeys derivedKeys) {
         this.blobStore = blobStore;
@@ -72,11 +72,11 @@ public final class BlockReader {
     }
 
     private byte[] block(ChunkLocation chunk) {
-        byte[] content = kept(chunk.block());
+        byte[] content = getCached(chunk.block());
         if (content == null) {
             content = load(chunk);
-            if (content.length <= LARGEST_KEPT) {
-                keep(chunk.block(), content);
+            if (content.length <= MAX_CACHED_BLOCK_SIZE) {
+                putCached(chunk.block(), content);
             }
         }
         return content;
@@ -99,15 +99,16 @@ public final class BlockReader {
         }
     }
 
-    private RepositoryException damaged(String file, String how, @Nullable Exception cause) {
+    private RepositoryException damaged(String file, String problem, @Nullable Exception cause) {
         try {
-            blobStore.create(DAMAGED + file.substring(PackId.FOLDER.length()), how.getBytes(StandardCharsets.UTF_8));
+            blobStore.create(
+                    DAMAGED + file.substring(PackId.FOLDER.length()), problem.getBytes(StandardCharsets.UTF_8));
         } catch (RepositoryException onlyForReading) {
             // The next reader with write access will detect the corruption too.
         }
         return new RepositoryException(
                 Reason.Damaged,
-                blobStore + "/" + file + " is damaged: " + how
+                blobStore + "/" + file + " is damaged: " + problem
                         + "; the runs that need it cannot be restored unless the file is recovered, so take a new backup",
                 cause);
     }
@@ -116,16 +117,16 @@ public final class BlockReader {
         return keys.computeIfAbsent(pack, each -> derivedKeys.keyOf(each.file()));
     }
 
-    private synchronized byte @Nullable [] kept(Block block) {
-        return kept.get(block);
+    private synchronized byte @Nullable [] getCached(Block block) {
+        return cache.get(block);
     }
 
-    private synchronized void keep(Block block, byte[] content) {
-        byte[] before = kept.put(block, content);
-        bytesKept += content.length - (before == null ? 0 : before.length);
-        Iterator<byte[]> eldest = kept.values().iterator();
-        while (bytesKept > MOST_KEPT && eldest.hasNext()) {
-            bytesKept -= eldest.next().length;
+    private synchronized void putCached(Block block, byte[] content) {
+        byte[] before = cache.put(block, content);
+        cachedBytes += content.length - (before == null ? 0 : before.length);
+        Iterator<byte[]> eldest = cache.values().iterator();
+        while (cachedBytes > MAX_KEPT && eldest.hasNext()) {
+            cachedBytes -= eldest.next().length;
             eldest.remove();
         }
     }

@@ -16,51 +16,55 @@ public final class ChunkIndex {
 
     public static final int CAPACITY = HeapBudget.items(6, 64, 4_000_000);
 
-    private static final int HASH = 3;
-    private static final int PLACE = 5;
+    private static final int HASH_WORDS = 3;
+    private static final int LOCATION_WORDS = 5;
 
     private final List<PackId> packs = new ArrayList<>();
     private final Map<PackId, Integer> numbers = new HashMap<>();
 
     /** The first 192 bits of each hash, which are enough to rule out collisions. */
-    private long[] hashes = new long[1024 * HASH];
+    private long[] hashes = new long[1024 * HASH_WORDS];
 
     /** Per slot: the pack number (from 1), offset, length, position and size; all 0 for an empty slot. */
-    private int[] places = new int[1024 * PLACE];
+    private int[] locations = new int[1024 * LOCATION_WORDS];
 
     private int size;
 
     @Nullable
     ChunkLocation find(ContentHash hash) {
-        int at = slot(hash.first(), hash.second(), hash.third()) * PLACE;
-        return places[at] == 0
+        int at = slot(hash.first(), hash.second(), hash.third()) * LOCATION_WORDS;
+        return locations[at] == 0
                 ? null
                 : new ChunkLocation(
-                        packs.get(places[at] - 1), places[at + 1], places[at + 2], places[at + 3], places[at + 4]);
+                        packs.get(locations[at] - 1),
+                        locations[at + 1],
+                        locations[at + 2],
+                        locations[at + 3],
+                        locations[at + 4]);
     }
 
     public void add(ContentHash hash, ChunkLocation location) {
         if (isFull()) {
             return;
         }
-        if (size * 5L >= places.length / PLACE * 4L) {
+        if (size * 5L >= locations.length / LOCATION_WORDS * 4L) {
             grow();
         }
         int slot = slot(hash.first(), hash.second(), hash.third());
-        if (places[slot * PLACE] != 0) {
+        if (locations[slot * LOCATION_WORDS] != 0) {
             return;
         }
         size++;
         set(slot, hash.first(), hash.second(), hash.third());
-        int at = slot * PLACE;
-        places[at] = numbers.computeIfAbsent(location.pack(), pack -> {
+        int at = slot * LOCATION_WORDS;
+        locations[at] = numbers.computeIfAbsent(location.pack(), pack -> {
             packs.add(pack);
             return packs.size();
         });
-        places[at + 1] = location.offset();
-        places[at + 2] = location.length();
-        places[at + 3] = location.position();
-        places[at + 4] = location.size();
+        locations[at + 1] = location.offset();
+        locations[at + 2] = location.length();
+        locations[at + 3] = location.position();
+        locations[at + 4] = location.size();
     }
 
     public boolean isFull() {
@@ -68,19 +72,19 @@ public final class ChunkIndex {
     }
 
     private void set(int slot, long first, long second, long third) {
-        hashes[slot * HASH] = first;
-        hashes[slot * HASH + 1] = second;
-        hashes[slot * HASH + 2] = third;
+        hashes[slot * HASH_WORDS] = first;
+        hashes[slot * HASH_WORDS + 1] = second;
+        hashes[slot * HASH_WORDS + 2] = third;
     }
 
     /** Returns the slot that holds the hash, or in which it would be inserted. */
     private int slot(long first, long second, long third) {
-        int slots = places.length / PLACE;
+        int slots = locations.length / LOCATION_WORDS;
         int slot = (int) Math.unsignedMultiplyHigh(first, slots);
-        while (places[slot * PLACE] != 0
-                && (hashes[slot * HASH] != first
-                        || hashes[slot * HASH + 1] != second
-                        || hashes[slot * HASH + 2] != third)) {
+        while (locations[slot * LOCATION_WORDS] != 0
+                && (hashes[slot * HASH_WORDS] != first
+                        || hashes[slot * HASH_WORDS + 1] != second
+                        || hashes[slot * HASH_WORDS + 2] != third)) {
             slot = slot + 1 == slots ? 0 : slot + 1;
         }
         return slot;
@@ -88,17 +92,17 @@ public final class ChunkIndex {
 
     private void grow() {
         long[] oldHashes = hashes;
-        int[] oldPlaces = places;
-        int slots = places.length / PLACE;
+        int[] oldLocations = locations;
+        int slots = locations.length / LOCATION_WORDS;
         int more = Math.toIntExact(slots + (long) slots / 2);
-        hashes = new long[Math.multiplyExact(more, HASH)];
-        places = new int[Math.multiplyExact(more, PLACE)];
+        hashes = new long[Math.multiplyExact(more, HASH_WORDS)];
+        locations = new int[Math.multiplyExact(more, LOCATION_WORDS)];
         for (int old = 0; old < slots; old++) {
-            if (oldPlaces[old * PLACE] != 0) {
-                int from = old * HASH;
+            if (oldLocations[old * LOCATION_WORDS] != 0) {
+                int from = old * HASH_WORDS;
                 int slot = slot(oldHashes[from], oldHashes[from + 1], oldHashes[from + 2]);
                 set(slot, oldHashes[from], oldHashes[from + 1], oldHashes[from + 2]);
-                System.arraycopy(oldPlaces, old * PLACE, places, slot * PLACE, PLACE);
+                System.arraycopy(oldLocations, old * LOCATION_WORDS, locations, slot * LOCATION_WORDS, LOCATION_WORDS);
             }
         }
     }

@@ -8,8 +8,8 @@ import java.util.List;
 /** A block that is ready to be encrypted into a pack. */
 final class CompressedBlock {
 
-    static final int FAST = 3;
-    static final int THOROUGH = 9;
+    static final int FAST_LEVEL = 3;
+    static final int HIGH_LEVEL = 9;
 
     private final byte[] bytes;
     private final int length;
@@ -20,7 +20,7 @@ final class CompressedBlock {
      *
      * @param position its offset in the block's plaintext
      */
-    record Member(ContentHash hash, PendingChunk placed, int position, int size) {}
+    record Member(ContentHash hash, PendingChunk pending, int position, int size) {}
 
     private CompressedBlock(byte[] bytes, int length, List<Member> members) {
         this.bytes = bytes;

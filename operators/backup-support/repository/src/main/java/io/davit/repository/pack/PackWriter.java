@@ -23,28 +23,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PackWriter implements AutoCloseable {
 
-    private static final int BLOCK = 512 << 10;
-    private static final int PACK = 8 << 20;
+    private static final int BLOCK_SIZE = 512 << 10;
+    private static final int PACK_SIZE = 8 << 20;
 
     private final BlobStore blobStore;
     private final DerivedKeys derivedKeys;
     private final long writer;
-    private final ChunkIndex known;
+    private final ChunkIndex chunkIndex;
     private final UploadQueue uploads;
 
     /** The number of bytes that the run uses in each pack. */
     private final Map<PackId, Long> used = new HashMap<>();
 
-    private final Map<PackId, PackUsage> facts;
+    private final Map<PackId, PackUsage> usage;
 
     private final ByteArrayOutputStream block = new ByteArrayOutputStream();
-    private final List<CompressedBlock.Member> waiting = new ArrayList<>();
+    private final List<CompressedBlock.Member> pending = new ArrayList<>();
 
     private byte[] pack = new byte[0];
     private int packSize;
     private PackId id;
     private SecretKey key;
-    private long plain;
+    private long uncompressedSize;
     private long stored;
 
     /**
@@ -54,13 +54,13 @@ public final class PackWriter implements AutoCloseable {
             BlobStore blobStore,
             DerivedKeys derivedKeys,
             long writer,
-            ChunkIndex known,
+            ChunkIndex chunkIndex,
             Map<PackId, PackUsage> others) {
         this.blobStore = blobStore;
         this.derivedKeys = derivedKeys;
         this.writer = writer;
-        this.known = known;
-        this.facts = new HashMap<>(others);
+        this.chunkIndex = chunkIndex;
+        this.usage = new HashMap<>(others);
         this.uploads = new UploadQueue(blobStore.requests());
         this.id = new PackId(writer, 0);
         this.key = derivedKeys.keyOf(id.file());
@@ -68,18 +68,18 @@ public final class PackWriter implements AutoCloseable {
 
     /** Stores a chunk. A small one gets its location when its block is full or {@linkplain #flush flushed}. */
     public synchronized PendingChunk store(ContentHash hash, byte[] chunk) {
-        ChunkLocation there = known.find(hash);
-        if (there != null) {
-            countUse(there);
-            return new PendingChunk(there);
+        ChunkLocation existing = chunkIndex.find(hash);
+        if (existing != null) {
+            countUse(existing);
+            return new PendingChunk(existing);
         }
         PendingChunk pendingChunk = new PendingChunk();
-        if (chunk.length >= BLOCK) {
+        if (chunk.length >= BLOCK_SIZE) {
             write(chunk, List.of(new CompressedBlock.Member(hash, pendingChunk, 0, chunk.length)));
         } else {
-            waiting.add(new CompressedBlock.Member(hash, pendingChunk, block.size(), chunk.length));
+            pending.add(new CompressedBlock.Member(hash, pendingChunk, block.size(), chunk.length));
             block.writeBytes(chunk);
-            if (block.size() >= BLOCK) {
+            if (block.size() >= BLOCK_SIZE) {
                 flush();
             }
         }
@@ -99,10 +99,10 @@ public final class PackWriter implements AutoCloseable {
     /** Stores a prepared chunk, and returns its parts in order. */
     public synchronized List<StoredChunk> store(PreparedChunk chunk) {
         // An equal chunk may have been stored since this one was prepared.
-        ChunkLocation there = known.find(chunk.hash());
-        if (there != null) {
-            countUse(there);
-            return List.of(new StoredChunk(chunk.hash(), there));
+        ChunkLocation existing = chunkIndex.find(chunk.hash());
+        if (existing != null) {
+            countUse(existing);
+            return List.of(new StoredChunk(chunk.hash(), existing));
         }
         chunk.reused().forEach(this::countUse);
         chunk.blocks().forEach(this::write);
@@ -111,11 +111,11 @@ public final class PackWriter implements AutoCloseable {
 
     /** Assigns a location to every pending chunk. */
     public synchronized void flush() {
-        if (!waiting.isEmpty()) {
+        if (!pending.isEmpty()) {
             byte[] content = block.toByteArray();
-            List<CompressedBlock.Member> chunks = List.copyOf(waiting);
+            List<CompressedBlock.Member> chunks = List.copyOf(pending);
             block.reset();
-            waiting.clear();
+            pending.clear();
             write(content, chunks);
         }
     }
@@ -136,8 +136,9 @@ public final class PackWriter implements AutoCloseable {
     public synchronized Map<PackId, PackUsage> packs() {
         Map<PackId, PackUsage> packs = new HashMap<>();
         used.forEach((pack, bytes) -> {
-            PackUsage all = Objects.requireNonNull(facts.get(pack));
-            packs.put(pack, new PackUsage(all.stored(), all.plain(), Math.min(bytes, all.plain())));
+            PackUsage all = Objects.requireNonNull(usage.get(pack));
+            packs.put(
+                    pack, new PackUsage(all.stored(), all.uncompressedSize(), Math.min(bytes, all.uncompressedSize())));
         });
         return packs;
     }
@@ -156,7 +157,7 @@ public final class PackWriter implements AutoCloseable {
     }
 
     private synchronized @Nullable ChunkLocation find(ContentHash hash) {
-        return known.find(hash);
+        return chunkIndex.find(hash);
     }
 
     private void countUse(ChunkLocation chunk) {
@@ -165,25 +166,27 @@ public final class PackWriter implements AutoCloseable {
 
     private void write(byte[] content, List<CompressedBlock.Member> chunks) {
         write(CompressedBlock.of(
-                content, content.length > BLOCK ? CompressedBlock.FAST : CompressedBlock.THOROUGH, chunks));
+                content,
+                content.length > BLOCK_SIZE ? CompressedBlock.FAST_LEVEL : CompressedBlock.HIGH_LEVEL,
+                chunks));
     }
 
     private void write(CompressedBlock compressed) {
         int offset = packSize;
         int length = FrameCipher.sealedLength(compressed.length());
         if (offset + length > pack.length) {
-            pack = Arrays.copyOf(pack, Math.max(offset + length, Math.min(2 * pack.length, PACK)));
+            pack = Arrays.copyOf(pack, Math.max(offset + length, Math.min(2 * pack.length, PACK_SIZE)));
         }
         FrameCipher.seal(key, offset, compressed.bytes(), compressed.length(), pack, offset);
         packSize += length;
         for (CompressedBlock.Member chunk : compressed.members()) {
             ChunkLocation location = new ChunkLocation(id, offset, length, chunk.position(), chunk.size());
-            chunk.placed().at(location);
-            known.add(chunk.hash(), location);
-            plain += chunk.size();
+            chunk.pending().at(location);
+            chunkIndex.add(chunk.hash(), location);
+            uncompressedSize += chunk.size();
             countUse(location);
         }
-        if (packSize >= PACK) {
+        if (packSize >= PACK_SIZE) {
             endPack();
         }
     }
@@ -194,10 +197,10 @@ public final class PackWriter implements AutoCloseable {
         }
         byte[] content = Arrays.copyOf(pack, packSize);
         String file = id.file();
-        facts.put(id, new PackUsage(content.length, plain, plain));
+        usage.put(id, new PackUsage(content.length, uncompressedSize, uncompressedSize));
         stored += content.length;
         packSize = 0;
-        plain = 0;
+        uncompressedSize = 0;
         id = new PackId(writer, id.number() + 1);
         key = derivedKeys.keyOf(id.file());
         uploads.start(() -> {

@@ -14,8 +14,8 @@ public final class PendingChunk {
         this.location = location;
     }
 
-    void at(ChunkLocation found) {
-        location = found;
+    void at(ChunkLocation chunkLocation) {
+        location = chunkLocation;
     }
 
     public ChunkLocation location() {

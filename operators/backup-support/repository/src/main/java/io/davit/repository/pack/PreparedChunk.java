@@ -21,7 +21,7 @@ public final class PreparedChunk {
      * Every run that changes a part adds a block, and a restore needs a request for each. Beyond this number, the parts
      * in the least used blocks are stored again.
      */
-    private static final int MOST_BLOCKS = 8;
+    private static final int MAX_BLOCKS = 8;
 
     private final byte[] content;
     private final ContentHash hash;
@@ -30,7 +30,7 @@ public final class PreparedChunk {
     private final List<CompressedBlock> blocks = new ArrayList<>();
 
     private record Part(
-            ContentHash hash, int from, int size, @Nullable ChunkLocation known, PendingChunk placed) {}
+            ContentHash hash, int from, int size, @Nullable ChunkLocation existing, PendingChunk pending) {}
 
     private PreparedChunk(byte[] content, ContentHash hash, List<Part> parts) {
         this.content = content;
@@ -40,10 +40,10 @@ public final class PreparedChunk {
 
     static PreparedChunk of(byte[] content, int[] cuts, Function<ContentHash, @Nullable ChunkLocation> index) {
         ContentHash hash = ContentHash.of(content, content.length);
-        ChunkLocation known = index.apply(hash);
+        ChunkLocation existing = index.apply(hash);
         List<Part> parts = new ArrayList<>();
-        if (known != null || cuts.length == 0) {
-            parts.add(new Part(hash, 0, content.length, known, new PendingChunk()));
+        if (existing != null || cuts.length == 0) {
+            parts.add(new Part(hash, 0, content.length, existing, new PendingChunk()));
         } else {
             for (int i = 0; i <= cuts.length; i++) {
                 int from = i == 0 ? 0 : cuts[i - 1];
@@ -73,7 +73,7 @@ public final class PreparedChunk {
     /** Returns all parts in order. The blocks must have been written. */
     List<StoredChunk> parts() {
         return parts.stream()
-                .map(part -> new StoredChunk(part.hash(), part.placed().location()))
+                .map(part -> new StoredChunk(part.hash(), part.pending().location()))
                 .toList();
     }
 
@@ -82,14 +82,14 @@ public final class PreparedChunk {
         List<Part> block = new ArrayList<>();
         int size = 0;
         for (Part part : parts) {
-            ChunkLocation known = part.known();
-            if (known != null && reusable.contains(known.block())) {
-                part.placed().at(known);
-                reused.add(known);
+            ChunkLocation existing = part.existing();
+            if (existing != null && reusable.contains(existing.block())) {
+                part.pending().at(existing);
+                reused.add(existing);
                 continue;
             }
             // A reader would not cache a larger block, and would decompress it for each part.
-            if (size > 0 && size + part.size() > BlockReader.LARGEST_KEPT) {
+            if (size > 0 && size + part.size() > BlockReader.MAX_CACHED_BLOCK_SIZE) {
                 compress(block, size);
                 block.clear();
                 size = 0;
@@ -106,17 +106,17 @@ public final class PreparedChunk {
         Map<ChunkLocation.Block, Integer> usedBytes = new LinkedHashMap<>();
         boolean changed = false;
         for (Part part : parts) {
-            ChunkLocation known = part.known();
-            if (known == null) {
+            ChunkLocation existing = part.existing();
+            if (existing == null) {
                 changed = true;
             } else {
-                usedBytes.merge(known.block(), part.size(), Integer::sum);
+                usedBytes.merge(existing.block(), part.size(), Integer::sum);
             }
         }
         // An unchanged chunk is left as it is, so that a run without changes stores nothing.
         return usedBytes.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                .limit(changed ? MOST_BLOCKS - 1 : usedBytes.size())
+                .limit(changed ? MAX_BLOCKS - 1 : usedBytes.size())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
@@ -130,9 +130,9 @@ public final class PreparedChunk {
             if (!whole) {
                 System.arraycopy(content, part.from(), plain, position, part.size());
             }
-            members.add(new CompressedBlock.Member(part.hash(), part.placed(), position, part.size()));
+            members.add(new CompressedBlock.Member(part.hash(), part.pending(), position, part.size()));
             position += part.size();
         }
-        blocks.add(CompressedBlock.of(plain, CompressedBlock.FAST, members));
+        blocks.add(CompressedBlock.of(plain, CompressedBlock.FAST_LEVEL, members));
     }
 }

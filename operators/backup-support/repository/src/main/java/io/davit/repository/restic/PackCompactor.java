@@ -82,7 +82,7 @@ final class PackCompactor {
     }
 
     private void copy(int number, PackFile pack) {
-        pack.add(index.blob(number), blobs.stored(number));
+        pack.add(index.blob(number), blobs.readRaw(number));
         if (pack.size() >= PACK_SIZE) {
             flush(pack);
         }
@@ -90,7 +90,7 @@ final class PackCompactor {
 
     private void flush(PackFile pack) {
         if (pack.size() > 0) {
-            byte[] content = pack.take(key);
+            byte[] content = pack.finish(key);
             ContentHash id = ContentHash.of(content);
             store.accept(id, BlobContent.of(content));
             packs.add(id);

@@ -28,7 +28,7 @@ final class RestProtocol {
     private static final Pattern PATH = Pattern.compile("/(config|(data|index|keys|locks|snapshots)/([0-9a-f]{64})?)");
     private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{1,9})-([0-9]{1,9})?");
     private static final int MAX_SNAPSHOT = 1 << 20;
-    private static final int BUFFER = 64 << 10;
+    private static final int BUFFER_SIZE = 64 << 10;
 
     private static final int MAX_PACK = BlobContent.MEMORY_LIMIT;
 
@@ -129,9 +129,9 @@ final class RestProtocol {
     private static void writePack(InputStream body, ContentHash id, VolumeWriter writer) throws IOException {
         try (RandomAccessFile spool = MappedFile.temporaryFile()) {
             MessageDigest digest = ContentHash.digest();
-            byte[] buffer = new byte[BUFFER];
+            byte[] buffer = new byte[BUFFER_SIZE];
             int size = 0;
-            for (int count; (count = body.readNBytes(buffer, 0, BUFFER)) > 0; size += count) {
+            for (int count; (count = body.readNBytes(buffer, 0, BUFFER_SIZE)) > 0; size += count) {
                 if (size + count > MAX_PACK) {
                     throw new FormatException(
                             "a pack exceeds %d MiB: raise the operator's memory limit".formatted(MAX_PACK >> 20));

@@ -44,7 +44,7 @@ final class ResticRepository {
     static final String INVENTORY = "davit/inventory-";
 
     /** Followed by the same ID. */
-    static final String READ_BACK = "davit/verified-";
+    static final String READ_BACK_PREFIX = "davit/verified-";
 
     /** Followed by the epoch second at which an unfinished backup began. */
     static final String STARTED = "davit/started-";
@@ -57,7 +57,7 @@ final class ResticRepository {
 
     private static final Pattern CONTENT = Pattern.compile("(data/[0-9a-f]{2}|index|snapshots)/[0-9a-f]{64}");
     private static final int ID_LENGTH = 64;
-    private static final int BUFFER = 64 << 10;
+    private static final int BUFFER_SIZE = 64 << 10;
 
     private final BlobStore store;
     private final DerivedKeys keys;
@@ -136,9 +136,9 @@ final class ResticRepository {
     }
 
     /** Creates or repairs the files that plain restic needs. */
-    void initialize(Set<String> present) {
+    void initialize(Set<String> existing) {
         configAndKey(password(keys)).forEach((file, content) -> {
-            if (!present.contains(file)
+            if (!existing.contains(file)
                     || (!Arrays.equals(store.read(path(file)), content) && store.deleteIfAllowed(path(file)))) {
                 create(file, BlobContent.of(content));
             }
@@ -188,7 +188,7 @@ final class ResticRepository {
     /** Streams a range of a file. If it is missing or too short, a {@link FormatException} is thrown. */
     InputStream open(String file, int from, int length) {
         try {
-            return new BufferedInputStream(requireLength(store.open(path(file), from, length), length), BUFFER);
+            return new BufferedInputStream(requireLength(store.open(path(file), from, length), length), BUFFER_SIZE);
         } catch (RepositoryException e) {
             throw missingAsDamage(e);
         }

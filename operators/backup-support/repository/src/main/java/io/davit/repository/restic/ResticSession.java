@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ResticSession implements AutoCloseable {
 
     /** The number of requests that are handled at a time. */
-    public static final int CONNECTIONS = 3;
+    public static final int MAX_CONNECTIONS = 3;
 
     private static final String USER = "mover";
 
@@ -36,7 +36,7 @@ public final class ResticSession implements AutoCloseable {
     private final InstantSource clock;
     private final Consumer<ResticSession> onClose;
     private final String token = RepositoryView.randomSecret();
-    private final Semaphore requests = new Semaphore(CONNECTIONS, true);
+    private final Semaphore requests = new Semaphore(MAX_CONNECTIONS, true);
     private final Set<Thread> handlers = ConcurrentHashMap.newKeySet();
     private final AtomicReference<Instant> unavailableSince = new AtomicReference<>(Instant.MAX);
     private volatile @Nullable RuntimeException failure;
@@ -144,8 +144,8 @@ public final class ResticSession implements AutoCloseable {
         closed = true;
         handlers.forEach(Thread::interrupt);
         onClose.accept(this);
-        requests.acquireUninterruptibly(CONNECTIONS);
-        requests.release(CONNECTIONS);
+        requests.acquireUninterruptibly(MAX_CONNECTIONS);
+        requests.release(MAX_CONNECTIONS);
         view.close();
     }
 }

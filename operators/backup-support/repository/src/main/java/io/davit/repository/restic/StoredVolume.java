@@ -17,8 +17,8 @@ public record StoredVolume(String name, String repository, String snapshot, Stri
     private static final String KEY = "restic";
 
     /** Returns the volumes in a run's metadata. */
-    public static List<StoredVolume> of(JsonNode facts) {
-        return facts.path(KEY)
+    public static List<StoredVolume> of(JsonNode metadata) {
+        return metadata.path(KEY)
                 .valueStream()
                 .map(each -> new StoredVolume(
                         each.path("name").asString(),
@@ -32,11 +32,11 @@ public record StoredVolume(String name, String repository, String snapshot, Stri
 
     /** Returns the marker that the added files have been read back. An earlier release verifies a run without reading them. */
     String readBackMarker() {
-        return inventory.replace(ResticRepository.INVENTORY, ResticRepository.READ_BACK);
+        return inventory.replace(ResticRepository.INVENTORY, ResticRepository.READ_BACK_PREFIX);
     }
 
-    public void record(ObjectNode facts) {
-        facts.withArrayProperty(KEY)
+    public void record(ObjectNode metadata) {
+        metadata.withArrayProperty(KEY)
                 .addObject()
                 .put("name", name)
                 .put("repository", repository)

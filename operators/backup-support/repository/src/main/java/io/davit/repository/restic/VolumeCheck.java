@@ -31,27 +31,27 @@ final class VolumeCheck {
     private static final Semaphore READERS = new Semaphore(CONCURRENCY, true);
 
     private final ResticRepository repository;
-    private final Map<String, Long> present;
+    private final Map<String, Long> fileSizes;
 
     VolumeCheck(ResticRepository repository) {
         this.repository = repository;
-        this.present = new ConcurrentHashMap<>(repository.list(""));
+        this.fileSizes = new ConcurrentHashMap<>(repository.list(""));
     }
 
     /** Returns the first file of a backup that is lost, truncated or marked as corrupt. */
     Optional<RepositoryException> problem(StoredVolume volume) {
-        String needed = ", and a backup of volume " + volume.name() + " needs it";
+        String required = ", and a backup of volume " + volume.name() + " needs it";
         Optional<Inventory> inventory = repository.readInventory(volume.inventory());
         if (inventory.isEmpty()) {
-            return Optional.of(repository.damage(volume.inventory(), "is missing or damaged" + needed));
+            return Optional.of(repository.damage(volume.inventory(), "is missing or damaged" + required));
         }
         return inventory.get().files().entrySet().stream()
-                .filter(file -> !file.getValue().equals(present.get(file.getKey()))
-                        || present.containsKey(marker(file.getKey())))
+                .filter(file -> !file.getValue().equals(fileSizes.get(file.getKey()))
+                        || fileSizes.containsKey(marker(file.getKey())))
                 .map(Map.Entry::getKey)
                 .findFirst()
-                .map(file ->
-                        repository.damage(file, (present.containsKey(file) ? "is damaged" : "is missing") + needed));
+                .map(file -> repository.damage(
+                        file, (fileSizes.containsKey(file) ? "is damaged" : "is missing") + required));
     }
 
     static String marker(String file) {
@@ -63,7 +63,7 @@ final class VolumeCheck {
         Queue<RepositoryException> problems = new ConcurrentLinkedQueue<>();
         Parallel.forEach(
                 Math.min(CONCURRENCY, repository.requests()),
-                files.stream().filter(present::containsKey).toList(),
+                files.stream().filter(fileSizes::containsKey).toList(),
                 file -> read(file).ifPresent(problems::add));
         return List.copyOf(problems);
     }
@@ -75,14 +75,14 @@ final class VolumeCheck {
             throw Parallel.interrupted(e);
         }
         try {
-            requireIntact(file, present.getOrDefault(file, 0L).intValue());
-            if (present.remove(marker(file)) != null) {
+            requireIntact(file, fileSizes.getOrDefault(file, 0L).intValue());
+            if (fileSizes.remove(marker(file)) != null) {
                 repository.unmark(marker(file));
             }
             return Optional.empty();
         } catch (FormatException e) {
             repository.mark(marker(file));
-            present.put(marker(file), 0L);
+            fileSizes.put(marker(file), 0L);
             return Optional.of(repository.damage(file, "is damaged: " + e.getMessage()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

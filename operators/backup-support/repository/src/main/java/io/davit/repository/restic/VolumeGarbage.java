@@ -51,7 +51,7 @@ public final class VolumeGarbage {
      */
     public Unreferenced find(Collection<StoredVolume> volumes, Map<Long, String> writers, Instant resumableSince) {
         Map<String, List<StoredVolume>> committed = VolumeRepositories.byRepository(volumes);
-        Unreferenced found = new Unreferenced(new ArrayList<>(), new HashSet<>());
+        Unreferenced unreferenced = new Unreferenced(new ArrayList<>(), new HashSet<>());
         folders.forEach((folder, listed) -> {
             ResticRepository repository = repositories.apply(folder);
             Map<String, BlobInfo> files = listed.stream()
@@ -61,13 +61,13 @@ public final class VolumeGarbage {
                             || ResticRepository.markers(files.keySet(), ResticRepository.STARTED)
                                     .anyMatch(second -> second > resumableSince.getEpochSecond());
             retainUnreferenced(repository, files.keySet(), committed.getOrDefault(folder, List.of()));
-            found.files().addAll(files.values());
+            unreferenced.files().addAll(files.values());
             if (unfinished) {
                 removeExpired(repository, files.keySet(), writers.keySet());
-                files.values().forEach(file -> found.resumable().add(file.name()));
+                files.values().forEach(file -> unreferenced.resumable().add(file.name()));
             }
         });
-        return found;
+        return unreferenced;
     }
 
     private static void retainUnreferenced(ResticRepository repository, Set<String> files, List<StoredVolume> volumes) {
@@ -81,7 +81,7 @@ public final class VolumeGarbage {
         files.removeIf(file -> !ResticRepository.isContent(file)
                 && Stream.of(
                                 ResticRepository.INVENTORY,
-                                ResticRepository.READ_BACK,
+                                ResticRepository.READ_BACK_PREFIX,
                                 ResticRepository.STARTED,
                                 ResticRepository.DAMAGED)
                         .noneMatch(file::startsWith));

@@ -47,14 +47,14 @@ public final class VolumeRepositories {
     /**
      * Begins the backup of a volume. The run's writer marker must exist.
      *
-     * @param condemned tests whether garbage collection may delete a file of the blob store
+     * @param isMarkedForDeletion tests whether garbage collection may delete a file of the blob store
      */
     public VolumeWriter write(
             String folder,
             VolumeWriter.Target target,
             Optional<VolumeWriter.Parent> parent,
-            Predicate<String> condemned) {
-        return new VolumeWriter(open(folder), target, parent, condemned);
+            Predicate<String> isMarkedForDeletion) {
+        return new VolumeWriter(open(folder), target, parent, isMarkedForDeletion);
     }
 
     /** Records that no interrupted backup of the volume remains to be resumed. */
@@ -65,9 +65,9 @@ public final class VolumeRepositories {
     /** Returns the first file of each volume that is lost, truncated or known to be corrupt. Reads no packs. */
     public Map<StoredVolume, RepositoryException> problems(Collection<StoredVolume> volumes) {
         Map<StoredVolume, RepositoryException> problems = new HashMap<>();
-        byRepository(volumes).forEach((folder, own) -> {
+        byRepository(volumes).forEach((folder, matching) -> {
             VolumeCheck check = new VolumeCheck(open(folder));
-            own.forEach(volume -> check.problem(volume).ifPresent(problem -> problems.put(volume, problem)));
+            matching.forEach(volume -> check.problem(volume).ifPresent(problem -> problems.put(volume, problem)));
         });
         return problems;
     }

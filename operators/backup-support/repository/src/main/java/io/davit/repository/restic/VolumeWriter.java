@@ -76,11 +76,15 @@ public final class VolumeWriter implements AutoCloseable {
     private final Optional<ContentHash> parentTree;
     private volatile @Nullable ContentHash tree;
 
-    VolumeWriter(ResticRepository repository, Target target, Optional<Parent> parent, Predicate<String> condemned) {
+    VolumeWriter(
+            ResticRepository repository,
+            Target target,
+            Optional<Parent> parent,
+            Predicate<String> isMarkedForDeletion) {
         this.repository = repository;
         this.target = target;
-        Map<String, Long> present = repository.list("");
-        repository.initialize(present.keySet());
+        Map<String, Long> existing = repository.list("");
+        repository.initialize(existing.keySet());
         repository.mark(ResticRepository.STARTED + target.time().getEpochSecond());
 
         Inventory previous = parent.flatMap(
@@ -88,21 +92,21 @@ public final class VolumeWriter implements AutoCloseable {
                 .orElse(Inventory.EMPTY);
         long previousStart = parent.map(each -> each.started().getEpochSecond()).orElse(0L);
         boolean resuming = previous.files().isEmpty()
-                || ResticRepository.markers(present.keySet(), ResticRepository.STARTED)
+                || ResticRepository.markers(existing.keySet(), ResticRepository.STARTED)
                         .anyMatch(second -> second > previousStart);
-        present.forEach((file, size) -> {
-            boolean wanted = previous.files().containsKey(file)
+        existing.forEach((file, size) -> {
+            boolean desired = previous.files().containsKey(file)
                     ? size.equals(previous.files().get(file))
                     : resuming && file.startsWith(ResticRepository.PACKS);
-            if (wanted
+            if (desired
                     && ResticRepository.isContent(file)
-                    && !present.containsKey(VolumeCheck.marker(file))
-                    && !condemned.test(repository.path(file))) {
+                    && !existing.containsKey(VolumeCheck.marker(file))
+                    && !isMarkedForDeletion.test(repository.path(file))) {
                 usable.put(file, size);
             }
         });
         boolean parentVerified = parent.filter(
-                        each -> present.containsKey(each.volume().readBackMarker()))
+                        each -> existing.containsKey(each.volume().readBackMarker()))
                 .isPresent();
         this.verified = usable.keySet().stream()
                 .filter(file -> previous.files().containsKey(file)
@@ -167,7 +171,7 @@ public final class VolumeWriter implements AutoCloseable {
             throw new FormatException("the data mover stored no snapshot");
         }
         Set<ContentHash> packs;
-        boolean acquired = awaitTurn();
+        boolean acquired = acquirePermit();
         try {
             packs = new PackCompactor(repository.key(), index, repository.blobs(index, this::onDamage), this::addPack)
                     .packsOf(root);
@@ -191,7 +195,7 @@ public final class VolumeWriter implements AutoCloseable {
     }
 
     /** The wait is limited, so that the huge volumes of one namespace cannot block the others. */
-    private static boolean awaitTurn() {
+    private static boolean acquirePermit() {
         try {
             return FINISHING.tryAcquire(MINUTES_TO_WAIT, TimeUnit.MINUTES);
         } catch (InterruptedException e) {

@@ -21,14 +21,14 @@ public record ClusterChoice(Optional<String> cluster) {
      * cluster's runs from before an upgrade, unless they continue after its first run.
      *
      * @param runs the runs of one series, newest first
-     * @param own the restoring cluster, if there is one
+     * @param ownCluster the restoring cluster, if there is one
      * @throws RepositoryException if several clusters remain
      */
-    public static ClusterChoice of(List<Run> runs, Optional<String> own) {
-        if (own.isPresent()
+    public static ClusterChoice of(List<Run> runs, Optional<String> ownCluster) {
+        if (ownCluster.isPresent()
                 && runs.stream()
-                        .anyMatch(run -> run.isVerified() && run.cluster().equals(own))) {
-            return new ClusterChoice(own);
+                        .anyMatch(run -> run.isVerified() && run.cluster().equals(ownCluster))) {
+            return new ClusterChoice(ownCluster);
         }
         Instant firstRecorded = runs.reversed().stream()
                 .filter(run -> run.cluster().isPresent())

@@ -41,9 +41,9 @@ public final class DefaultRunWriter implements RunWriter {
     private final AtomicLong added = new AtomicLong();
 
     /** Splitting archives by file may take a third of the next run's index. Later files are stored in whole chunks. */
-    private final AtomicLong cutsLeft = new AtomicLong(ChunkIndex.CAPACITY / 3);
+    private final AtomicLong remainingSplits = new AtomicLong(ChunkIndex.CAPACITY / 3);
 
-    private boolean decided;
+    private boolean finished;
 
     public DefaultRunWriter(
             BlobStore blobStore,
@@ -77,7 +77,7 @@ public final class DefaultRunWriter implements RunWriter {
 
     @Override
     public void add(String path, byte[] content) {
-        if (content.length > Chunker.SMALLEST) {
+        if (content.length > Chunker.MIN_SIZE) {
             try {
                 add(path, new ByteArrayInputStream(content));
             } catch (IOException e) {
@@ -92,7 +92,7 @@ public final class DefaultRunWriter implements RunWriter {
 
     @Override
     public void add(String path, InputStream content) throws IOException {
-        StreamWriter stream = new StreamWriter(packWriter, cutsLeft);
+        StreamWriter stream = new StreamWriter(packWriter, remainingSplits);
         chunker.split(content, (chunk, only) -> {
             mark.renew();
             stream.next(chunk, only);
@@ -123,11 +123,11 @@ public final class DefaultRunWriter implements RunWriter {
     }
 
     @Override
-    public Run commit(ObjectNode facts) {
+    public Run commit(ObjectNode metadata) {
         Counted sorted = new Counted(items.sorted());
         IndexWriter.Root list = new IndexWriter(packWriter).write(sorted);
         packWriter.finish();
-        ObjectNode recorded = facts.deepCopy();
+        ObjectNode recorded = metadata.deepCopy();
         volumes.record(recorded);
         origin.ifPresent(each -> recorded.put(Run.CLUSTER, each.cluster()).put(Run.CLUSTER_REVISION, each.revision()));
         Run run = new Run(
@@ -140,17 +140,17 @@ public final class DefaultRunWriter implements RunWriter {
                 recorded,
                 Optional.empty());
         // The manifest may be created even if the response is lost.
-        decided = true;
+        finished = true;
         if (!documents.create(slot.manifest(), new Manifest(run, list, packWriter.packs()).toJson())) {
-            decided = false;
+            finished = false;
             throw new RepositoryException(
                     Reason.Abandoned,
                     "run " + id
                             + " was abandoned, because it was started again or was idle for too long; retry it unless another "
                             + "attempt is running");
         }
-        tidy(() -> WriterMarker.remove(blobStore, slot));
-        tidy(volumes::onCommitted);
+        cleanUpQuietly(() -> WriterMarker.remove(blobStore, slot));
+        cleanUpQuietly(volumes::onCommitted);
         return run;
     }
 
@@ -158,11 +158,11 @@ public final class DefaultRunWriter implements RunWriter {
     @Override
     public void close() {
         volumes.close();
-        if (decided) {
+        if (finished) {
             packWriter.close();
         } else {
-            decided = true;
-            tidy(() -> {
+            finished = true;
+            cleanUpQuietly(() -> {
                 packWriter.undo();
                 WriterMarker.remove(blobStore, slot);
             });
@@ -170,7 +170,7 @@ public final class DefaultRunWriter implements RunWriter {
     }
 
     /** Runs a best-effort cleanup. The next garbage collection deletes whatever it leaves behind. */
-    private static void tidy(Runnable removal) {
+    private static void cleanUpQuietly(Runnable removal) {
         try {
             removal.run();
         } catch (RepositoryException leftToCollections) {

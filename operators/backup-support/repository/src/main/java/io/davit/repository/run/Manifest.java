@@ -35,9 +35,9 @@ public record Manifest(Run run, IndexWriter.Root list, Map<PackId, PackUsage> pa
                 .put("entries", run.entries())
                 .put("bytes", run.bytes())
                 .put("storedBytes", run.storedBytes())
-                .put("list", new ListWriter().location(list.page()).take())
+                .put("list", new ListWriter().location(list.page()).drain())
                 .put("height", list.height());
-        json.set("facts", run.facts());
+        json.set("facts", run.metadata());
         Map<String, Map<Integer, PackUsage>> byWriter = new TreeMap<>();
         packs.forEach(
                 (id, pack) -> byWriter.computeIfAbsent(HexFormat.of().toHexDigits(id.writer()), _ -> new TreeMap<>())
@@ -48,7 +48,7 @@ public record Manifest(Run run, IndexWriter.Root list, Map<PackId, PackUsage> pa
             numbers.forEach((number, pack) -> list.addArray()
                     .add(number)
                     .add(pack.stored())
-                    .add(pack.plain())
+                    .add(pack.uncompressedSize())
                     .add(pack.used()));
         });
         return json;

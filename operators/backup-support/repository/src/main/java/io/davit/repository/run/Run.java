@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param entries the number of entries
  * @param bytes the total size of their content
  * @param storedBytes the number of bytes that the run added to the repository
- * @param facts additional metadata from the writer
+ * @param metadata additional metadata from the writer
  * @param verification the latest verification result
  */
 public record Run(
@@ -22,7 +22,7 @@ public record Run(
         long entries,
         long bytes,
         long storedBytes,
-        ObjectNode facts,
+        ObjectNode metadata,
         Optional<Verification> verification) {
 
     /** The metadata key that lists what the writer could not read. */
@@ -35,22 +35,22 @@ public record Run(
 
     /** Returns whether the run lacks part of its intended content. */
     public boolean isPartial() {
-        return !facts.path(MISSING).isEmpty();
+        return !metadata.path(MISSING).isEmpty();
     }
 
     /** Returns the cluster that wrote the run; empty if the writer did not record it. */
     public Optional<String> cluster() {
-        return facts.path(CLUSTER).stringValueOpt();
+        return metadata.path(CLUSTER).stringValueOpt();
     }
 
     /** Returns the cluster's resource version when the run started, or 0 if it was not recorded. */
     public long clusterRevision() {
-        return facts.path(CLUSTER_REVISION).asLong(0);
+        return metadata.path(CLUSTER_REVISION).asLong(0);
     }
 
     /** Returns the volumes whose files are in restic repositories. */
     public List<StoredVolume> volumes() {
-        return StoredVolume.of(facts);
+        return StoredVolume.of(metadata);
     }
 
     public boolean isVerified() {

@@ -62,16 +62,16 @@ public final class RunCatalog {
     }
 
     /**
-     * @param beginning the prefix of the slot names
+     * @param prefix the prefix of the slot names
      */
-    public List<RunSlot> slots(String beginning) {
-        return complete(blobStore.list(RunSlot.MANIFESTS + beginning));
+    public List<RunSlot> slots(String prefix) {
+        return complete(blobStore.list(RunSlot.MANIFESTS + prefix));
     }
 
     /** Returns the slots that hold a committed run. */
     public static List<RunSlot> complete(List<BlobInfo> manifests) {
         return manifests.stream()
-                .filter(file -> file.size() != RunSlot.GIVEN_UP.length)
+                .filter(file -> file.size() != RunSlot.ABANDONED.length)
                 .map(file -> RunSlot.of(file.name()))
                 .toList();
     }
@@ -81,13 +81,13 @@ public final class RunCatalog {
     }
 
     /** Lists the runs, newest first. */
-    public Listing list(String beginning) {
-        Map<RunSlot, List<String>> verified = verified(beginning);
-        List<RunSlot> slots = slots(beginning);
-        forgetAllBut(slots, verified, beginning);
+    public Listing list(String prefix) {
+        Map<RunSlot, List<String>> verified = verify(prefix);
+        List<RunSlot> slots = slots(prefix);
+        evictAllExcept(slots, verified, prefix);
         List<Run> doubtful = Collections.synchronizedList(new ArrayList<>());
         List<RepositoryException> problems = Collections.synchronizedList(new ArrayList<>());
-        List<Run> found = Parallel.map(
+        List<Run> runs = Parallel.map(
                         blobStore.requests(),
                         slots,
                         slot -> run(slot, verified.getOrDefault(slot, List.of()), doubtful, problems))
@@ -95,7 +95,7 @@ public final class RunCatalog {
                 .flatMap(Optional::stream)
                 .sorted(NEWEST_FIRST)
                 .toList();
-        return new Listing(found, List.copyOf(doubtful), List.copyOf(problems));
+        return new Listing(runs, List.copyOf(doubtful), List.copyOf(problems));
     }
 
     /** Returns the run; empty if it was deleted concurrently, or is corrupt, which adds a problem. */
@@ -122,13 +122,13 @@ public final class RunCatalog {
     }
 
     private Run run(RunSlot slot) {
-        return remembered(runs, slot.manifest(), _ -> manifest(slot).run());
+        return cached(runs, slot.manifest(), _ -> manifest(slot).run());
     }
 
     /** Returns the first corrupt or lost file that hides a run that may have started after this time. */
-    public Optional<RepositoryException> damageAfter(String beginning, Instant time) {
-        Map<RunSlot, List<String>> verified = verified(beginning);
-        Set<RunSlot> slots = new HashSet<>(slots(beginning));
+    public Optional<RepositoryException> damageAfter(String prefix, Instant time) {
+        Map<RunSlot, List<String>> verified = verify(prefix);
+        Set<RunSlot> slots = new HashSet<>(slots(prefix));
         slots.addAll(verified.keySet());
         return slots.stream()
                 .flatMap(slot -> damageAfter(slot, verified.getOrDefault(slot, List.of()), time).stream())
@@ -149,10 +149,10 @@ public final class RunCatalog {
                 throw e;
             }
             // A lost manifest is detectable only by the verification records that it leaves behind.
-            boolean matters = readable
+            boolean isRelevant = readable
                     ? e.reason() == Reason.Damaged
                     : started(verified).map(time::isBefore).orElse(e.reason() == Reason.Damaged);
-            return matters ? Optional.of(e) : Optional.empty();
+            return isRelevant ? Optional.of(e) : Optional.empty();
         }
     }
 
@@ -181,8 +181,8 @@ public final class RunCatalog {
         return Optional.empty();
     }
 
-    private Map<RunSlot, List<String>> verified(String beginning) {
-        return blobStore.list(RunSlot.VERIFICATIONS + beginning).stream()
+    private Map<RunSlot, List<String>> verify(String prefix) {
+        return blobStore.list(RunSlot.VERIFICATIONS + prefix).stream()
                 .map(BlobInfo::name)
                 .collect(Collectors.groupingBy(RunSlot::of));
     }
@@ -197,7 +197,7 @@ public final class RunCatalog {
 
     private Optional<Verification> latest(List<String> files) {
         return files.stream()
-                .map(file -> remembered(verifications, file, this::verification))
+                .map(file -> cached(verifications, file, this::verification))
                 .max(LATEST);
     }
 
@@ -245,24 +245,24 @@ public final class RunCatalog {
                         .toList());
     }
 
-    private static <T> T remembered(Map<String, T> memory, String file, Function<String, T> read) {
-        T known = memory.get(file);
-        if (known != null) {
-            return known;
+    private static <T> T cached(Map<String, T> cache, String file, Function<String, T> read) {
+        T existing = cache.get(file);
+        if (existing != null) {
+            return existing;
         }
         T value = read.apply(file);
-        memory.put(file, value);
+        cache.put(file, value);
         return value;
     }
 
-    private void forgetAllBut(List<RunSlot> slots, Map<RunSlot, List<String>> verified, String beginning) {
-        Set<String> present = new HashSet<>();
-        slots.forEach(slot -> present.add(slot.manifest()));
-        verified.values().forEach(present::addAll);
-        runs.keySet().removeIf(file -> file.startsWith(RunSlot.MANIFESTS + beginning) && !present.contains(file));
+    private void evictAllExcept(List<RunSlot> slots, Map<RunSlot, List<String>> verified, String prefix) {
+        Set<String> existing = new HashSet<>();
+        slots.forEach(slot -> existing.add(slot.manifest()));
+        verified.values().forEach(existing::addAll);
+        runs.keySet().removeIf(file -> file.startsWith(RunSlot.MANIFESTS + prefix) && !existing.contains(file));
         verifications
                 .keySet()
-                .removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS + beginning) && !present.contains(file));
+                .removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS + prefix) && !existing.contains(file));
     }
 
     private static Run with(Optional<Verification> verification, Run run) {
@@ -273,7 +273,7 @@ public final class RunCatalog {
                 run.entries(),
                 run.bytes(),
                 run.storedBytes(),
-                run.facts().deepCopy(),
+                run.metadata().deepCopy(),
                 verification);
     }
 }

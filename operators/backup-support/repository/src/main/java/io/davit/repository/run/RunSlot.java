@@ -5,7 +5,7 @@ import java.util.HexFormat;
 
 /**
  * The name under which one writer's run appears in file names. Only two parties can create its manifest: the writer,
- * which thereby commits the run, or a process that abandons the writer, with {@link #GIVEN_UP} as the content. The
+ * which thereby commits the run, or a process that abandons the writer, with {@link #ABANDONED} as the content. The
  * first one wins.
  */
 public record RunSlot(String name) {
@@ -15,7 +15,7 @@ public record RunSlot(String name) {
     public static final String VERIFICATIONS = "verifications/";
 
     /** The manifest content of an abandoned run. It is shorter than any real manifest. */
-    public static final byte[] GIVEN_UP = "given up\n".getBytes(StandardCharsets.US_ASCII);
+    public static final byte[] ABANDONED = "given up\n".getBytes(StandardCharsets.US_ASCII);
 
     private static final char MORE = '.';
 
@@ -40,7 +40,7 @@ public record RunSlot(String name) {
         return MARKS + name;
     }
 
-    String signOfLife(long number) {
+    String heartbeatFile(long number) {
         return mark() + MORE + HexFormat.of().toHexDigits(number);
     }
 

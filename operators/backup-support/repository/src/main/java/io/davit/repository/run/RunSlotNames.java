@@ -6,8 +6,8 @@ import java.util.HexFormat;
 /** Names slots so that they can be listed by series, without revealing anything else to readers who lack the key. */
 public final class RunSlotNames {
 
-    private static final int SHORT = 8;
-    private static final int LONG = 16;
+    private static final int SHORT_LENGTH = 8;
+    private static final int LONG_LENGTH = 16;
 
     private final DerivedKeys derivedKeys;
 
@@ -18,15 +18,15 @@ public final class RunSlotNames {
     /** Returns the slot prefix of all series with the same owner, which is the namespace before the slash. */
     public String ofOwner(String series) {
         int slash = series.indexOf('/');
-        return derivedKeys.pseudonym("owner " + (slash < 0 ? series : series.substring(0, slash)), SHORT) + "-";
+        return derivedKeys.pseudonym("owner " + (slash < 0 ? series : series.substring(0, slash)), SHORT_LENGTH) + "-";
     }
 
     public String ofSeries(String series) {
-        return ofOwner(series) + derivedKeys.pseudonym("series " + series, SHORT) + "-";
+        return ofOwner(series) + derivedKeys.pseudonym("series " + series, SHORT_LENGTH) + "-";
     }
 
     public String of(RunId run) {
-        return ofSeries(run.series()) + derivedKeys.pseudonym("run " + run, LONG) + "-";
+        return ofSeries(run.series()) + derivedKeys.pseudonym("run " + run, LONG_LENGTH) + "-";
     }
 
     public RunSlot of(RunId run, long writer) {

@@ -19,23 +19,23 @@ public final class RunVolumes implements VolumeWriter.Listener {
     private final RunCatalog catalog;
     private final RunSlot slot;
     private final WriterMarker marker;
-    private final Supplier<Predicate<String>> condemned;
+    private final Supplier<Predicate<String>> isMarkedForDeletion;
     private final Queue<VolumeWriter> writers = new ConcurrentLinkedQueue<>();
     private final Queue<StoredVolume> finished = new ConcurrentLinkedQueue<>();
     private final AtomicLong stored = new AtomicLong();
 
-    /** @param condemned reads which files garbage collection may delete */
+    /** @param isMarkedForDeletion reads which files garbage collection may delete */
     public RunVolumes(
             VolumeRepositories repositories,
             RunCatalog catalog,
             RunSlot slot,
             WriterMarker marker,
-            Supplier<Predicate<String>> condemned) {
+            Supplier<Predicate<String>> isMarkedForDeletion) {
         this.repositories = repositories;
         this.catalog = catalog;
         this.slot = slot;
         this.marker = marker;
-        this.condemned = condemned;
+        this.isMarkedForDeletion = isMarkedForDeletion;
     }
 
     VolumeWriter begin(String volume, RunId id, Optional<Origin> origin, Instant started) {
@@ -50,7 +50,7 @@ public final class RunVolumes implements VolumeWriter.Listener {
                 folder,
                 new VolumeWriter.Target(volume, id.toString(), slot.writer(), started, this),
                 parent,
-                condemned.get());
+                isMarkedForDeletion.get());
         writers.add(writer);
         return writer;
     }
@@ -74,8 +74,8 @@ public final class RunVolumes implements VolumeWriter.Listener {
         return stored.get();
     }
 
-    void record(ObjectNode facts) {
-        finished.forEach(volume -> volume.record(facts));
+    void record(ObjectNode metadata) {
+        finished.forEach(volume -> volume.record(metadata));
     }
 
     void onCommitted() {

@@ -33,7 +33,7 @@ public interface RunWriter extends AutoCloseable {
     long storedBytes();
 
     /** Commits the run atomically. */
-    Run commit(ObjectNode facts);
+    Run commit(ObjectNode metadata);
 
     @Override
     void close();

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class StreamWriter implements Chunker.ChunkConsumer {
 
     /** Limits the chunks in progress. Each takes up to three times its size. */
-    private static final int MOST_BYTES = HeapBudget.items(12, 3, 16 << 20);
+    private static final int MAX_BYTES = HeapBudget.items(12, 3, 16 << 20);
 
     private static final int[] NO_CUTS = {};
 
     private final PackWriter packWriter;
-    private final AtomicLong cutsLeft;
+    private final AtomicLong remainingSplits;
     private final ChunkListWriter list;
     private final MessageDigest digest = ContentHash.digest();
     private final Deque<Task> tasks = new ArrayDeque<>();
@@ -43,11 +43,11 @@ final class StreamWriter implements Chunker.ChunkConsumer {
     private record Single(ContentHash hash, PendingChunk chunk) {}
 
     /**
-     * @param cutsLeft how many more files of tar archives the run may add to the {@link ChunkIndex}
+     * @param remainingSplits how many more files of tar archives the run may add to the {@link ChunkIndex}
      */
-    StreamWriter(PackWriter packWriter, AtomicLong cutsLeft) {
+    StreamWriter(PackWriter packWriter, AtomicLong remainingSplits) {
         this.packWriter = packWriter;
-        this.cutsLeft = cutsLeft;
+        this.remainingSplits = remainingSplits;
         this.list = new ChunkListWriter(packWriter);
     }
 
@@ -60,7 +60,7 @@ final class StreamWriter implements Chunker.ChunkConsumer {
             start(chunk);
         }
         size += chunk.length;
-        while (bytesInProgress > MOST_BYTES) {
+        while (bytesInProgress > MAX_BYTES) {
             storeOldest();
         }
     }
@@ -76,8 +76,8 @@ final class StreamWriter implements Chunker.ChunkConsumer {
     }
 
     private void start(byte[] chunk) {
-        int[] cuts = cutsLeft.get() > 0 ? TarMembers.starts(chunk, size) : NO_CUTS;
-        cutsLeft.addAndGet(-cuts.length);
+        int[] cuts = remainingSplits.get() > 0 ? TarMembers.starts(chunk, size) : NO_CUTS;
+        remainingSplits.addAndGet(-cuts.length);
         digested = digested.thenRunAsync(
                 () -> ContentHash.update(digest, chunk, 0, chunk.length), Thread::startVirtualThread);
         tasks.add(new Task(

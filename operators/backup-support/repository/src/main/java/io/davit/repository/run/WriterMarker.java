@@ -13,20 +13,20 @@ import java.time.InstantSource;
  */
 public final class WriterMarker {
 
-    private static final Duration SIGN_OF_LIFE = Duration.ofHours(1);
-    private static final byte[] NOTHING_MORE = {'\n'};
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofHours(1);
+    private static final byte[] EMPTY_CONTENT = {'\n'};
 
     private final BlobStore blobStore;
     private final RunSlot slot;
     private final InstantSource clock;
-    private Instant last;
+    private Instant lastHeartbeat;
     private long signs;
 
     private WriterMarker(BlobStore blobStore, RunSlot slot, InstantSource clock) {
         this.blobStore = blobStore;
         this.slot = slot;
         this.clock = clock;
-        this.last = clock.instant();
+        this.lastHeartbeat = clock.instant();
     }
 
     /** @param cluster a pseudonym of the writer's cluster; empty if it has none */
@@ -36,7 +36,7 @@ public final class WriterMarker {
     }
 
     /** Returns whether the slot's mark exists and records a cluster other than the given one. */
-    public static boolean isOfAnotherCluster(BlobStore blobStore, RunSlot slot, String cluster) {
+    public static boolean belongsToOtherCluster(BlobStore blobStore, RunSlot slot, String cluster) {
         try {
             String writer = new String(blobStore.read(slot.mark()), StandardCharsets.US_ASCII).strip();
             return !cluster.isEmpty() && !writer.isEmpty() && !writer.equals(cluster);
@@ -51,10 +51,10 @@ public final class WriterMarker {
     /** Writes a heartbeat, at most once an hour. */
     synchronized void renew() {
         Instant now = clock.instant();
-        if (now.isBefore(last) || !now.isBefore(last.plus(SIGN_OF_LIFE))) {
-            last = now;
+        if (now.isBefore(lastHeartbeat) || !now.isBefore(lastHeartbeat.plus(HEARTBEAT_INTERVAL))) {
+            lastHeartbeat = now;
             signs++;
-            blobStore.create(slot.signOfLife(signs), NOTHING_MORE);
+            blobStore.create(slot.heartbeatFile(signs), EMPTY_CONTENT);
         }
     }
 

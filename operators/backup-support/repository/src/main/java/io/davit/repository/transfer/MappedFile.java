@@ -13,11 +13,11 @@ import java.nio.file.Path;
 /** A temporary file that is used as memory which the kernel can reclaim. It starts as zeros, and grows on demand. */
 public final class MappedFile implements AutoCloseable {
 
-    private static final int STEP = 64 << 10;
+    private static final int WRITE_SIZE = 64 << 10;
 
     private final Arena arena = Arena.ofShared();
     private final RandomAccessFile file = temporaryFile();
-    private MemorySegment memory = MemorySegment.NULL;
+    private MemorySegment segment = MemorySegment.NULL;
 
     /** Opens a file that has no name, so that a crash leaves nothing behind. */
     public static RandomAccessFile temporaryFile() {
@@ -35,20 +35,20 @@ public final class MappedFile implements AutoCloseable {
 
     /** Returns a view that stays valid until the file is closed. */
     public synchronized ByteBuffer slice(long offset, int length) {
-        if (offset + length > memory.byteSize()) {
-            grow(Math.max(offset + length, memory.byteSize() * 3 / 2));
+        if (offset + length > segment.byteSize()) {
+            grow(Math.max(offset + length, segment.byteSize() * 3 / 2));
         }
-        return memory.asSlice(offset, length).asByteBuffer();
+        return segment.asSlice(offset, length).asByteBuffer();
     }
 
     /** Writes the zeros, so that a full disk causes an exception here instead of a fault later. */
     private void grow(long size) {
         try {
-            byte[] zeros = new byte[STEP];
+            byte[] zeros = new byte[WRITE_SIZE];
             while (file.getFilePointer() < size) {
                 file.write(zeros);
             }
-            memory = file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, file.length(), arena);
+            segment = file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, file.length(), arena);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

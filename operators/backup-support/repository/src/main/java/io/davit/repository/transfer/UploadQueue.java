@@ -9,20 +9,20 @@ import org.jspecify.annotations.Nullable;
 /** Uploads files in the background while the next one is prepared. The first failure aborts all uploads. */
 public final class UploadQueue implements AutoCloseable {
 
-    private static final int MOST = Math.max(2, HeapBudget.items(8, 12 << 20, 4));
+    private static final int MAX_CONCURRENCY = Math.max(2, HeapBudget.items(8, 12 << 20, 4));
 
-    private final int atOnce;
+    private final int concurrency;
     private final Semaphore free;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile @Nullable Throwable failure;
 
-    public UploadQueue(int atOnce) {
-        this.atOnce = Math.min(atOnce, MOST);
-        this.free = new Semaphore(this.atOnce);
+    public UploadQueue(int concurrency) {
+        this.concurrency = Math.min(concurrency, MAX_CONCURRENCY);
+        this.free = new Semaphore(this.concurrency);
     }
 
     public void start(Runnable upload) {
-        if (atOnce <= 1) {
+        if (concurrency <= 1) {
             run(upload);
         } else {
             free.acquireUninterruptibly();
@@ -39,8 +39,8 @@ public final class UploadQueue implements AutoCloseable {
 
     /** Waits for all uploads to complete. */
     public void finish() {
-        free.acquireUninterruptibly(atOnce);
-        free.release(atOnce);
+        free.acquireUninterruptibly(concurrency);
+        free.release(concurrency);
         throwFailure();
     }
 

@@ -60,7 +60,7 @@ class AzureBlobStoreTest extends ObjectStoreContract {
     }
 
     @Override
-    BlobStore place() {
+    BlobStore newBlobStore() {
         return with(KEY);
     }
 

@@ -33,26 +33,26 @@ import org.junit.jupiter.api.Test;
 abstract class BlobStoreContract {
 
     /** An empty one. */
-    abstract BlobStore place();
+    abstract BlobStore newBlobStore();
 
     @Test
-    void filesAreMadeOnce() {
-        BlobStore blobStore = place();
+    void neverOverwritesABlob() {
+        BlobStore blobStore = newBlobStore();
         assertThat(blobStore.create("runs/a-1", "one".getBytes(UTF_8))).isTrue();
         assertThat(blobStore.create("runs/a-1", "two".getBytes(UTF_8))).isFalse();
         assertThat(blobStore.read("runs/a-1")).asString(UTF_8).isEqualTo("one");
     }
 
     @Test
-    void ofManyWritersOneWins() throws Exception {
-        BlobStore blobStore = place();
+    void oneOfManyConcurrentWritersWins() throws Exception {
+        BlobStore blobStore = newBlobStore();
         blobStore.create("runs/other", new byte[1]);
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Boolean>> made = IntStream.range(0, 10)
+            List<Future<Boolean>> created = IntStream.range(0, 10)
                     .mapToObj(i -> writers.submit(() -> blobStore.create("runs/a", ("content " + i).getBytes(UTF_8))))
                     .toList();
             int winners = 0;
-            for (Future<Boolean> each : made) {
+            for (Future<Boolean> each : created) {
                 winners += each.get() ? 1 : 0;
             }
             assertThat(winners).isEqualTo(1);
@@ -60,8 +60,8 @@ abstract class BlobStoreContract {
     }
 
     @Test
-    void partsAreReadAsFarAsTheyGo() {
-        BlobStore blobStore = place();
+    void rangeReadsStopAtTheEndOfTheBlob() {
+        BlobStore blobStore = newBlobStore();
         blobStore.create("packs/a", "0123456789".getBytes(UTF_8));
         assertThat(blobStore.read("packs/a", 3, 4)).asString(UTF_8).isEqualTo("3456");
         assertThat(blobStore.read("packs/a", 8, 4)).asString(UTF_8).isEqualTo("89");
@@ -70,7 +70,7 @@ abstract class BlobStoreContract {
 
     @Test
     void streamsUploadsAndRanges() throws IOException {
-        BlobStore store = place();
+        BlobStore store = newBlobStore();
         byte[] content = new byte[(2 << 20) + 100];
         new Random(1).nextBytes(content);
         try (RandomAccessFile file = MappedFile.temporaryFile()) {
@@ -93,8 +93,8 @@ abstract class BlobStoreContract {
     }
 
     @Test
-    void listsByTheBeginningOfNames() {
-        BlobStore blobStore = place();
+    void listsByPrefix() {
+        BlobStore blobStore = newBlobStore();
         assertThat(blobStore.list("")).isEmpty();
         blobStore.create("runs/b-1", new byte[3]);
         blobStore.create("runs/a-2", new byte[2]);
@@ -110,8 +110,8 @@ abstract class BlobStoreContract {
     }
 
     @Test
-    void whatIsNotThereIsMissing() {
-        BlobStore blobStore = place();
+    void reportsAMissingBlob() {
+        BlobStore blobStore = newBlobStore();
         blobStore.create("runs/a", new byte[1]);
         assertThatThrownBy(() -> blobStore.read("runs/b"))
                 .isInstanceOfSatisfying(
@@ -121,14 +121,14 @@ abstract class BlobStoreContract {
     }
 
     @Test
-    void keepsARepository() {
+    void storesARepository() {
         KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.random());
         Instant[] now = {Instant.parse("2026-12-21T01:00:00Z")};
         byte[] large = new byte[5 << 20];
         new Random(5).nextBytes(large);
         RunId monday = new RunId("shop/nightly", "monday");
         RunId tuesday = new RunId("shop/nightly", "tuesday");
-        Repository repository = Repository.open(place(), key, () -> now[0]);
+        Repository repository = Repository.open(newBlobStore(), key, () -> now[0]);
         for (RunId id : List.of(monday, tuesday)) {
             try (RunWriter writer = repository.begin(id)) {
                 writer.add("large", large);

@@ -41,7 +41,7 @@ public final class FakeGcsServer implements AutoCloseable {
     public static final String SERVICE_ACCOUNT_TOKEN = "token-of-the-service-account";
 
     private static final String ACCESS_TOKEN = "access-token";
-    private static final int PAGE = 3;
+    private static final int PAGE_SIZE = 3;
     private static final KeyPair KEY = newKey();
 
     /** The responses to the next storage requests, such as {@code 503 backendError}. */
@@ -203,13 +203,13 @@ public final class FakeGcsServer implements AutoCloseable {
                 .toList();
         ObjectNode page = Json.object();
         found.stream()
-                .limit(PAGE)
+                .limit(PAGE_SIZE)
                 .forEach(object -> page.withArrayProperty("items")
                         .addObject()
                         .put("name", object.getKey())
                         .put("size", String.valueOf(object.getValue().length)));
-        if (found.size() > PAGE) {
-            page.put("nextPageToken", found.get(PAGE).getKey());
+        if (found.size() > PAGE_SIZE) {
+            page.put("nextPageToken", found.get(PAGE_SIZE).getKey());
         }
         sendJson(exchange, 200, Json.text(page));
     }

@@ -23,13 +23,13 @@ class FileBlobStoreTest extends BlobStoreContract {
     private Path directory;
 
     @Override
-    BlobStore place() {
+    BlobStore newBlobStore() {
         return new FileBlobStore(directory.resolve("backups"));
     }
 
     @Test
     void onlyTheOwnerMayReadIt() throws IOException {
-        place().create("runs/a", "one".getBytes(UTF_8));
+        newBlobStore().create("runs/a", "one".getBytes(UTF_8));
         try (Stream<Path> files = Files.walk(directory.resolve("backups"))) {
             for (Path file : files.toList()) {
                 assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -39,13 +39,13 @@ class FileBlobStoreTest extends BlobStoreContract {
     }
 
     @Test
-    void leftoversOfKilledWritersGo() throws IOException {
+    void removesLeftoversOfKilledWriters() throws IOException {
         Path unfinished = Files.createDirectories(directory.resolve("backups/.unfinished"));
         Path old = Files.write(unfinished.resolve("old"), new byte[10]);
         Path fresh = Files.write(unfinished.resolve("fresh"), new byte[10]);
         Files.setLastModifiedTime(old, FileTime.from(Instant.now().minus(Duration.ofDays(2))));
 
-        BlobStore blobStore = place();
+        BlobStore blobStore = newBlobStore();
         assertThat(blobStore.list("")).isEmpty();
         blobStore.create("runs/a", new byte[1]);
         assertThat(old).doesNotExist();
@@ -53,7 +53,7 @@ class FileBlobStoreTest extends BlobStoreContract {
     }
 
     @Test
-    void aLinkWhoseAnswerGotLostCounts() throws IOException {
+    void aLinkWhoseResponseWasLostSucceeds() throws IOException {
         Path unfinished = Files.write(directory.resolve("unfinished"), new byte[1]);
         Path target = Files.createLink(directory.resolve("target"), unfinished);
         assertThat(FileBlobStore.publish(unfinished, target)).isTrue();
@@ -62,16 +62,16 @@ class FileBlobStoreTest extends BlobStoreContract {
     }
 
     @Test
-    void aFileInTheWayIsNamed() throws IOException {
+    void reportsAConflictingFile() throws IOException {
         Files.write(directory.resolve("backups"), new byte[1]);
-        assertThatThrownBy(() -> place().create("runs/a", new byte[1]))
+        assertThatThrownBy(() -> newBlobStore().create("runs/a", new byte[1]))
                 .isInstanceOfSatisfying(
                         RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Unavailable))
                 .hasMessageContaining(directory.resolve("backups").toString());
     }
 
     @Test
-    void aFullDiskIsNoSpace() {
+    void reportsAFullDiskAsNoSpace() {
         IOException full = new IOException("No space left on device");
         assertThat(FileBlobStore.failure("write", directory, full).reason()).isEqualTo(Reason.NoSpace);
     }

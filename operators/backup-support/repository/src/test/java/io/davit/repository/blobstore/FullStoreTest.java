@@ -29,7 +29,7 @@ class FullStoreTest {
 
     @Test
     @Tag("e2e")
-    void inADirectory() throws Exception {
+    void handlesAFullDirectory() throws Exception {
         try (var _ = mountSmallVolume()) {
             overfill(new FileBlobStore(directory), "expand the volume");
         }
@@ -37,7 +37,7 @@ class FullStoreTest {
 
     @Test
     @Tag("e2e")
-    void inS3() throws Exception {
+    void handlesAFullS3Bucket() throws Exception {
         try (var _ = mountSmallVolume();
                 S3Gateway server = S3Gateway.start(directory)) {
             overfill(new S3BlobStore(server.bucket(), 2), "keep fewer runs");
@@ -45,7 +45,7 @@ class FullStoreTest {
     }
 
     @Test
-    void inGcs() throws IOException {
+    void handlesAFullGcsBucket() throws IOException {
         try (FakeGcsServer server = new FakeGcsServer()) {
             server.quota = CAPACITY;
             GcsCredentials key = new GcsCredentials.ServiceAccountKey(Json.text(server.serviceAccountKey()));

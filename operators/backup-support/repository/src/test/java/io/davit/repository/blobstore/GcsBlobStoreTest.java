@@ -65,7 +65,7 @@ class GcsBlobStoreTest extends ObjectStoreContract {
     }
 
     @Override
-    BlobStore place() {
+    BlobStore newBlobStore() {
         return withKey(server.serviceAccountKey());
     }
 
@@ -87,7 +87,7 @@ class GcsBlobStoreTest extends ObjectStoreContract {
     @Test
     void retriesWhileTheServerIsBusy() {
         server.failures.addAll(List.of("429 rateLimitExceeded", "503 backendError"));
-        assertThat(place().create("runs/a", new byte[1])).isTrue();
+        assertThat(newBlobStore().create("runs/a", new byte[1])).isTrue();
         assertThat(server.objects).containsOnlyKeys("clusters/west/runs/a");
 
         server.failures.addAll(List.of("503 backendError", "503 backendError"));
@@ -97,14 +97,14 @@ class GcsBlobStoreTest extends ObjectStoreContract {
     @Test
     void anUploadWhoseResponseWasLostSucceeds() {
         server.loseResponse.set(true);
-        assertThat(place().create("runs/a", new byte[1])).isTrue();
+        assertThat(newBlobStore().create("runs/a", new byte[1])).isTrue();
         assertThat(server.loseResponse).isFalse();
     }
 
     @Test
     void doesNotListFolders() {
         server.objects.put("clusters/west/", new byte[0]);
-        assertThat(place().list("")).isEmpty();
+        assertThat(newBlobStore().list("")).isEmpty();
     }
 
     @Test

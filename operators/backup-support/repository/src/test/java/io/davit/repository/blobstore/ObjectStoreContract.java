@@ -49,7 +49,7 @@ abstract class ObjectStoreContract extends BlobStoreContract {
     }
 
     @Test
-    void aMissingBucketIsNamed() {
+    void aMissingBucketIsReported() {
         assertAllRequestsFail(withoutBucket(), Reason.Missing, "absent does not exist; create it first");
     }
 

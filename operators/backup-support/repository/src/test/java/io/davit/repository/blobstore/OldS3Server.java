@@ -28,18 +28,18 @@ final class OldS3Server implements AutoCloseable {
     OldS3Server() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/bucket", this::answer);
+        server.createContext("/bucket", this::respond);
         server.start();
     }
 
     S3Bucket bucket() {
-        return S3Bucket.named("bucket")
+        return S3Bucket.withName("bucket")
                 .withEndpoint(
                         URI.create("http://127.0.0.1:" + server.getAddress().getPort()))
                 .withCredentials("test", "test-secret");
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
         String failure = failures.poll();
         String name = exchange.getRequestURI().getPath().replaceFirst("/bucket/?", "");
@@ -61,14 +61,14 @@ final class OldS3Server implements AutoCloseable {
 
     private byte[] list(String query) {
         String prefix = query.replaceFirst(".*prefix=", "").replaceFirst("&.*", "");
-        StringBuilder answer = new StringBuilder("<ListBucketResult><IsTruncated>false</IsTruncated>");
+        StringBuilder response = new StringBuilder("<ListBucketResult><IsTruncated>false</IsTruncated>");
         files.list(prefix)
-                .forEach(file -> answer.append("<Contents><Key>")
+                .forEach(file -> response.append("<Contents><Key>")
                         .append(file.name())
                         .append("</Key><Size>")
                         .append(file.size())
                         .append("</Size></Contents>"));
-        return answer.append("</ListBucketResult>").toString().getBytes(UTF_8);
+        return response.append("</ListBucketResult>").toString().getBytes(UTF_8);
     }
 
     private static byte[] error(String code) {

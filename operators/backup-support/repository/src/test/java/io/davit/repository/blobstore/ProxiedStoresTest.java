@@ -104,7 +104,7 @@ class ProxiedStoresTest {
                     .toString();
             List.of(
                             new S3BlobStore(
-                                    S3Bucket.named("backups")
+                                    S3Bucket.withName("backups")
                                             .withEndpoint(URI.create("https://s3.test"))
                                             .withCredentials("a", "b"),
                                     1),

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class S3BlobStoreTest extends ObjectStoreContract {
 
-    private static final AtomicInteger PLACES = new AtomicInteger();
+    private static final AtomicInteger STORE_COUNTER = new AtomicInteger();
 
     @TempDir
     private static Path directory;
@@ -56,7 +56,7 @@ class S3BlobStoreTest extends ObjectStoreContract {
 
     @Override
     BlobStore withoutBucket() {
-        return new S3BlobStore(S3Bucket.named("absent")
+        return new S3BlobStore(S3Bucket.withName("absent")
                 .withEndpoint(server.bucket().endpoint().orElseThrow())
                 .withCredentials(server.bucket().credentials().orElseThrow()));
     }
@@ -67,7 +67,7 @@ class S3BlobStoreTest extends ObjectStoreContract {
     }
 
     @Override
-    BlobStore place() {
-        return new S3BlobStore(server.bucket().withPrefix("place-" + PLACES.incrementAndGet()));
+    BlobStore newBlobStore() {
+        return new S3BlobStore(server.bucket().withPrefix("place-" + STORE_COUNTER.incrementAndGet()));
     }
 }

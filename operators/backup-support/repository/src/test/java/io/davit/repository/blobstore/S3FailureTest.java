@@ -16,20 +16,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class S3FailureTest {
 
-    private static final int ATTEMPTS = 2;
+    private static final int MAX_ATTEMPTS = 2;
 
     private OldS3Server server;
-    private S3BlobStore place;
+    private S3BlobStore blobStore;
 
     @BeforeEach
     void start() throws IOException {
         server = new OldS3Server();
-        place = new S3BlobStore(server.bucket(), ATTEMPTS);
+        blobStore = new S3BlobStore(server.bucket(), MAX_ATTEMPTS);
     }
 
     @AfterEach
     void stop() {
-        place.close();
+        blobStore.close();
         server.close();
     }
 
@@ -42,9 +42,9 @@ class S3FailureTest {
         "503 SlowDown, Unavailable, try again later",
         "507 InsufficientStorage, NoSpace, free up space on the server"
     })
-    void failuresSayWhatHelps(String answer, Reason reason, String help) {
-        server.failures.addAll(Collections.nCopies(ATTEMPTS, answer));
-        assertThatThrownBy(() -> place.read("runs/a"))
+    void failuresIncludeARemedy(String response, Reason reason, String help) {
+        server.failures.addAll(Collections.nCopies(MAX_ATTEMPTS, response));
+        assertThatThrownBy(() -> blobStore.read("runs/a"))
                 .isInstanceOfSatisfying(
                         RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(reason))
                 .hasMessageContaining(help)
@@ -52,19 +52,19 @@ class S3FailureTest {
     }
 
     @Test
-    void aServerThatIsBusyIsAskedAgain() {
-        place.create("runs/a", "one".getBytes(UTF_8));
+    void retriesWhileTheServerIsBusy() {
+        blobStore.create("runs/a", "one".getBytes(UTF_8));
         server.failures.add("503 SlowDown");
-        assertThat(place.read("runs/a")).asString(UTF_8).isEqualTo("one");
+        assertThat(blobStore.read("runs/a")).asString(UTF_8).isEqualTo("one");
     }
 
     @Test
-    void serversWithoutConditionalWritesKeepWhatIsThere() {
-        assertThat(place.create("runs/a", "one".getBytes(UTF_8))).isTrue();
-        assertThat(place.create("runs/a", "two".getBytes(UTF_8))).isFalse();
-        assertThat(new S3BlobStore(server.bucket(), ATTEMPTS).create("runs/a", "two".getBytes(UTF_8)))
+    void doesNotOverwriteOnServersWithoutConditionalWrites() {
+        assertThat(blobStore.create("runs/a", "one".getBytes(UTF_8))).isTrue();
+        assertThat(blobStore.create("runs/a", "two".getBytes(UTF_8))).isFalse();
+        assertThat(new S3BlobStore(server.bucket(), MAX_ATTEMPTS).create("runs/a", "two".getBytes(UTF_8)))
                 .isFalse();
-        assertThat(place.read("runs/a")).asString(UTF_8).isEqualTo("one");
+        assertThat(blobStore.read("runs/a")).asString(UTF_8).isEqualTo("one");
     }
 
     @Test
@@ -73,7 +73,7 @@ class S3FailureTest {
             west.create("keys/1", new byte[1]);
             assertThat(west.list("keys/")).extracting(BlobStore.BlobInfo::name).containsExactly("keys/1");
         }
-        assertThat(place.list("")).extracting(BlobStore.BlobInfo::name).containsExactly("clusters/west/keys/1");
+        assertThat(blobStore.list("")).extracting(BlobStore.BlobInfo::name).containsExactly("clusters/west/keys/1");
     }
 
     @Test
@@ -83,13 +83,15 @@ class S3FailureTest {
             assertThat(west.read("keys/1")).hasSize(1);
             west.create("runs/a", new byte[1]);
         }
-        assertThat(place.list("")).extracting(BlobStore.BlobInfo::name).containsExactly("/west/keys/1", "/west/runs/a");
+        assertThat(blobStore.list(""))
+                .extracting(BlobStore.BlobInfo::name)
+                .containsExactly("/west/keys/1", "/west/runs/a");
     }
 
     @Test
-    void aServerThatIsGoneIsUnavailable() {
+    void reportsAnUnreachableServerAsUnavailable() {
         server.close();
-        assertThatThrownBy(() -> place.list("runs/"))
+        assertThatThrownBy(() -> blobStore.list("runs/"))
                 .isInstanceOfSatisfying(
                         RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Unavailable))
                 .hasMessageContaining("check the endpoint");

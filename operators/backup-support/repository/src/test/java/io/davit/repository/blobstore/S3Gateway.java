@@ -44,7 +44,7 @@ public final class S3Gateway implements AutoCloseable {
                 command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         S3Gateway gateway = new S3Gateway(
                 server,
-                S3Bucket.named("backups")
+                S3Bucket.withName("backups")
                         .withEndpoint(URI.create("http://127.0.0.1:" + port))
                         .withCredentials("test", "test-secret"));
         gateway.await(port, log);

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 public final class StepwiseBlobStore implements BlobStore {
 
     private final BlobStore blobStore;
-    private final Semaphore turn = new Semaphore(0);
+    private final Semaphore permit = new Semaphore(0);
     private final Semaphore done = new Semaphore(0);
     private volatile boolean killed;
-    private volatile boolean over;
+    private volatile boolean finished;
     private volatile @Nullable Throwable failure;
 
     private static final class Killed extends Error {
@@ -23,15 +23,15 @@ public final class StepwiseBlobStore implements BlobStore {
     public StepwiseBlobStore(BlobStore blobStore, Consumer<BlobStore> process) {
         this.blobStore = blobStore;
         Thread.ofVirtual().start(() -> {
-            turn.acquireUninterruptibly();
+            permit.acquireUninterruptibly();
             try {
                 process.accept(this);
             } catch (Killed e) {
-                over = true;
+                finished = true;
             } catch (RuntimeException | Error e) {
                 failure = e;
             } finally {
-                over = true;
+                finished = true;
                 done.release();
             }
         });
@@ -39,7 +39,7 @@ public final class StepwiseBlobStore implements BlobStore {
 
     /** Lets the process do its next request, and go on to the one after it. */
     public void step() {
-        turn.release();
+        permit.release();
         done.acquireUninterruptibly();
         if (failure != null) {
             throw new AssertionError(failure);
@@ -50,13 +50,13 @@ public final class StepwiseBlobStore implements BlobStore {
         killed = true;
     }
 
-    public boolean isOver() {
-        return over;
+    public boolean isFinished() {
+        return finished;
     }
 
-    private <T> T when(Supplier<T> request) {
+    private <T> T whenPermitted(Supplier<T> request) {
         done.release();
-        turn.acquireUninterruptibly();
+        permit.acquireUninterruptibly();
         if (killed) {
             throw new Killed();
         }
@@ -65,27 +65,27 @@ public final class StepwiseBlobStore implements BlobStore {
 
     @Override
     public boolean create(String name, byte[] content) {
-        return when(() -> blobStore.create(name, content));
+        return whenPermitted(() -> blobStore.create(name, content));
     }
 
     @Override
     public byte[] read(String name) {
-        return when(() -> blobStore.read(name));
+        return whenPermitted(() -> blobStore.read(name));
     }
 
     @Override
     public byte[] read(String name, long from, int length) {
-        return when(() -> blobStore.read(name, from, length));
+        return whenPermitted(() -> blobStore.read(name, from, length));
     }
 
     @Override
     public List<BlobInfo> list(String prefix) {
-        return when(() -> blobStore.list(prefix));
+        return whenPermitted(() -> blobStore.list(prefix));
     }
 
     @Override
     public void delete(String name) {
-        when(() -> {
+        whenPermitted(() -> {
             blobStore.delete(name);
             return name;
         });

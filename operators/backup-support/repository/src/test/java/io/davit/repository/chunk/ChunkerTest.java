@@ -34,8 +34,8 @@ class ChunkerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, Chunker.SMALLEST, Chunker.SMALLEST + 1, 2 * Chunker.LARGEST, 2 * Chunker.LARGEST + 1})
-    void theChunksAreTheContent(int size) throws IOException {
+    @ValueSource(ints = {0, 1, Chunker.MIN_SIZE, Chunker.MIN_SIZE + 1, 2 * Chunker.MAX_SIZE, 2 * Chunker.MAX_SIZE + 1})
+    void chunksConcatenateToTheInput(int size) throws IOException {
         byte[] content = random(size);
         ByteArrayOutputStream together = new ByteArrayOutputStream();
         cut(content).forEach(together::writeBytes);
@@ -44,7 +44,7 @@ class ChunkerTest {
 
     /** Other boundaries would defeat deduplication against the runs that earlier releases wrote. */
     @Test
-    void cutsWhereEarlierReleasesDid() throws IOException {
+    void chunkBoundariesMatchEarlierReleases() throws IOException {
         byte[] content = random(24 << 20);
         Arrays.fill(content, 12 << 20, 18 << 20, (byte) 0);
 
@@ -60,7 +60,7 @@ class ChunkerTest {
         List<byte[]> chunks = cut(random(24 << 20));
         assertThat(chunks).hasSizeBetween(14, 36);
         assertThat(chunks.subList(0, chunks.size() - 1))
-                .allSatisfy(chunk -> assertThat(chunk.length).isBetween(Chunker.SMALLEST, Chunker.LARGEST));
+                .allSatisfy(chunk -> assertThat(chunk.length).isBetween(Chunker.MIN_SIZE, Chunker.MAX_SIZE));
     }
 
     @Test
@@ -79,7 +79,7 @@ class ChunkerTest {
     }
 
     @Test
-    void equalBytesAreCutToo() throws IOException {
+    void splitsUniformData() throws IOException {
         assertThat(cut(new byte[9 << 20])).hasSizeBetween(3, 36);
     }
 }

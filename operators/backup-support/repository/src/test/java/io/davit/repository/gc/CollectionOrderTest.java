@@ -51,7 +51,7 @@ class CollectionOrderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
-    void completeRunsKeepTheirContentAndGarbageGoes(int group) {
+    void collectsGarbageWithoutDamagingCompleteRuns(int group) {
         for (int order = 0; order < ORDERS; order++) {
             long seed = group * 1_000_000L + order;
             try {
@@ -72,7 +72,7 @@ class CollectionOrderTest {
         int writers = random.nextInt(1, 4);
         for (int i = 1; i <= writers; i++) {
             int number = i;
-            Duration wrong = wrongClock(random);
+            Duration wrong = clockSkew(random);
             Random own = new Random(random.nextLong());
             processes.add(new StepwiseBlobStore(memory, blobStore -> {
                 write(blobStore, wrong, number, own);
@@ -80,7 +80,7 @@ class CollectionOrderTest {
             }));
         }
         for (int i = 0; i < 2; i++) {
-            Duration wrong = wrongClock(random);
+            Duration wrong = clockSkew(random);
             processes.add(new StepwiseBlobStore(memory, blobStore -> {
                 for (int times = 0; times < 4; times++) {
                     open(blobStore, wrong).collectGarbage();
@@ -91,7 +91,7 @@ class CollectionOrderTest {
         processes.add(new StepwiseBlobStore(memory, blobStore -> delete(blobStore, own)));
         run(processes, random);
         assertThatNothingIsLost();
-        assertThatGarbageGoes();
+        assertThatGarbageIsCollected();
     }
 
     /** Some processes get many turns in a row, others one by one, with days between them. */
@@ -107,10 +107,12 @@ class CollectionOrderTest {
             if (random.nextInt(12) == 0) {
                 now = now.plus(Duration.ofHours(random.nextInt(40)));
             }
-            for (int turns = random.nextInt(1, speeds.getOrDefault(next, 2)); turns > 0 && !next.isOver(); turns--) {
+            for (int turns = random.nextInt(1, speeds.getOrDefault(next, 2));
+                    turns > 0 && !next.isFinished();
+                    turns--) {
                 next.step();
             }
-            alive.removeIf(StepwiseBlobStore::isOver);
+            alive.removeIf(StepwiseBlobStore::isFinished);
         }
     }
 
@@ -118,7 +120,7 @@ class CollectionOrderTest {
         return Repository.open(blobStore, KEY, () -> now.plus(wrong));
     }
 
-    private static Duration wrongClock(Random random) {
+    private static Duration clockSkew(Random random) {
         return random.nextInt(3) == 0 ? Duration.ofHours(random.nextInt(-100, 100)) : Duration.ZERO;
     }
 
@@ -154,20 +156,20 @@ class CollectionOrderTest {
     private void assertThatNothingIsLost() {
         Repository repository = open(memory, Duration.ZERO);
         assertThat(repository.problems()).isEmpty();
-        Set<RunId> found = new HashSet<>();
+        Set<RunId> ids = new HashSet<>();
         for (Run run : repository.runs()) {
-            assertThat(found.add(run.id())).as("%s is there once", run.id()).isTrue();
+            assertThat(ids.add(run.id())).as("%s is there once", run.id()).isTrue();
             try (RunReader reader = repository.read(run.id())) {
                 assertThat(reader.entries().map(reader::read)).hasSizeBetween(2, 3);
             }
         }
         complete.stream()
                 .filter(id -> !deleted.contains(id))
-                .forEach(id -> assertThat(found).contains(id));
+                .forEach(id -> assertThat(ids).contains(id));
     }
 
     /** Two days after the last writer ended, another two for clocks that were wrong, and one for writers that are given up. */
-    private void assertThatGarbageGoes() {
+    private void assertThatGarbageIsCollected() {
         now = now.plus(Duration.ofHours(100));
         Repository repository = open(memory, Duration.ZERO);
         for (int days = 0; days < 5; days++) {
@@ -175,12 +177,12 @@ class CollectionOrderTest {
             now = now.plus(Duration.ofDays(1));
         }
         assertThatNothingIsLost();
-        Set<String> needed = new HashSet<>();
+        Set<String> required = new HashSet<>();
         EncryptedDocuments documents = new EncryptedDocuments(memory, new DerivedKeys(new KeyFiles(memory).open(KEY)));
         RunCatalog catalog = new RunCatalog(memory, documents);
         catalog.slots("")
-                .forEach(slot -> catalog.manifest(slot).packs().keySet().forEach(pack -> needed.add(pack.file())));
-        assertThat(memory.list(PackId.FOLDER)).extracting(BlobInfo::name).containsExactlyInAnyOrderElementsOf(needed);
+                .forEach(slot -> catalog.manifest(slot).packs().keySet().forEach(pack -> required.add(pack.file())));
+        assertThat(memory.list(PackId.FOLDER)).extracting(BlobInfo::name).containsExactlyInAnyOrderElementsOf(required);
         assertThat(memory.list(RunSlot.MARKS)).isEmpty();
         assertThat(memory.list(UnreferencedPacks.FOLDER)).isEmpty();
     }

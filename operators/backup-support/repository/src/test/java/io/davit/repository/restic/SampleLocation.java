@@ -126,7 +126,7 @@ final class SampleLocation {
         byte[] stored = restic.key().encrypt(Zstd.compress(plain));
         PackFile pack = new PackFile();
         pack.add(new Blob(ContentHash.of(plain), tree, 0, stored.length, plain.length), stored);
-        byte[] file = pack.take(restic.key());
+        byte[] file = pack.finish(restic.key());
         writer.addPack(ContentHash.of(file), BlobContent.of(file));
         packs.put(content, restic.path(ResticRepository.pack(ContentHash.of(file))));
         return ContentHash.of(plain);

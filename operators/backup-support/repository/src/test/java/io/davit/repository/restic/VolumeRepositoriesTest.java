@@ -61,12 +61,12 @@ class VolumeRepositoriesTest {
     void theScrubFindsCorruptionWithinItsPeriodAndARecoveredFileVerifiesAgain() {
         Run run = location.backUp("first", "a", "b", "c");
         location.flipBit("b");
-        List<RepositoryException> found = new ArrayList<>();
+        List<RepositoryException> exceptions = new ArrayList<>();
         for (int days : new int[] {1, 0, 4, 2}) {
             location.now = location.now.plus(Duration.ofDays(days));
-            found.addAll(repository.scrub(SampleLocation.SERIES, 7));
+            exceptions.addAll(repository.scrub(SampleLocation.SERIES, 7));
         }
-        assertThat(found).singleElement().asString().contains(location.packOf("b"));
+        assertThat(exceptions).singleElement().asString().contains(location.packOf("b"));
         repository.invalidateDamagedRuns();
         assertThat(repository.runs()).noneMatch(Run::isVerified);
 
@@ -94,7 +94,7 @@ class VolumeRepositoriesTest {
         try (RunWriter writer = location.begin("second")) {
             VolumeWriter volume = location.upload(writer, "reused", "new");
             repository.delete(first.id());
-            assertThat(repository.collectGarbage().condemned()).isPositive();
+            assertThat(repository.collectGarbage().marked()).isPositive();
             volume.finish(0);
             location.commit(writer);
         }

@@ -129,13 +129,13 @@ class ArchiveDeduplicationTest {
     }
 
     @Test
-    void stopsSplittingByFileWhenTheIndexHasNoRoom() {
+    void stopsSplittingByFileWhenTheIndexIsFull() {
         IndexReader reader = new PackFixture().write(archive.bytes(), 1);
 
         AtomicInteger chunks = new AtomicInteger();
         reader.visit((_, _) -> chunks.incrementAndGet());
 
-        assertThat(chunks).hasValueBetween(Chunker.SMALLEST / SampleArchive.MEMBER, 1000);
+        assertThat(chunks).hasValueBetween(Chunker.MIN_SIZE / SampleArchive.MEMBER, 1000);
         assertThat(reader.open(reader.items().next())).hasBinaryContent(archive.bytes());
     }
 
@@ -162,20 +162,20 @@ class ArchiveDeduplicationTest {
     private final class PackFixture {
 
         private final DerivedKeys keys = new DerivedKeys(new byte[KeyEncryptionKey.LENGTH]);
-        private ChunkIndex known = new ChunkIndex();
+        private ChunkIndex chunkIndex = new ChunkIndex();
         private long writers;
         private long stored;
 
         IndexReader write(byte[] content, long cuts) {
-            try (PackWriter packs = new PackWriter(store, keys, ++writers, known, Map.of())) {
+            try (PackWriter packs = new PackWriter(store, keys, ++writers, chunkIndex, Map.of())) {
                 StreamWriter stream = new StreamWriter(packs, new AtomicLong(cuts));
                 new Chunker(keys).split(new ByteArrayInputStream(content), stream);
                 IndexWriter.Root root = new IndexWriter(packs)
                         .write(List.of(stream.finish("volume")).iterator());
                 packs.finish();
                 stored += packs.stored();
-                known = new ChunkIndex();
-                new IndexReader(new BlockReader(store, keys), root).visit(known::add);
+                chunkIndex = new ChunkIndex();
+                new IndexReader(new BlockReader(store, keys), root).visit(chunkIndex::add);
                 return new IndexReader(new BlockReader(store, keys), root);
             } catch (IOException e) {
                 throw new AssertionError(e);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class UploadQueueTest {
 
     @Test
-    void whateverEndsAnUploadIsThrown() {
+    void propagatesAnyUploadFailure() {
         OutOfMemoryError error = new OutOfMemoryError("for a test");
         try (UploadQueue uploads = new UploadQueue(2)) {
             assertThatThrownBy(() -> {

@@ -27,7 +27,7 @@ final class Discovery {
     private static final String HTTPS = "https://";
 
     /** Most providers reject a scope that they do not know. {@code offline_access} requests a refresh token. */
-    private static final List<String> USUAL_SCOPES = List.of("profile", "email", "groups", "offline_access");
+    private static final List<String> DEFAULT_SCOPES = List.of("profile", "email", "groups", "offline_access");
 
     private Discovery() {}
 
@@ -86,7 +86,7 @@ final class Discovery {
         scopes.addAll(settings.scopes());
         if (settings.scopes().isEmpty()) {
             List<String> supported = strings(document.path("scopes_supported"));
-            USUAL_SCOPES.stream().filter(supported::contains).forEach(scopes::add);
+            DEFAULT_SCOPES.stream().filter(supported::contains).forEach(scopes::add);
         }
         return scopes;
     }

@@ -44,7 +44,9 @@ final class ActiveNamespaces {
         try {
             cluster.client().resource(object).create();
         } catch (KubernetesClientException e) {
-            if (!ControllerClient.isTaken(e) && e.getCode() != 404 && !ControllerClient.isNamespaceEnding(e)) {
+            if (!ControllerClient.isAlreadyExists(e)
+                    && e.getCode() != 404
+                    && !ControllerClient.isNamespaceTerminating(e)) {
                 throw e;
             }
         }

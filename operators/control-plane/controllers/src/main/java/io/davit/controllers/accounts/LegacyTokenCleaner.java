@@ -61,11 +61,11 @@ public final class LegacyTokenCleaner implements Controller {
                     .filter(since -> since.isBefore(today.minus(LONG)))
                     .isPresent()) {
                 for (Secret secret : secrets.all()) {
-                    boolean needed = !isAutomatic(secret, accounts)
+                    boolean required = !isAutomatic(secret, accounts)
                             || pods.all().stream().anyMatch(pod -> uses(cluster, pod, secret));
-                    switch (fate(secret, today, needed)) {
+                    switch (decide(secret, today, required)) {
                         case STAYS -> {}
-                        case IS_REFUSED -> controllerClient.patchMetadata(secret, refused(today));
+                        case IS_REFUSED -> controllerClient.patchMetadata(secret, rejected(today));
                         case GOES -> cluster.api().deleteUnchanged(secret, DeletionPropagation.BACKGROUND);
                     }
                 }
@@ -81,7 +81,7 @@ public final class LegacyTokenCleaner implements Controller {
                 .flatMap(data -> day(data.get("since")));
     }
 
-    private static ObjectNode refused(LocalDate today) {
+    private static ObjectNode rejected(LocalDate today) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         metadata.putObject("labels").put(INVALID_SINCE, today.toString());
         return metadata;
@@ -95,9 +95,9 @@ public final class LegacyTokenCleaner implements Controller {
     }
 
     /**
-     * @param needed whether it was created manually or a pod mounts it
+     * @param required whether it was created manually or a pod mounts it
      */
-    static Action fate(Secret secret, LocalDate today, boolean needed) {
+    static Action decide(Secret secret, LocalDate today, boolean required) {
         LocalDate limit = today.minus(LONG);
         Map<String, String> labels =
                 Objects.requireNonNullElse(secret.getMetadata().getLabels(), Map.of());
@@ -105,7 +105,7 @@ public final class LegacyTokenCleaner implements Controller {
                 LocalDate.ofInstant(Instant.parse(secret.getMetadata().getCreationTimestamp()), ZoneOffset.UTC);
         boolean used = labels.containsKey(LAST_USED)
                 && day(labels.get(LAST_USED)).filter(day -> day.isBefore(limit)).isEmpty();
-        if (needed || used || !created.isBefore(limit)) {
+        if (required || used || !created.isBefore(limit)) {
             return Action.STAYS;
         }
         return day(labels.get(INVALID_SINCE))

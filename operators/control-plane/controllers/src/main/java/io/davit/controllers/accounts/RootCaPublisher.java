@@ -37,20 +37,20 @@ public final class RootCaPublisher implements Controller {
         Cache<Namespace> namespaces = cluster.watch(Namespace.class);
         Cache<ConfigMap> maps =
                 cluster.watch(cluster.cache(ConfigMap.class, "", "metadata.name=" + NAME), ActiveNamespaces::keyOf);
-        Optional<String> authority = authority(cluster.client().getConfiguration());
-        if (authority.isPresent()) {
+        Optional<String> rootCa = rootCa(cluster.client().getConfiguration());
+        if (rootCa.isPresent()) {
             ActiveNamespaces.requireAtStartup(cluster, maps, "ConfigMap", NAME);
         }
         return namespace -> {
-            if (authority.isPresent() && ActiveNamespaces.contain(namespaces, namespace)) {
-                publish(cluster, namespace.name(), authority.get(), maps.get(new Key(namespace.name(), NAME)));
+            if (rootCa.isPresent() && ActiveNamespaces.contain(namespaces, namespace)) {
+                publish(cluster, namespace.name(), rootCa.get(), maps.get(new Key(namespace.name(), NAME)));
             }
             return Result.done();
         };
     }
 
-    private static void publish(Cluster cluster, String namespace, String authority, Optional<ConfigMap> present) {
-        if (present.isEmpty()) {
+    private static void publish(Cluster cluster, String namespace, String rootCa, Optional<ConfigMap> existing) {
+        if (existing.isEmpty()) {
             ActiveNamespaces.create(
                     cluster,
                     new ConfigMapBuilder()
@@ -59,15 +59,15 @@ public final class RootCaPublisher implements Controller {
                             .withName(NAME)
                             .addToAnnotations(DESCRIPTION, TEXT)
                             .endMetadata()
-                            .withData(Map.of("ca.crt", authority))
+                            .withData(Map.of("ca.crt", rootCa))
                             .build());
-        } else if (!isRight(present.get(), authority)) {
+        } else if (!isRight(existing.get(), rootCa)) {
             cluster.client()
-                    .resource(new ConfigMapBuilder(present.get())
+                    .resource(new ConfigMapBuilder(existing.get())
                             .editMetadata()
                             .addToAnnotations(DESCRIPTION, TEXT)
                             .endMetadata()
-                            .withData(Map.of("ca.crt", authority))
+                            .withData(Map.of("ca.crt", rootCa))
                             .withBinaryData(null)
                             .build())
                     .update();
@@ -75,7 +75,7 @@ public final class RootCaPublisher implements Controller {
     }
 
     /** Returns the CA that this controller's client trusts; empty if it skips TLS verification. */
-    static Optional<String> authority(Config config) {
+    static Optional<String> rootCa(Config config) {
         if (config.getCaCertData() != null) {
             return Optional.of(new String(Base64.getDecoder().decode(config.getCaCertData()), StandardCharsets.UTF_8));
         }
@@ -89,9 +89,9 @@ public final class RootCaPublisher implements Controller {
         }
     }
 
-    private static boolean isRight(ConfigMap map, String authority) {
+    private static boolean isRight(ConfigMap map, String rootCa) {
         Map<String, String> annotations = map.getMetadata().getAnnotations();
-        return Map.of("ca.crt", authority).equals(map.getData())
+        return Map.of("ca.crt", rootCa).equals(map.getData())
                 && annotations != null
                 && TEXT.equals(annotations.get(DESCRIPTION));
     }

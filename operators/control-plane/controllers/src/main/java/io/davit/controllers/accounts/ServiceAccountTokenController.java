@@ -31,7 +31,7 @@ public final class ServiceAccountTokenController implements Controller {
     private static final String ACCOUNT = "kubernetes.io/service-account.name";
     private static final String UID = "kubernetes.io/service-account.uid";
     private static final String TOKEN = "token";
-    private static final long LONGEST = 1L << 32;
+    private static final long MAX_EXPIRATION_SECONDS = 1L << 32;
 
     @Override
     public String name() {
@@ -47,12 +47,12 @@ public final class ServiceAccountTokenController implements Controller {
                         .filter(secret -> accountOf(secret).equals(Key.of(account)))
                         .map(Key::of)
                         .toList());
-        String authority =
-                RootCaPublisher.authority(cluster.client().getConfiguration()).orElse("");
+        String rootCa =
+                RootCaPublisher.rootCa(cluster.client().getConfiguration()).orElse("");
         return key -> {
             Secret secret = secrets.get(key).orElse(null);
             if (secret != null && !secret.isMarkedForDeletion()) {
-                keep(cluster, secret, accounts.get(accountOf(secret)).orElse(null), authority);
+                syncSecret(cluster, secret, accounts.get(accountOf(secret)).orElse(null), rootCa);
             }
             return Result.done();
         };
@@ -64,7 +64,7 @@ public final class ServiceAccountTokenController implements Controller {
                 secret.getMetadata().getAnnotations().getOrDefault(ACCOUNT, ""));
     }
 
-    private static void keep(Cluster cluster, Secret secret, @Nullable ServiceAccount watched, String authority) {
+    private static void syncSecret(Cluster cluster, Secret secret, @Nullable ServiceAccount watched, String rootCa) {
         KubernetesClient client = cluster.client();
         String uid = secret.getMetadata().getAnnotations().getOrDefault(UID, "");
         // The cache may see the Secret before its account, including an account that replaces another.
@@ -85,9 +85,9 @@ public final class ServiceAccountTokenController implements Controller {
                 .editMetadata()
                 .addToAnnotations(UID, account.getMetadata().getUid())
                 .endMetadata()
-                .addToData("ca.crt", encoded(authority))
-                .addToData("namespace", encoded(secret.getMetadata().getNamespace()))
-                .addToData(TOKEN, data.containsKey(TOKEN) ? data.get(TOKEN) : encoded(token(client, secret, account)))
+                .addToData("ca.crt", encode(rootCa))
+                .addToData("namespace", encode(secret.getMetadata().getNamespace()))
+                .addToData(TOKEN, data.containsKey(TOKEN) ? data.get(TOKEN) : encode(token(client, secret, account)))
                 .build();
         if (!filled.equals(secret)) {
             client.resource(filled).update();
@@ -99,7 +99,7 @@ public final class ServiceAccountTokenController implements Controller {
                 .resource(account)
                 .tokenRequest(new TokenRequestBuilder()
                         .withNewSpec()
-                        .withExpirationSeconds(LONGEST)
+                        .withExpirationSeconds(MAX_EXPIRATION_SECONDS)
                         .withNewBoundObjectRef()
                         .withApiVersion("v1")
                         .withKind("Secret")
@@ -112,7 +112,7 @@ public final class ServiceAccountTokenController implements Controller {
                 .getToken();
     }
 
-    private static String encoded(String text) {
+    private static String encode(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 }

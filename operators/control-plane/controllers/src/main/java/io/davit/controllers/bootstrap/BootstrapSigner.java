@@ -45,7 +45,7 @@ public final class BootstrapSigner implements Controller {
         Cache<Secret> secrets =
                 cluster.watch(cluster.cache(Secret.class, "", BootstrapToken.FIELD_SELECTOR), any -> CLUSTER_INFO);
         ControllerClient controllerClient = new ControllerClient(cluster.api());
-        return ControllerClient.retrying(key -> {
+        return ControllerClient.requeueOnConflict(key -> {
             Instant now = cluster.now();
             List<BootstrapToken> tokens = secrets.all().stream()
                     .map(BootstrapToken::new)
@@ -54,7 +54,7 @@ public final class BootstrapSigner implements Controller {
             maps.get(CLUSTER_INFO)
                     .filter(map -> map.getData().containsKey("kubeconfig"))
                     .ifPresent(map -> {
-                        Map<String, String> data = signed(map.getData(), tokens);
+                        Map<String, String> data = sign(map.getData(), tokens);
                         if (!data.equals(map.getData())) {
                             controllerClient.replace(
                                     new ConfigMapBuilder(map).withData(data).build());
@@ -67,7 +67,7 @@ public final class BootstrapSigner implements Controller {
         });
     }
 
-    private static Map<String, String> signed(Map<String, String> data, List<BootstrapToken> tokens) {
+    private static Map<String, String> sign(Map<String, String> data, List<BootstrapToken> tokens) {
         Map<String, String> signed = new TreeMap<>(data);
         signed.keySet().removeIf(name -> name.startsWith(SIGNATURE));
         String kubeconfig = data.getOrDefault("kubeconfig", "");

@@ -59,15 +59,16 @@ public final class CsrApprovingController implements Controller {
 
     private static void decide(KubernetesClient client, CertificateSigningRequest request) {
         SigningRequest content = Csrs.content(request);
-        boolean own = content.commonName().equals(request.getSpec().getUsername());
-        if (own && may(client, request, "selfnodeclient")) {
+        boolean isSelfRequest = content.commonName().equals(request.getSpec().getUsername());
+        if (isSelfRequest && isAuthorized(client, request, "selfnodeclient")) {
             approve(client, request, "Auto approving self kubelet client certificate after SubjectAccessReview.");
-        } else if (may(client, request, "nodeclient")) {
+        } else if (isAuthorized(client, request, "nodeclient")) {
             approve(client, request, "Auto approving kubelet client certificate after SubjectAccessReview.");
         }
     }
 
-    private static boolean may(KubernetesClient client, CertificateSigningRequest request, String subresource) {
+    private static boolean isAuthorized(
+            KubernetesClient client, CertificateSigningRequest request, String subresource) {
         CertificateSigningRequestSpec spec = request.getSpec();
         SubjectAccessReview review = client.authorization()
                 .v1()

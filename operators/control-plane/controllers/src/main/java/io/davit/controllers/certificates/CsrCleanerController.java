@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  */
 public final class CsrCleanerController implements Controller {
 
-    private static final Duration ANSWERED = Duration.ofHours(1);
-    private static final Duration PENDING = Duration.ofHours(24);
+    private static final Duration DECIDED_TTL = Duration.ofHours(1);
+    private static final Duration PENDING_TTL = Duration.ofHours(24);
 
     @Override
     public String name() {
@@ -33,7 +33,7 @@ public final class CsrCleanerController implements Controller {
         return key -> {
             Optional<CertificateSigningRequest> request =
                     requests.get(key).filter(found -> !found.isMarkedForDeletion());
-            Optional<Instant> end = request.flatMap(CsrCleanerController::end);
+            Optional<Instant> end = request.flatMap(CsrCleanerController::expiry);
             if (request.isEmpty() || end.isEmpty()) {
                 return Result.done();
             }
@@ -49,16 +49,16 @@ public final class CsrCleanerController implements Controller {
     /**
      * Returns when to delete a CSR; empty if it is approved but not signed, because another signer may still sign it.
      */
-    static Optional<Instant> end(CertificateSigningRequest request) {
+    static Optional<Instant> expiry(CertificateSigningRequest request) {
         if (Csrs.conditions(request).isEmpty()) {
             return Optional.of(
-                    Instant.parse(request.getMetadata().getCreationTimestamp()).plus(PENDING));
+                    Instant.parse(request.getMetadata().getCreationTimestamp()).plus(PENDING_TTL));
         }
-        String answer = Csrs.isIssued(request) ? Csrs.APPROVED : Csrs.DENIED;
-        Optional<Instant> answered = Csrs.condition(request, answer)
+        String conditionType = Csrs.isIssued(request) ? Csrs.APPROVED : Csrs.DENIED;
+        Optional<Instant> decidedAt = Csrs.condition(request, conditionType)
                 .map(CertificateSigningRequestCondition::getLastUpdateTime)
-                .map(time -> Instant.parse(time).plus(ANSWERED));
-        return Stream.of(answered, certificateEnd(request))
+                .map(time -> Instant.parse(time).plus(DECIDED_TTL));
+        return Stream.of(decidedAt, certificateEnd(request))
                 .flatMap(Optional::stream)
                 .min(Instant::compareTo);
     }

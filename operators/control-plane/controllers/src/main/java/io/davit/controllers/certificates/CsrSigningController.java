@@ -26,16 +26,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CsrSigningController implements Controller {
 
-    private static final Duration LONGEST = Duration.ofDays(365);
-    private static final Duration SHORTEST = Duration.ofMinutes(10);
+    private static final Duration MAX_DURATION = Duration.ofDays(365);
+    private static final Duration MIN_DURATION = Duration.ofMinutes(10);
 
     /**
      * Certificates are backdated by five minutes. Unless they are shorter-lived than this, they also expire five
      * minutes early.
      */
-    private static final Duration SHORT = Duration.ofHours(8);
+    private static final Duration SHORT_LIVED_THRESHOLD = Duration.ofHours(8);
 
-    private static final Duration CLOCK_LAG = Duration.ofMinutes(5);
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
     private final @Nullable Signer signer;
 
@@ -48,7 +48,7 @@ public final class CsrSigningController implements Controller {
     }
 
     /** Returns the controllers with the signing controller configured to use this CA. */
-    public static List<Controller> by(Signer signer, List<Controller> controllers) {
+    public static List<Controller> withSigner(Signer signer, List<Controller> controllers) {
         return controllers.stream()
                 .map(each -> each instanceof CsrSigningController ? new CsrSigningController(signer) : each)
                 .toList();
@@ -64,50 +64,52 @@ public final class CsrSigningController implements Controller {
         if (signer == null) {
             return key -> Result.done();
         }
-        Signer authority = signer;
+        Signer ca = signer;
         Cache<CertificateSigningRequest> requests = cluster.watch(CertificateSigningRequest.class);
         return key -> {
             requests.get(key)
                     .filter(CsrSigningController::isDue)
                     .ifPresent(request -> cluster.client()
-                            .resource(answered(request, authority, cluster.now()))
+                            .resource(process(request, ca, cluster.now()))
                             .updateStatus());
             return Result.done();
         };
     }
 
     private static boolean isDue(CertificateSigningRequest request) {
-        return SignerRules.isKnown(request.getSpec().getSignerName())
+        return SignerRules.isBuiltIn(request.getSpec().getSignerName())
                 && !request.isMarkedForDeletion()
                 && !Csrs.isIssued(request)
                 && Csrs.condition(request, Csrs.APPROVED).isPresent()
                 && Csrs.condition(request, Csrs.FAILED).isEmpty();
     }
 
-    private static CertificateSigningRequest answered(CertificateSigningRequest request, Signer signer, Instant now) {
+    private static CertificateSigningRequest process(CertificateSigningRequest request, Signer signer, Instant now) {
         CertificateSigningRequestSpec spec = request.getSpec();
         try {
             SigningRequest content = Csrs.content(request);
             String problem = SignerRules.problem(spec.getSignerName(), content, spec.getUsages());
             return problem.isEmpty()
-                    ? issued(
+                    ? withCertificate(
                             request,
-                            Pem.certificates(List.of(
-                                    signer.sign(content, spec.getUsages(), life(spec.getExpirationSeconds()), now))))
-                    : failed(request, problem);
+                            Pem.certificates(List.of(signer.sign(
+                                    content, spec.getUsages(), validity(spec.getExpirationSeconds()), now))))
+                    : withFailure(request, problem);
         } catch (PkiException e) {
-            return failed(request, e.getMessage());
+            return withFailure(request, e.getMessage());
         }
     }
 
     /** Returns the time from now until the certificate expires. */
-    static Duration life(@Nullable Integer seconds) {
-        Duration asked = seconds == null ? LONGEST : Duration.ofSeconds(seconds);
-        Duration life = asked.compareTo(LONGEST) > 0 ? LONGEST : asked.compareTo(SHORTEST) < 0 ? SHORTEST : asked;
-        return life.compareTo(SHORT) < 0 ? life : life.minus(CLOCK_LAG);
+    static Duration validity(@Nullable Integer seconds) {
+        Duration requested = seconds == null ? MAX_DURATION : Duration.ofSeconds(seconds);
+        Duration validity = requested.compareTo(MAX_DURATION) > 0
+                ? MAX_DURATION
+                : requested.compareTo(MIN_DURATION) < 0 ? MIN_DURATION : requested;
+        return validity.compareTo(SHORT_LIVED_THRESHOLD) < 0 ? validity : validity.minus(CLOCK_SKEW);
     }
 
-    private static CertificateSigningRequest issued(CertificateSigningRequest request, String pem) {
+    private static CertificateSigningRequest withCertificate(CertificateSigningRequest request, String pem) {
         return new CertificateSigningRequestBuilder(request)
                 .editStatus()
                 .withCertificate(Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII)))
@@ -115,14 +117,14 @@ public final class CsrSigningController implements Controller {
                 .build();
     }
 
-    private static CertificateSigningRequest failed(CertificateSigningRequest request, @Nullable String why) {
+    private static CertificateSigningRequest withFailure(CertificateSigningRequest request, @Nullable String reason) {
         return new CertificateSigningRequestBuilder(request)
                 .editStatus()
                 .addNewCondition()
                 .withType(Csrs.FAILED)
                 .withStatus("True")
                 .withReason("SignerValidationFailure")
-                .withMessage(why)
+                .withMessage(reason)
                 .endCondition()
                 .endStatus()
                 .build();

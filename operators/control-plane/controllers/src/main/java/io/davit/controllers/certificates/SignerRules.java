@@ -32,7 +32,7 @@ final class SignerRules {
     private SignerRules() {}
 
     /** Returns whether this is one of the built-in signers. */
-    static boolean isKnown(String signer) {
+    static boolean isBuiltIn(String signer) {
         return SIGNERS.contains(signer);
     }
 
@@ -50,7 +50,7 @@ final class SignerRules {
         return usages.stream()
                 .filter(usage -> !Set.of(SIGNATURE, ENCIPHERMENT, CLIENT_AUTH).contains(usage))
                 .findFirst()
-                .map(unfit -> "invalid usage for client certificate: " + unfit)
+                .map(problem -> "invalid usage for client certificate: " + problem)
                 .orElse(
                         usages.contains(CLIENT_AUTH)
                                 ? ""
@@ -82,8 +82,8 @@ final class SignerRules {
                 return notAllowed(kind);
             }
         }
-        String unfit = ofUsages(usages, SERVER_AUTH);
-        return unfit.isEmpty() ? ofName(request) : unfit;
+        String problem = ofUsages(usages, SERVER_AUTH);
+        return problem.isEmpty() ? ofName(request) : problem;
     }
 
     private static boolean isNoNode(SigningRequest request) {
@@ -97,20 +97,20 @@ final class SignerRules {
     }
 
     private static String notAllowed(NameKind kind) {
-        String shown = switch (kind) {
+        String label = switch (kind) {
             case DNS -> "DNS";
             case EMAIL -> "Email";
             case ADDRESS -> "IP";
             case URI -> "URI";
         };
-        return shown + " subjectAltNames are not allowed";
+        return label + " subjectAltNames are not allowed";
     }
 
     /** Validates the key usages. Key encipherment is optional, because only RSA keys support it. */
     private static String ofUsages(Collection<String> usages, String purpose) {
-        Set<String> asked = new HashSet<>(usages);
-        asked.add(ENCIPHERMENT);
-        Set<String> wanted = new TreeSet<>(Set.of(SIGNATURE, ENCIPHERMENT, purpose));
-        return asked.equals(wanted) ? "" : "usages did not match [" + String.join(" ", wanted) + "]";
+        Set<String> requested = new HashSet<>(usages);
+        requested.add(ENCIPHERMENT);
+        Set<String> desired = new TreeSet<>(Set.of(SIGNATURE, ENCIPHERMENT, purpose));
+        return requested.equals(desired) ? "" : "usages did not match [" + String.join(" ", desired) + "]";
     }
 }

@@ -39,25 +39,26 @@ public final class ResourceClaimController implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Cache<Pod> pods = cluster.watchAll(Pod.class, ResourceClaimController::concernedBy);
+        Cache<Pod> pods = cluster.watchAll(Pod.class, ResourceClaimController::affectedBy);
         Cache<ResourceClaim> claims = cluster.indexed(ResourceClaim.class, OWNER, ResourceClaimController::owners);
-        cluster.watchAll(ResourceClaim.class, ResourceClaimController::concernedBy);
+        cluster.watchAll(ResourceClaim.class, ResourceClaimController::affectedBy);
         Cache<ResourceClaimTemplate> templates = cluster.watchAll(
                 ResourceClaimTemplate.class,
                 template -> pods.all().stream()
                         .filter(pod -> uses(pod, template))
                         .map(Key::of)
                         .toList());
-        ResourceClaimCreator maker = new ResourceClaimCreator(cluster, templates, pod -> claims.find(OWNER, uid(pod)));
+        ResourceClaimCreator creator =
+                new ResourceClaimCreator(cluster, templates, pod -> claims.find(OWNER, uid(pod)));
         ResourceClaimReleaser release = new ResourceClaimReleaser(cluster, pods);
-        return ControllerClient.retrying(key -> {
+        return ControllerClient.requeueOnConflict(key -> {
             if (key.name().startsWith(CLAIM)) {
                 Key claim = new Key(key.namespace(), key.name().substring(CLAIM.length()));
                 claims.get(claim).ifPresent(release::sync);
             } else {
                 pods.get(key)
                         .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
-                        .ifPresent(pod -> maker.createFor(pod, claims));
+                        .ifPresent(pod -> creator.createFor(pod, claims));
             }
             return Result.done();
         });
@@ -69,7 +70,7 @@ public final class ResourceClaimController implements Controller {
                         .anyMatch(use -> template.getMetadata().getName().equals(use.getResourceClaimTemplateName()));
     }
 
-    private static Collection<Key> concernedBy(Pod pod) {
+    private static Collection<Key> affectedBy(Pod pod) {
         if (pod.getSpec().getResourceClaims().isEmpty()) {
             return List.of();
         }
@@ -78,7 +79,7 @@ public final class ResourceClaimController implements Controller {
         return keys;
     }
 
-    private static Collection<Key> concernedBy(ResourceClaim claim) {
+    private static Collection<Key> affectedBy(ResourceClaim claim) {
         Stream<String> users = claim.getStatus() == null
                 ? Stream.of()
                 : claim.getStatus().getReservedFor().stream().map(ResourceClaimConsumerReference::getName);

@@ -36,9 +36,9 @@ final class ResourceClaimCreator {
     private static final String ENTRY = "resource.kubernetes.io/pod-claim-name";
 
     /** The maximum prefix length, which leaves space for a hyphen and five random characters. */
-    private static final int LONGEST = 57;
+    private static final int MAX_PREFIX_LENGTH = 57;
 
-    private static final int MOST_PODS = 256;
+    private static final int MAX_PODS = 256;
 
     private final Cluster cluster;
     private final ControllerClient controllerClient;
@@ -57,42 +57,42 @@ final class ResourceClaimCreator {
     static Stream<String> names(Pod pod) {
         return Stream.concat(
                         pod.getSpec().getResourceClaims().stream().map(PodResourceClaim::getResourceClaimName),
-                        made(pod).values().stream())
+                        generatedNames(pod).values().stream())
                 .filter(Objects::nonNull);
     }
 
     /** Returns the names of the generated ResourceClaims by pod entry; the name is empty for one that is not needed. */
-    private static Map<String, String> made(Pod pod) {
-        Map<String, String> made = new LinkedHashMap<>();
+    private static Map<String, String> generatedNames(Pod pod) {
+        Map<String, String> created = new LinkedHashMap<>();
         if (pod.getStatus() != null) {
             for (PodResourceClaimStatus each : pod.getStatus().getResourceClaimStatuses()) {
-                made.put(each.getName(), Objects.requireNonNullElse(each.getResourceClaimName(), ""));
+                created.put(each.getName(), Objects.requireNonNullElse(each.getResourceClaimName(), ""));
             }
         }
-        return made;
+        return created;
     }
 
     void createFor(Pod pod, Cache<ResourceClaim> claims) {
-        Map<String, String> made = made(pod);
+        Map<String, String> created = generatedNames(pod);
         boolean changed = false;
         for (PodResourceClaim entry : pod.getSpec().getResourceClaims()) {
-            String name = made.get(entry.getName());
-            boolean isThere = name != null
+            String name = created.get(entry.getName());
+            boolean exists = name != null
                     && (name.isEmpty()
                             || owned.apply(pod).stream()
                                     .anyMatch(claim ->
                                             claim.getMetadata().getName().equals(name)));
-            if (entry.getResourceClaimTemplateName() != null && !isThere) {
+            if (entry.getResourceClaimTemplateName() != null && !exists) {
                 Optional<ResourceClaim> claim = claimFor(pod, entry);
                 if (claim.isEmpty()) {
                     return; // Creating the template triggers another reconcile.
                 }
-                made.put(entry.getName(), claim.get().getMetadata().getName());
+                created.put(entry.getName(), claim.get().getMetadata().getName());
                 changed = true;
             }
         }
         if (changed) {
-            tell(pod, made);
+            updatePodStatus(pod, created);
         }
         if (pod.getSpec().getNodeName() != null && !pod.getSpec().getNodeName().isEmpty()) {
             names(pod)
@@ -104,13 +104,13 @@ final class ResourceClaimCreator {
 
     /** Returns a ResourceClaim that was created earlier but not recorded in the status, or else creates one. */
     private Optional<ResourceClaim> claimFor(Pod pod, PodResourceClaim entry) {
-        Optional<ResourceClaim> present = owned.apply(pod).stream()
+        Optional<ResourceClaim> existing = owned.apply(pod).stream()
                 .filter(claim -> claim.getMetadata().getAnnotations() != null
                         && entry.getName()
                                 .equals(claim.getMetadata().getAnnotations().get(ENTRY)))
                 .findFirst();
-        if (present.isPresent()) {
-            return present;
+        if (existing.isPresent()) {
+            return existing;
         }
         String name = entry.getResourceClaimTemplateName();
         Optional<ResourceClaimTemplate> template =
@@ -126,7 +126,7 @@ final class ResourceClaimCreator {
         try {
             return Optional.of(controllerClient.create(claim(pod, entry, template.get())));
         } catch (KubernetesClientException e) {
-            if (!ControllerClient.isNamespaceEnding(e) && !ControllerClient.isTaken(e)) {
+            if (!ControllerClient.isNamespaceTerminating(e) && !ControllerClient.isAlreadyExists(e)) {
                 fail(pod, entry, "create ResourceClaim : " + e.getMessage());
             }
             throw e;
@@ -143,7 +143,7 @@ final class ResourceClaimCreator {
     }
 
     private static ResourceClaim claim(Pod pod, PodResourceClaim entry, ResourceClaimTemplate template) {
-        ObjectMeta given = Objects.requireNonNullElseGet(template.getSpec().getMetadata(), ObjectMeta::new);
+        ObjectMeta metadata = Objects.requireNonNullElseGet(template.getSpec().getMetadata(), ObjectMeta::new);
         String prefix = prefix(pod.getMetadata().getName(), entry.getName());
         // Use the same name on every attempt, so that a lost response does not cause a duplicate.
         Random suffix = new Random(Objects.hash(pod.getMetadata().getUid(), entry.getName()));
@@ -152,8 +152,8 @@ final class ResourceClaimCreator {
                 .withNamespace(pod.getMetadata().getNamespace())
                 .withGenerateName(prefix)
                 .withName(GeneratedName.from(prefix, suffix))
-                .withLabels(given.getLabels())
-                .withAnnotations(given.getAnnotations())
+                .withLabels(metadata.getLabels())
+                .withAnnotations(metadata.getAnnotations())
                 .addToAnnotations(ENTRY, entry.getName())
                 .withOwnerReferences(ControllerRefs.reference(pod))
                 .endMetadata()
@@ -163,15 +163,15 @@ final class ResourceClaimCreator {
 
     /** Joins both names, truncating them proportionally if they are too long. */
     static String prefix(String pod, String entry) {
-        String whole = pod + "-" + entry + "-";
-        return whole.length() <= LONGEST
-                ? whole
-                : pod.substring(0, pod.length() * LONGEST / whole.length())
+        String prefix = pod + "-" + entry + "-";
+        return prefix.length() <= MAX_PREFIX_LENGTH
+                ? prefix
+                : pod.substring(0, pod.length() * MAX_PREFIX_LENGTH / prefix.length())
                         + "-"
-                        + entry.substring(0, entry.length() * LONGEST / whole.length());
+                        + entry.substring(0, entry.length() * MAX_PREFIX_LENGTH / prefix.length());
     }
 
-    private void tell(Pod pod, Map<String, String> made) {
+    private void updatePodStatus(Pod pod, Map<String, String> created) {
         ObjectNode applied =
                 JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Pod");
         applied.putObject("metadata")
@@ -179,7 +179,7 @@ final class ResourceClaimCreator {
                 .put("name", pod.getMetadata().getName())
                 .put("uid", pod.getMetadata().getUid());
         ArrayNode statuses = applied.putObject("status").putArray("resourceClaimStatuses");
-        made.forEach((entry, name) -> {
+        created.forEach((entry, name) -> {
             ObjectNode status = statuses.addObject().put("name", entry);
             if (!name.isEmpty()) {
                 status.put("resourceClaimName", name);
@@ -192,7 +192,7 @@ final class ResourceClaimCreator {
     private static boolean canReserve(Pod pod, ResourceClaim claim) {
         return claim.getStatus() != null
                 && claim.getStatus().getAllocation() != null
-                && claim.getStatus().getReservedFor().size() < MOST_PODS
+                && claim.getStatus().getReservedFor().size() < MAX_PODS
                 && claim.getStatus().getReservedFor().stream()
                         .noneMatch(user -> pod.getMetadata().getUid().equals(user.getUid()));
     }

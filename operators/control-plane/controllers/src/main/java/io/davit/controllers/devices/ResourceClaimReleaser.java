@@ -35,27 +35,28 @@ final class ResourceClaimReleaser {
                 claim.getStatus() == null ? List.of() : claim.getStatus().getReservedFor();
         List<ResourceClaimConsumerReference> users =
                 before.stream().filter(user -> isUsing(claim, user)).toList();
-        boolean isKept = claim.getMetadata().getFinalizers().contains(FINALIZER);
+        boolean hasFinalizer = claim.getMetadata().getFinalizers().contains(FINALIZER);
         boolean isLeaving = claim.getMetadata().getDeletionTimestamp() != null;
         if (users.size() < before.size()) {
-            ResourceClaim changed = reserve(claim, users, isKept);
-            if (users.isEmpty() && isKept) {
-                letGo(changed);
+            ResourceClaim changed = reserve(claim, users, hasFinalizer);
+            if (users.isEmpty() && hasFinalizer) {
+                removeFinalizer(changed);
             }
-        } else if (isKept && isLeaving && users.isEmpty()) {
-            letGo(
+        } else if (hasFinalizer && isLeaving && users.isEmpty()) {
+            removeFinalizer(
                     claim.getStatus() == null || claim.getStatus().getAllocation() == null
                             ? claim
                             : reserve(claim, users, true));
         }
-        if (users.isEmpty() && !isLeaving && isLeftOver(claim)) {
+        if (users.isEmpty() && !isLeaving && isOrphaned(claim)) {
             controllerClient.delete(claim);
         }
     }
 
-    private ResourceClaim reserve(ResourceClaim claim, List<ResourceClaimConsumerReference> users, boolean isKept) {
+    private ResourceClaim reserve(
+            ResourceClaim claim, List<ResourceClaimConsumerReference> users, boolean hasFinalizer) {
         AllocationResult devices =
-                users.isEmpty() && isKept ? null : claim.getStatus().getAllocation();
+                users.isEmpty() && hasFinalizer ? null : claim.getStatus().getAllocation();
         return controllerClient.replaceStatus(new ResourceClaimBuilder(claim)
                 .editStatus()
                 .withReservedFor(users)
@@ -64,7 +65,7 @@ final class ResourceClaimReleaser {
                 .build());
     }
 
-    private void letGo(ResourceClaim claim) {
+    private void removeFinalizer(ResourceClaim claim) {
         controllerClient.replace(new ResourceClaimBuilder(claim)
                 .editMetadata()
                 .removeFromFinalizers(FINALIZER)
@@ -83,23 +84,23 @@ final class ResourceClaimReleaser {
         Key key = new Key(claim.getMetadata().getNamespace(), user.getName());
         return pods.get(key)
                 .or(() -> cluster.api().get(Pod.class, key.namespace(), key.name()))
-                .filter(pod -> pod.getMetadata().getUid().equals(user.getUid()) && !isOver(pod))
+                .filter(pod -> pod.getMetadata().getUid().equals(user.getUid()) && !isPodDone(pod))
                 .isPresent();
     }
 
     /** Returns whether none of the pod's containers is running or will run again. */
-    private static boolean isOver(Pod pod) {
+    private static boolean isPodDone(Pod pod) {
         String node = pod.getSpec().getNodeName();
-        return PodStates.hasEnded(pod)
+        return PodStates.isTerminal(pod)
                 || (pod.getMetadata().getDeletionTimestamp() != null && (node == null || node.isEmpty()));
     }
 
     /** Returns whether the claim was generated for a pod that has terminated but still exists. */
-    private boolean isLeftOver(ResourceClaim claim) {
+    private boolean isOrphaned(ResourceClaim claim) {
         Optional<OwnerReference> owner =
                 ControllerRefs.controllerOf(claim).filter(each -> each.getKind().equals("Pod"));
         return owner.flatMap(each -> pods.get(new Key(claim.getMetadata().getNamespace(), each.getName())))
-                .filter(pod -> !pod.getMetadata().getUid().equals(owner.get().getUid()) || isOver(pod))
+                .filter(pod -> !pod.getMetadata().getUid().equals(owner.get().getUid()) || isPodDone(pod))
                 .isPresent();
     }
 }

@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 public final class Diagnosis {
 
-    private static final int TOLD = 10;
+    private static final int MAX_REPORTED = 10;
 
     private Diagnosis() {}
 
@@ -49,12 +49,13 @@ public final class Diagnosis {
     }
 
     /** An abnormal condition, or an Event. */
-    record Said(String from, String reason, String message) {}
+    record Symptom(String from, String reason, String message) {}
 
-    private static String text(HasMetadata about, List<String> causes, List<Said> conditions, ObjectSource cluster) {
-        String namespace = about.getMetadata().getNamespace();
-        String name = (namespace == null ? about.getKind().toLowerCase(Locale.ROOT) + " " : namespace + "/")
-                + about.getMetadata().getName();
+    private static String text(
+            HasMetadata object, List<String> causes, List<Symptom> conditions, ObjectSource cluster) {
+        String namespace = object.getMetadata().getNamespace();
+        String name = (namespace == null ? object.getKind().toLowerCase(Locale.ROOT) + " " : namespace + "/")
+                + object.getMetadata().getName();
         if (causes.isEmpty()) {
             return name + ": nothing is wrong.\n";
         }
@@ -64,7 +65,7 @@ public final class Diagnosis {
         TextTable table = new TextTable();
         table.add(List.of("SAID BY", "REASON", "MESSAGE"));
         conditions.forEach(each -> table.add(List.of(each.from(), each.reason(), each.message())));
-        events(about, cluster)
+        events(object, cluster)
                 .forEach(event -> table.add(List.of(
                         "Event",
                         Objects.toString(event.getReason(), ""),
@@ -73,21 +74,21 @@ public final class Diagnosis {
     }
 
     /** Returns the object's most recent Events, oldest first. */
-    private static List<Event> events(HasMetadata about, ObjectSource cluster) {
+    private static List<Event> events(HasMetadata object, ObjectSource cluster) {
         List<Event> all = cluster.list(Event.class).stream()
                 .filter(event -> event.getInvolvedObject() != null
-                        && about.getKind().equals(event.getInvolvedObject().getKind())
-                        && about.getMetadata()
+                        && object.getKind().equals(event.getInvolvedObject().getKind())
+                        && object.getMetadata()
                                 .getName()
                                 .equals(event.getInvolvedObject().getName())
-                        && (about.getMetadata().getNamespace() == null
-                                || about.getMetadata()
+                        && (object.getMetadata().getNamespace() == null
+                                || object.getMetadata()
                                         .getNamespace()
                                         .equals(event.getInvolvedObject().getNamespace())))
                 .sorted(Comparator.comparing(event -> Objects.requireNonNullElse(
                         event.getLastTimestamp(),
                         Objects.toString(event.getMetadata().getCreationTimestamp(), ""))))
                 .toList();
-        return all.subList(Math.max(0, all.size() - TOLD), all.size());
+        return all.subList(Math.max(0, all.size() - MAX_REPORTED), all.size());
     }
 }

@@ -1,6 +1,6 @@
 package io.davit.controllers.diagnosis;
 
-import io.davit.controllers.diagnosis.Diagnosis.Said;
+import io.davit.controllers.diagnosis.Diagnosis.Symptom;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ final class NodeCauses {
 
     static List<String> of(Node node) {
         List<String> causes = new ArrayList<>();
-        List<NodeCondition> conditions = wrong(node);
+        List<NodeCondition> conditions = abnormalConditions(node);
         if (node.getStatus().getConditions().stream()
                 .noneMatch(each -> each.getType().equals(READY))) {
             causes.add("its kubelet has never posted the node status");
@@ -37,16 +37,16 @@ final class NodeCauses {
         return causes;
     }
 
-    static List<Said> conditions(Node node) {
-        return wrong(node).stream()
-                .map(each -> new Said(
+    static List<Symptom> conditions(Node node) {
+        return abnormalConditions(node).stream()
+                .map(each -> new Symptom(
                         each.getType() + "=" + each.getStatus(),
                         Objects.toString(each.getReason(), ""),
                         Objects.toString(each.getMessage(), "")))
                 .toList();
     }
 
-    private static List<NodeCondition> wrong(Node node) {
+    private static List<NodeCondition> abnormalConditions(Node node) {
         return node.getStatus().getConditions().stream()
                 .filter(each -> !(each.getType().equals(READY) ? "True" : "False").equals(each.getStatus()))
                 .toList();

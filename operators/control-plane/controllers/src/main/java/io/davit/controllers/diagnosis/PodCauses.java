@@ -1,6 +1,6 @@
 package io.davit.controllers.diagnosis;
 
-import io.davit.controllers.diagnosis.Diagnosis.Said;
+import io.davit.controllers.diagnosis.Diagnosis.Symptom;
 import io.davit.controllers.workloads.PodStates;
 import io.davit.operator.runtime.api.ObjectSource;
 import io.fabric8.kubernetes.api.model.Container;
@@ -28,7 +28,7 @@ final class PodCauses {
     private static final String LOOPS = "CrashLoopBackOff";
     private static final int NOT_EXECUTABLE = 126;
     private static final int NOT_FOUND = 127;
-    private static final int LONGEST = 500;
+    private static final int MAX_LENGTH = 500;
 
     private final ObjectSource cluster;
     private final ObjectSource.Server server;
@@ -45,10 +45,10 @@ final class PodCauses {
 
     List<String> all() {
         String node = pod.getSpec().getNodeName();
-        return node == null || node.isEmpty() ? unscheduled() : containers();
+        return node == null || node.isEmpty() ? schedulingCauses() : containers();
     }
 
-    private List<String> unscheduled() {
+    private List<String> schedulingCauses() {
         List<String> causes = new ArrayList<>();
         for (Volume volume : pod.getSpec().getVolumes()) {
             if (volume.getPersistentVolumeClaim() != null) {
@@ -59,13 +59,13 @@ final class PodCauses {
                     causes.add("PVC " + name + " does not exist");
                 } else if (!PvcCauses.waitsForPod(claim.get(), cluster)) {
                     PvcCauses.of(claim.get(), cluster)
-                            .ifPresent(why -> causes.add("PVC " + name + " is not bound: " + why));
+                            .ifPresent(reason -> causes.add("PVC " + name + " is not bound: " + reason));
                 }
             }
         }
         causes.add(conditions(pod).stream()
                 .filter(each -> each.from().startsWith("PodScheduled"))
-                .map(Said::message)
+                .map(Symptom::message)
                 .findFirst()
                 .map(message -> "it has no node: " + message)
                 .orElse("it is not scheduled, and no scheduler has processed it: is %s running?"
@@ -92,11 +92,11 @@ final class PodCauses {
     private Optional<String> cause(ContainerStatus status) {
         String name = "container " + status.getName();
         ContainerStateWaiting waiting = status.getState().getWaiting();
-        ContainerStateTerminated last = ended(status);
+        ContainerStateTerminated last = lastFailure(status);
         if (last != null
                 && !Boolean.TRUE.equals(status.getReady())
                 && (waiting == null || LOOPS.equals(waiting.getReason()))) {
-            return Optional.of(name + " " + end(status, last));
+            return Optional.of(name + " " + describeTermination(status, last));
         }
         if (waiting != null) {
             return Optional.of("%s waits: %s%s"
@@ -111,7 +111,7 @@ final class PodCauses {
     }
 
     /** Returns the container's last failed termination, or null if it never failed. */
-    private static @Nullable ContainerStateTerminated ended(ContainerStatus status) {
+    private static @Nullable ContainerStateTerminated lastFailure(ContainerStatus status) {
         ContainerStateTerminated now = status.getState().getTerminated();
         ContainerStateTerminated before =
                 status.getLastState() == null ? null : status.getLastState().getTerminated();
@@ -119,7 +119,7 @@ final class PodCauses {
         return last == null || last.getExitCode() == 0 ? null : last;
     }
 
-    private String end(ContainerStatus status, ContainerStateTerminated last) {
+    private String describeTermination(ContainerStatus status, ContainerStateTerminated last) {
         if ("OOMKilled".equals(last.getReason())) {
             return "was killed because it needs more memory than " + limit(status.getName());
         }
@@ -141,7 +141,7 @@ final class PodCauses {
                         status.getName(),
                         status.getState().getRunning() != null);
         try (InputStream log = server.read(path)) {
-            return new String(log.readNBytes(LONGEST), StandardCharsets.UTF_8).strip();
+            return new String(log.readNBytes(MAX_LENGTH), StandardCharsets.UTF_8).strip();
         } catch (IOException | RuntimeException e) {
             return "";
         }
@@ -159,15 +159,15 @@ final class PodCauses {
                 .orElse("its node has");
     }
 
-    static List<Said> conditions(Pod pod) {
+    static List<Symptom> conditions(Pod pod) {
         return pod.getStatus().getConditions().stream()
                 .filter(each -> "False".equals(each.getStatus()))
-                .map(PodCauses::said)
+                .map(PodCauses::toSymptom)
                 .toList();
     }
 
-    private static Said said(PodCondition condition) {
-        return new Said(
+    private static Symptom toSymptom(PodCondition condition) {
+        return new Symptom(
                 condition.getType() + "=" + condition.getStatus(),
                 Objects.toString(condition.getReason(), ""),
                 Objects.toString(condition.getMessage(), ""));

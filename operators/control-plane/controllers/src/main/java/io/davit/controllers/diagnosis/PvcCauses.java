@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Explains why a PVC is not bound. */
 final class PvcCauses {
 
-    private static final String BY_HAND = "kubernetes.io/no-provisioner";
+    private static final String NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
     private PvcCauses() {}
 
@@ -40,7 +40,7 @@ final class PvcCauses {
                 .filter(each -> each.getMetadata().getName().equals(name))
                 .findFirst()
                 .map(PvcCauses::waits)
-                .orElseGet(() -> "there is no storage class " + name + others(classes)));
+                .orElseGet(() -> "there is no storage class " + name + describeClasses(classes)));
     }
 
     /** Returns whether the PVC only waits for its pod to be scheduled. */
@@ -53,16 +53,18 @@ final class PvcCauses {
                                 && "WaitForFirstConsumer".equals(each.getVolumeBindingMode()));
     }
 
-    private static String waits(StorageClass found) {
-        if (BY_HAND.equals(found.getProvisioner())) {
+    private static String waits(StorageClass storageClass) {
+        if (NO_PROVISIONER.equals(storageClass.getProvisioner())) {
             return "its storage class has no provisioner: create a matching PersistentVolume";
         }
-        return "WaitForFirstConsumer".equals(found.getVolumeBindingMode())
-                ? "%s provisions its volume when a pod that uses it is scheduled".formatted(found.getProvisioner())
-                : "the provisioner %s has not provisioned its volume: is it running?".formatted(found.getProvisioner());
+        return "WaitForFirstConsumer".equals(storageClass.getVolumeBindingMode())
+                ? "%s provisions its volume when a pod that uses it is scheduled"
+                        .formatted(storageClass.getProvisioner())
+                : "the provisioner %s has not provisioned its volume: is it running?"
+                        .formatted(storageClass.getProvisioner());
     }
 
-    private static String others(List<StorageClass> classes) {
+    private static String describeClasses(List<StorageClass> classes) {
         return classes.isEmpty()
                 ? ""
                 : ", only "

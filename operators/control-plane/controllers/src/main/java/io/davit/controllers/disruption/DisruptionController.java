@@ -42,7 +42,7 @@ public final class DisruptionController implements Controller {
     private static final String ALLOWED = "DisruptionAllowed";
 
     /** How long an evicted pod may remain undeleted before it counts as healthy again. */
-    private static final Duration LAPSE = Duration.ofMinutes(2);
+    private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(2);
 
     @Override
     public String name() {
@@ -59,7 +59,7 @@ public final class DisruptionController implements Controller {
                 Pod.class,
                 pod -> SelectorKeys.ofObject(pod).stream()
                         .flatMap(key -> budgets.find(SELECTOR, key).stream())
-                        .filter(budget -> isAbout(budget, pod))
+                        .filter(budget -> selects(budget, pod))
                         .map(Key::of)
                         .toList());
         ExpectedScale expectedScale = new ExpectedScale(cluster);
@@ -68,12 +68,12 @@ public final class DisruptionController implements Controller {
                 warnOfSeveral(cluster, change.object(), budgets);
             }
         });
-        return ControllerClient.retrying(key -> budgets.get(key)
+        return ControllerClient.requeueOnConflict(key -> budgets.get(key)
                 .map(budget -> count(
                         cluster,
                         budget,
                         pods.find(LABELS, key(budget)).stream()
-                                .filter(pod -> isAbout(budget, pod) && !PodStates.hasEnded(pod))
+                                .filter(pod -> selects(budget, pod) && !PodStates.isTerminal(pod))
                                 .toList(),
                         expectedScale))
                 .orElse(Result.done()));
@@ -83,7 +83,7 @@ public final class DisruptionController implements Controller {
     private static void warnOfSeveral(Cluster cluster, Pod pod, Cache<PodDisruptionBudget> budgets) {
         List<String> names = SelectorKeys.ofObject(pod).stream()
                 .flatMap(key -> budgets.find(SELECTOR, key).stream())
-                .filter(budget -> isAbout(budget, pod))
+                .filter(budget -> selects(budget, pod))
                 .map(budget -> budget.getMetadata().getName())
                 .toList();
         if (names.size() > 1) {
@@ -100,7 +100,7 @@ public final class DisruptionController implements Controller {
                 budget.getMetadata().getNamespace(), selector == null ? null : selector.getMatchLabels());
     }
 
-    private static boolean isAbout(PodDisruptionBudget budget, Pod pod) {
+    private static boolean selects(PodDisruptionBudget budget, Pod pod) {
         return LabelSelectors.matches(
                 budget.getSpec().getSelector(), pod.getMetadata().getLabels());
     }
@@ -120,7 +120,8 @@ public final class DisruptionController implements Controller {
                     String since = before.getDisruptedPods() == null
                             ? null
                             : before.getDisruptedPods().get(pod.getMetadata().getName());
-                    if (since != null && Instant.parse(since).plus(LAPSE).isAfter(now)) {
+                    if (since != null
+                            && Instant.parse(since).plus(DELETION_TIMEOUT).isAfter(now)) {
                         disrupted.put(pod.getMetadata().getName(), since);
                     } else if (since != null) {
                         notDeleted(cluster, pod);
@@ -139,10 +140,10 @@ public final class DisruptionController implements Controller {
             if (counts
                     && pods.stream()
                             .anyMatch(pod -> ControllerRefs.controllerOf(pod).isEmpty())) {
-                record(cluster, budget, Events.Type.WARNING, "UnmanagedPods", unmanaged(budget));
+                record(cluster, budget, Events.Type.WARNING, "UnmanagedPods", unmanagedPodsMessage(budget));
             }
-            int wanted = counts ? expectedScale.of(pods) : pods.size();
-            BudgetCounts numbers = BudgetCounts.of(budget.getSpec(), pods.size(), wanted);
+            int desired = counts ? expectedScale.of(pods) : pods.size();
+            BudgetCounts numbers = BudgetCounts.of(budget.getSpec(), pods.size(), desired);
             int allowed = numbers.allowed(healthy);
             status.withExpectedPods(numbers.expected())
                     .withDesiredHealthy(numbers.desired())
@@ -167,11 +168,11 @@ public final class DisruptionController implements Controller {
         return disrupted.values().stream()
                 .map(Instant::parse)
                 .min(Comparator.naturalOrder())
-                .map(first -> Result.requeueAfter(Duration.between(now, first.plus(LAPSE))))
+                .map(first -> Result.requeueAfter(Duration.between(now, first.plus(DELETION_TIMEOUT))))
                 .orElse(Result.done());
     }
 
-    private static String unmanaged(PodDisruptionBudget budget) {
+    private static String unmanagedPodsMessage(PodDisruptionBudget budget) {
         return "Pods selected by this PodDisruptionBudget (selector: %s) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account for these pods please set \".spec.minAvailable\" field of the PDB to an integer value."
                 .formatted(LabelSelectors.format(budget.getSpec().getSelector()));
     }

@@ -22,14 +22,14 @@ final class ExpectedScale {
     private final Cache<ReplicaSet> sets;
     private final Cache<StatefulSet> statefulSets;
     private final Cache<ReplicationController> controllers;
-    private final CustomScales others;
+    private final CustomScales customScales;
 
     ExpectedScale(Cluster cluster) {
         deployments = cluster.cache(Deployment.class);
         sets = cluster.cache(ReplicaSet.class);
         statefulSets = cluster.cache(StatefulSet.class);
         controllers = cluster.cache(ReplicationController.class);
-        others = new CustomScales(cluster.api());
+        customScales = new CustomScales(cluster.api());
     }
 
     /** Thrown when the scale of a pod's controller cannot be determined. */
@@ -67,16 +67,19 @@ final class ExpectedScale {
             case "Deployment" ->
                 deployments
                         .get(key)
-                        .map(found -> new Size(owner.getUid(), found.getSpec().getReplicas()));
+                        .map(deployment ->
+                                new Size(owner.getUid(), deployment.getSpec().getReplicas()));
             case "StatefulSet" ->
                 statefulSets
                         .get(key)
-                        .map(found -> new Size(owner.getUid(), found.getSpec().getReplicas()));
+                        .map(statefulSet ->
+                                new Size(owner.getUid(), statefulSet.getSpec().getReplicas()));
             case "ReplicationController" ->
                 controllers
                         .get(key)
-                        .map(found -> new Size(owner.getUid(), found.getSpec().getReplicas()));
-            default -> others.replicas(namespace, owner).map(replicas -> new Size(owner.getUid(), replicas));
+                        .map(controller ->
+                                new Size(owner.getUid(), controller.getSpec().getReplicas()));
+            default -> customScales.replicas(namespace, owner).map(replicas -> new Size(owner.getUid(), replicas));
         };
     }
 
@@ -87,6 +90,7 @@ final class ExpectedScale {
                 .filter(above -> above.getKind().equals("Deployment"));
         return deployment.isPresent()
                 ? size(String.valueOf(key.namespace()), deployment.get())
-                : set.map(found -> new Size(owner.getUid(), found.getSpec().getReplicas()));
+                : set.map(replicaSet ->
+                        new Size(owner.getUid(), replicaSet.getSpec().getReplicas()));
     }
 }

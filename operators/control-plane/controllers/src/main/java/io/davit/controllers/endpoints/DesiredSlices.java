@@ -22,17 +22,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The desired EndpointSlices of a Service.
  *
- * @param news the Events to record for the Service
+ * @param events the Events to record for the Service
  */
-record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> news) {
+record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> events) {
 
     private static final int SIZE = 100;
     private static final String HEADLESS = "service.kubernetes.io/headless";
 
     static DesiredSlices of(
-            Service service, List<PodEndpoint> backends, List<EndpointSlice> present, Cache<Node> nodes) {
+            Service service, List<PodEndpoint> backends, List<EndpointSlice> existing, Cache<Node> nodes) {
         List<EndpointSlice> slices = new ArrayList<>();
-        List<TopologyHints.HintEvent> news = new ArrayList<>();
+        List<TopologyHints.HintEvent> events = new ArrayList<>();
         for (String family : families(service)) {
             Map<List<PodEndpoint.Port>, List<Endpoint>> groups = new LinkedHashMap<>();
             for (PodEndpoint podEndpoint : backends) {
@@ -42,8 +42,8 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> n
                                 .add(endpoint(service, podEndpoint, address, nodes)));
             }
             List<Endpoint> all = groups.values().stream().flatMap(List::stream).toList();
-            TopologyHints.add(service, family, all, () -> ZoneCpuRatios.of(nodes.all()), areShared(present, family))
-                    .ifPresent(news::add);
+            TopologyHints.add(service, family, all, () -> ZoneCpuRatios.of(nodes.all()), areShared(existing, family))
+                    .ifPresent(events::add);
             if (groups.isEmpty()) {
                 slices.add(slice(service, family, List.of(), List.of()));
             }
@@ -54,7 +54,7 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> n
                 }
             });
         }
-        return new DesiredSlices(slices, news);
+        return new DesiredSlices(slices, events);
     }
 
     private static boolean areShared(List<EndpointSlice> slices, String family) {
@@ -99,7 +99,7 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> n
         Map<String, String> labels =
                 new TreeMap<>(Objects.requireNonNullElse(service.getMetadata().getLabels(), Map.of()));
         labels.put(EndpointSliceController.SERVICE, service.getMetadata().getName());
-        labels.put(EndpointSliceController.MANAGER, EndpointSliceController.OWN);
+        labels.put(EndpointSliceController.MANAGER, EndpointSliceController.CONTROLLER_NAME);
         if (ServicePods.isHeadless(service)) {
             labels.put(HEADLESS, "");
         }

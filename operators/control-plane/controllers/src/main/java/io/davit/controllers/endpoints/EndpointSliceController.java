@@ -25,11 +25,11 @@ public final class EndpointSliceController implements Controller {
 
     static final String SERVICE = "kubernetes.io/service-name";
     static final String MANAGER = "endpointslice.kubernetes.io/managed-by";
-    static final String OWN = "endpointslice-controller.k8s.io";
+    static final String CONTROLLER_NAME = "endpointslice-controller.k8s.io";
 
     private static final String INDEX = "service";
     private static final String NAME = "endpointslice-controller";
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration SYNC_DELAY = Duration.ofSeconds(1);
 
     @Override
     public String name() {
@@ -39,10 +39,10 @@ public final class EndpointSliceController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         ServicePods pods = new ServicePods(cluster);
-        Cache<EndpointSlice> slices = cluster.indexed(EndpointSlice.class, INDEX, EndpointSliceController::places);
+        Cache<EndpointSlice> slices = cluster.indexed(EndpointSlice.class, INDEX, EndpointSliceController::indexKeys);
         cluster.watch(
                 EndpointSlice.class,
-                slice -> places(slice).stream().findFirst().map(Key::parse).orElse(null));
+                slice -> indexKeys(slice).stream().findFirst().map(Key::parse).orElse(null));
         Cache<Node> nodes = cluster.cache(Node.class);
         nodes.onChange(change -> {
             if (!supply(change.before()).equals(supply(change.after()))) {
@@ -50,7 +50,7 @@ public final class EndpointSliceController implements Controller {
             }
         });
         ControllerClient controllerClient = new ControllerClient(cluster.api());
-        return ControllerClient.retrying(key -> {
+        return ControllerClient.requeueOnConflict(key -> {
             Service service = pods.service(key).orElse(null);
             if (service == null
                     || service.getMetadata().getDeletionTimestamp() != null
@@ -62,19 +62,19 @@ public final class EndpointSliceController implements Controller {
                     .filter(podEndpoint -> isLost(podEndpoint, nodes))
                     .findFirst();
             backends.removeIf(podEndpoint -> isLost(podEndpoint, nodes));
-            List<EndpointSlice> present = slices.find(INDEX, key.toString());
-            DesiredSlices plan = DesiredSlices.of(service, backends, present, nodes);
-            EndpointSliceReconciler.apply(controllerClient, present, plan.slices());
-            plan.news()
+            List<EndpointSlice> existing = slices.find(INDEX, key.toString());
+            DesiredSlices plan = DesiredSlices.of(service, backends, existing, nodes);
+            EndpointSliceReconciler.apply(controllerClient, existing, plan.slices());
+            plan.events()
                     .forEach(hintEvent -> cluster.events()
                             .from(NAME)
                             .record(service, hintEvent.type(), hintEvent.reason(), hintEvent.message()));
             if (lost.isEmpty()) {
                 return Result.done();
             }
-            String message = skipping(service, lost.get());
+            String message = skippedPodMessage(service, lost.get());
             cluster.events().from(NAME).warning(service, "FailedToUpdateEndpointSlices", message);
-            return Result.requeueAfter(PAUSE);
+            return Result.requeueAfter(SYNC_DELAY);
         });
     }
 
@@ -89,17 +89,17 @@ public final class EndpointSliceController implements Controller {
                         .isEmpty();
     }
 
-    private static List<String> places(EndpointSlice slice) {
+    private static List<String> indexKeys(EndpointSlice slice) {
         Map<String, String> labels =
                 Objects.requireNonNullElse(slice.getMetadata().getLabels(), Map.of());
         String service = labels.get(SERVICE);
-        return service == null || !OWN.equals(labels.get(MANAGER))
+        return service == null || !CONTROLLER_NAME.equals(labels.get(MANAGER))
                 ? List.of()
                 : List.of(new Key(slice.getMetadata().getNamespace(), service).toString());
     }
 
     /** Returns kube-controller-manager's message for a skipped pod. */
-    private static String skipping(Service service, PodEndpoint podEndpoint) {
+    private static String skippedPodMessage(Service service, PodEndpoint podEndpoint) {
         String namespace = service.getMetadata().getNamespace();
         String name = service.getMetadata().getName();
         return "Error updating Endpoint Slices for Service %s/%s: skipping Pod %s for Service %s/%s: Node %s Not Found"

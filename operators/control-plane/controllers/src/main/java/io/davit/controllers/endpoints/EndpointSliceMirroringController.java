@@ -42,19 +42,19 @@ public final class EndpointSliceMirroringController implements Controller {
                 EndpointSlice.class,
                 slice -> origin(slice).stream().findFirst().map(Key::parse).orElse(null));
         ControllerClient controllerClient = new ControllerClient(cluster.api());
-        return ControllerClient.retrying(key -> {
-            List<EndpointSlice> present = slices.find(INDEX, key.toString());
+        return ControllerClient.requeueOnConflict(key -> {
+            List<EndpointSlice> existing = slices.find(INDEX, key.toString());
             Optional<Endpoints> endpoints = all.get(key)
                     .filter(each -> isCopied(each)
                             && services.get(key)
-                                    .filter(EndpointSliceMirroringController::selectsNothing)
+                                    .filter(EndpointSliceMirroringController::shouldMirror)
                                     .isPresent());
             if (endpoints.isEmpty()) {
-                present.forEach(controllerClient::delete);
+                existing.forEach(controllerClient::delete);
                 return Result.done();
             }
             MirroredSlices mirror = MirroredSlices.of(endpoints.get());
-            EndpointSliceReconciler.apply(controllerClient, present, mirror.slices());
+            EndpointSliceReconciler.apply(controllerClient, existing, mirror.slices());
             mirror.warnings()
                     .forEach((reason, message) ->
                             cluster.events().from(SOURCE).warning(endpoints.get(), reason, message));
@@ -67,7 +67,7 @@ public final class EndpointSliceMirroringController implements Controller {
         Map<String, String> labels =
                 Objects.requireNonNullElse(slice.getMetadata().getLabels(), Map.of());
         String name = labels.get(MirroredSlices.SERVICE);
-        return name == null || !MirroredSlices.OWN.equals(labels.get(MirroredSlices.MANAGER))
+        return name == null || !MirroredSlices.CONTROLLER_NAME.equals(labels.get(MirroredSlices.MANAGER))
                 ? List.of()
                 : List.of(new Key(slice.getMetadata().getNamespace(), name).toString());
     }
@@ -82,7 +82,7 @@ public final class EndpointSliceMirroringController implements Controller {
                 && !annotations.containsKey(LEADER);
     }
 
-    private static boolean selectsNothing(Service service) {
+    private static boolean shouldMirror(Service service) {
         return service.getMetadata().getDeletionTimestamp() == null
                 && (service.getSpec().getSelector() == null
                         || service.getSpec().getSelector().isEmpty());

@@ -15,11 +15,11 @@ final class EndpointSliceReconciler {
     private EndpointSliceReconciler() {}
 
     /**
-     * @param wanted the desired slices; one without annotations leaves the existing annotations unchanged
+     * @param desired the desired slices; one without annotations leaves the existing annotations unchanged
      */
-    static void apply(ControllerClient controllerClient, List<EndpointSlice> present, List<EndpointSlice> wanted) {
-        List<EndpointSlice> left = new ArrayList<>(present);
-        for (EndpointSlice slice : wanted) {
+    static void apply(ControllerClient controllerClient, List<EndpointSlice> existing, List<EndpointSlice> desired) {
+        List<EndpointSlice> left = new ArrayList<>(existing);
+        for (EndpointSlice slice : desired) {
             EndpointSlice similar = left.stream()
                     .filter(each -> each.getAddressType().equals(slice.getAddressType()))
                     .max(Comparator.comparing(
@@ -31,7 +31,7 @@ final class EndpointSliceReconciler {
                 continue;
             }
             left.remove(similar);
-            EndpointSlice changed = changed(similar, slice);
+            EndpointSlice changed = withUpdates(similar, slice);
             if (!changed.equals(similar)) {
                 controllerClient.replace(changed);
             }
@@ -40,23 +40,23 @@ final class EndpointSliceReconciler {
     }
 
     /** A slice that was orphaned, or that a deleted Service of the same name has left, gets the current owner. */
-    private static List<OwnerReference> owners(EndpointSlice present, EndpointSlice wanted) {
-        List<OwnerReference> owners = present.getMetadata().getOwnerReferences();
-        List<OwnerReference> required = wanted.getMetadata().getOwnerReferences();
+    private static List<OwnerReference> owners(EndpointSlice existing, EndpointSlice desired) {
+        List<OwnerReference> owners = existing.getMetadata().getOwnerReferences();
+        List<OwnerReference> required = desired.getMetadata().getOwnerReferences();
         return owners.containsAll(required) ? owners : required;
     }
 
-    private static EndpointSlice changed(EndpointSlice present, EndpointSlice wanted) {
-        ObjectMeta meta = wanted.getMetadata();
-        return new EndpointSliceBuilder(present)
+    private static EndpointSlice withUpdates(EndpointSlice existing, EndpointSlice desired) {
+        ObjectMeta meta = desired.getMetadata();
+        return new EndpointSliceBuilder(existing)
                 .editMetadata()
                 .withLabels(meta.getLabels())
-                .withOwnerReferences(owners(present, wanted))
+                .withOwnerReferences(owners(existing, desired))
                 .withAnnotations(
-                        meta.getAnnotations() == null ? present.getMetadata().getAnnotations() : meta.getAnnotations())
+                        meta.getAnnotations() == null ? existing.getMetadata().getAnnotations() : meta.getAnnotations())
                 .endMetadata()
-                .withPorts(wanted.getPorts())
-                .withEndpoints(wanted.getEndpoints())
+                .withPorts(desired.getPorts())
+                .withEndpoints(desired.getEndpoints())
                 .build();
     }
 }

@@ -34,9 +34,9 @@ import java.util.stream.Stream;
  */
 public final class EndpointsController implements Controller {
 
-    private static final int MOST = 1000;
+    private static final int MAX_ADDRESSES = 1000;
     private static final String MANAGER = "endpoints.kubernetes.io/managed-by";
-    private static final String OWN = "endpoint-controller";
+    private static final String CONTROLLER_NAME = "endpoint-controller";
     private static final String TIME = "endpoints.kubernetes.io/last-change-trigger-time";
     private static final String CAPACITY = "endpoints.kubernetes.io/over-capacity";
     private static final String HEADLESS = "service.kubernetes.io/headless";
@@ -49,20 +49,20 @@ public final class EndpointsController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         ServicePods pods = new ServicePods(cluster);
-        Cache<Endpoints> all = cluster.watch(Endpoints.class, each -> isOwn(each) ? Key.of(each) : null);
+        Cache<Endpoints> all = cluster.watch(Endpoints.class, each -> isManaged(each) ? Key.of(each) : null);
         ControllerClient controllerClient = new ControllerClient(cluster.api());
-        return ControllerClient.retrying(key -> {
-            Optional<Endpoints> present = all.get(key);
+        return ControllerClient.requeueOnConflict(key -> {
+            Optional<Endpoints> existing = all.get(key);
             Optional<Service> service = pods.service(key);
             if (service.isEmpty()) {
-                present.filter(EndpointsController::isOwn).ifPresent(controllerClient::delete);
+                existing.filter(EndpointsController::isManaged).ifPresent(controllerClient::delete);
             } else if (ServicePods.isManaged(service.get())) {
-                Endpoints wanted = wanted(service.get(), pods.of(service.get()), cluster.now());
+                Endpoints desired = desiredEndpoints(service.get(), pods.of(service.get()), cluster.now());
                 try {
-                    correct(controllerClient, present, wanted);
+                    correct(controllerClient, existing, desired);
                 } catch (KubernetesClientException e) {
-                    if (e.getCode() != 409 && !ControllerClient.isNamespaceEnding(e)) {
-                        failed(cluster, wanted, present, key, String.valueOf(e.getMessage()));
+                    if (e.getCode() != 409 && !ControllerClient.isNamespaceTerminating(e)) {
+                        recordFailure(cluster, desired, existing, key, String.valueOf(e.getMessage()));
                     }
                     throw e;
                 }
@@ -71,57 +71,57 @@ public final class EndpointsController implements Controller {
         });
     }
 
-    private static boolean isOwn(Endpoints endpoints) {
+    private static boolean isManaged(Endpoints endpoints) {
         return endpoints.getMetadata().getLabels() != null
-                && OWN.equals(endpoints.getMetadata().getLabels().get(MANAGER));
+                && CONTROLLER_NAME.equals(endpoints.getMetadata().getLabels().get(MANAGER));
     }
 
-    private static void failed(
-            Cluster cluster, Endpoints wanted, Optional<Endpoints> present, Key service, String why) {
-        if (present.isEmpty()) {
-            String message = "Failed to create endpoint for service %s: %s".formatted(service, why);
-            cluster.events().from(OWN).warning(wanted, "FailedToCreateEndpoint", message);
+    private static void recordFailure(
+            Cluster cluster, Endpoints desired, Optional<Endpoints> existing, Key service, String reason) {
+        if (existing.isEmpty()) {
+            String message = "Failed to create endpoint for service %s: %s".formatted(service, reason);
+            cluster.events().from(CONTROLLER_NAME).warning(desired, "FailedToCreateEndpoint", message);
         } else {
-            String message = "Failed to update endpoint %s: %s".formatted(service, why);
-            cluster.events().from(OWN).warning(present.get(), "FailedToUpdateEndpoint", message);
+            String message = "Failed to update endpoint %s: %s".formatted(service, reason);
+            cluster.events().from(CONTROLLER_NAME).warning(existing.get(), "FailedToUpdateEndpoint", message);
         }
     }
 
-    private static void correct(ControllerClient controllerClient, Optional<Endpoints> present, Endpoints wanted) {
-        if (present.isEmpty()) {
-            controllerClient.create(wanted);
-        } else if (!present.get().getSubsets().equals(wanted.getSubsets())
-                || !wanted.getMetadata()
+    private static void correct(ControllerClient controllerClient, Optional<Endpoints> existing, Endpoints desired) {
+        if (existing.isEmpty()) {
+            controllerClient.create(desired);
+        } else if (!existing.get().getSubsets().equals(desired.getSubsets())
+                || !desired.getMetadata()
                         .getLabels()
-                        .equals(present.get().getMetadata().getLabels())) {
-            controllerClient.replace(new EndpointsBuilder(present.get())
+                        .equals(existing.get().getMetadata().getLabels())) {
+            controllerClient.replace(new EndpointsBuilder(existing.get())
                     .editMetadata()
-                    .withLabels(wanted.getMetadata().getLabels())
-                    .withAnnotations(wanted.getMetadata().getAnnotations())
+                    .withLabels(desired.getMetadata().getLabels())
+                    .withAnnotations(desired.getMetadata().getAnnotations())
                     .endMetadata()
-                    .withSubsets(wanted.getSubsets())
+                    .withSubsets(desired.getSubsets())
                     .build());
         }
     }
 
-    private static Endpoints wanted(Service service, List<PodEndpoint> backends, Instant now) {
+    private static Endpoints desiredEndpoints(Service service, List<PodEndpoint> backends, Instant now) {
         List<String> families = service.getSpec().getIpFamilies();
         boolean six =
                 families != null && !families.isEmpty() && families.getFirst().equals("IPv6");
-        List<PodEndpoint> shown = backends.stream()
+        List<PodEndpoint> endpoints = backends.stream()
                 .filter(podEndpoint ->
                         podEndpoint.address(six).isPresent() && (!podEndpoint.terminating() || podEndpoint.published()))
                 .filter(podEndpoint -> !podEndpoint.ports().isEmpty()
                         || service.getSpec().getPorts().isEmpty())
                 .toList();
         List<PodEndpoint> fitting = Stream.concat(
-                        shown.stream().filter(PodEndpoint::ready),
-                        shown.stream().filter(podEndpoint -> !podEndpoint.ready()))
-                .limit(MOST)
+                        endpoints.stream().filter(PodEndpoint::ready),
+                        endpoints.stream().filter(podEndpoint -> !podEndpoint.ready()))
+                .limit(MAX_ADDRESSES)
                 .toList();
         Map<String, String> annotations = new TreeMap<>();
         annotations.put(TIME, now.truncatedTo(ChronoUnit.SECONDS).toString());
-        if (fitting.size() < shown.size()) {
+        if (fitting.size() < endpoints.size()) {
             annotations.put(CAPACITY, "truncated");
         }
         return new EndpointsBuilder()
@@ -166,7 +166,7 @@ public final class EndpointsController implements Controller {
     private static Map<String, String> labels(Service service) {
         Map<String, String> labels =
                 new TreeMap<>(Objects.requireNonNullElse(service.getMetadata().getLabels(), Map.of()));
-        labels.put(MANAGER, OWN);
+        labels.put(MANAGER, CONTROLLER_NAME);
         if (ServicePods.isHeadless(service)) {
             labels.put(HEADLESS, "");
         }

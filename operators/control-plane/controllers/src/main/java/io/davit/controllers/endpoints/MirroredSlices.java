@@ -30,9 +30,9 @@ record MirroredSlices(List<EndpointSlice> slices, Map<String, String> warnings) 
 
     static final String SERVICE = "kubernetes.io/service-name";
     static final String MANAGER = "endpointslice.kubernetes.io/managed-by";
-    static final String OWN = "endpointslicemirroring-controller.k8s.io";
+    static final String CONTROLLER_NAME = "endpointslicemirroring-controller.k8s.io";
 
-    private static final int MOST = 1000;
+    private static final int MAX_ENDPOINTS = 1000;
     private static final List<String> NOT_COPIED = List.of(
             "endpoints.kubernetes.io/last-change-trigger-time", "kubectl.kubernetes.io/last-applied-configuration");
     private static final String NUMBER = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
@@ -64,11 +64,11 @@ record MirroredSlices(List<EndpointSlice> slices, Map<String, String> warnings) 
             List<Endpoint> valid =
                     all.stream().filter(each -> !family(each).isEmpty()).toList();
             valid.stream()
-                    .limit(MOST)
+                    .limit(MAX_ENDPOINTS)
                     .forEach(each -> groups.computeIfAbsent(new Group(family(each), ports), any -> new ArrayList<>())
                             .add(each));
             invalid += all.size() - valid.size();
-            skipped += all.size() - Math.min(MOST, valid.size());
+            skipped += all.size() - Math.min(MAX_ENDPOINTS, valid.size());
         }
         List<EndpointSlice> slices = new ArrayList<>();
         groups.forEach((group, addresses) -> slices.add(slice(endpoints, group, addresses)));
@@ -86,7 +86,7 @@ record MirroredSlices(List<EndpointSlice> slices, Map<String, String> warnings) 
             warnings.put(
                     "TooManyAddressesToMirror",
                     "A max of %d addresses can be mirrored to EndpointSlices per Endpoints subset. %d addresses were skipped"
-                            .formatted(MOST, skipped));
+                            .formatted(MAX_ENDPOINTS, skipped));
         }
         return warnings;
     }
@@ -119,7 +119,7 @@ record MirroredSlices(List<EndpointSlice> slices, Map<String, String> warnings) 
                 .withGenerateName(meta.getName() + "-")
                 .withLabels(meta.getLabels())
                 .addToLabels(SERVICE, meta.getName())
-                .addToLabels(MANAGER, OWN)
+                .addToLabels(MANAGER, CONTROLLER_NAME)
                 .withAnnotations(annotations)
                 .withOwnerReferences(ControllerRefs.reference(endpoints))
                 .endMetadata()

@@ -60,10 +60,10 @@ record PodEndpoint(Pod pod, List<Port> ports, boolean serving, boolean terminati
     @Nullable
     String hostname(Service service) {
         String hostname = pod.getSpec().getHostname();
-        boolean known = hostname != null
+        boolean hasHostname = hostname != null
                 && !hostname.isEmpty()
                 && service.getMetadata().getName().equals(pod.getSpec().getSubdomain());
-        return known ? hostname : null;
+        return hasHostname ? hostname : null;
     }
 
     ObjectReference reference() {
@@ -81,12 +81,12 @@ record PodEndpoint(Pod pod, List<Port> ports, boolean serving, boolean terminati
                 ? Optional.of(port.getPort())
                 : port.getTargetPort().getIntVal() != null
                         ? Optional.of(port.getTargetPort().getIntVal())
-                        : named(pod, port.getTargetPort().getStrVal(), protocol);
+                        : findNamedPort(pod, port.getTargetPort().getStrVal(), protocol);
         return number.map(found ->
                 new Port(Objects.requireNonNullElse(port.getName(), ""), protocol, found, port.getAppProtocol()));
     }
 
-    private static Optional<Integer> named(Pod pod, String name, String protocol) {
+    private static Optional<Integer> findNamedPort(Pod pod, String name, String protocol) {
         List<ContainerPort> ports = new ArrayList<>();
         pod.getSpec().getContainers().forEach(container -> ports.addAll(container.getPorts()));
         pod.getSpec().getInitContainers().stream()

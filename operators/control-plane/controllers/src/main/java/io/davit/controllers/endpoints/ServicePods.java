@@ -59,7 +59,7 @@ final class ServicePods {
     /** Returns the selected pods that have an IP address and have not terminated. */
     List<PodEndpoint> of(Service service) {
         return pods.find(LABELS, key(service)).stream()
-                .filter(pod -> selects(service, pod) && !PodStates.hasEnded(pod))
+                .filter(pod -> selects(service, pod) && !PodStates.isTerminal(pod))
                 .filter(pod -> pod.getStatus() != null
                         && pod.getStatus().getPodIP() != null
                         && !pod.getStatus().getPodIP().isEmpty())

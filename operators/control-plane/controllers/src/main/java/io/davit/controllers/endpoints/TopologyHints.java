@@ -46,16 +46,16 @@ final class TopologyHints {
     /**
      * Adds hints to the endpoints of one address family.
      *
-     * @param had whether the Service had topology aware hints before
+     * @param hadHints whether the Service had topology aware hints before
      */
     static Optional<HintEvent> add(
-            Service service, String family, List<Endpoint> endpoints, Supplier<ZoneCpuRatios> zones, boolean had) {
+            Service service, String family, List<Endpoint> endpoints, Supplier<ZoneCpuRatios> zones, boolean hadHints) {
         List<Endpoint> ready = endpoints.stream()
                 .filter(each -> Boolean.TRUE.equals(each.getConditions().getReady()))
                 .toList();
         if (!areShared(service)) {
-            String wanted = Objects.requireNonNullElse(service.getSpec().getTrafficDistribution(), "");
-            ready.forEach(each -> each.setHints(near(each, wanted)));
+            String desired = Objects.requireNonNullElse(service.getSpec().getTrafficDistribution(), "");
+            ready.forEach(each -> each.setHints(near(each, desired)));
             return Optional.empty();
         }
         try {
@@ -66,20 +66,20 @@ final class TopologyHints {
             for (int i = 0; i < ready.size(); i++) {
                 ready.get(i).setHints(hints(allotted.get(i), null));
             }
-            return had
+            return hadHints
                     ? Optional.empty()
-                    : news(Type.NORMAL, "TopologyAwareHintsEnabled", "Topology Aware Hints has been enabled", family);
+                    : event(Type.NORMAL, "TopologyAwareHintsEnabled", "Topology Aware Hints has been enabled", family);
         } catch (ZoneCpuRatios.HintsDisabledException e) {
-            return news(Type.WARNING, DISABLED, String.valueOf(e.getMessage()), family);
+            return event(Type.WARNING, DISABLED, String.valueOf(e.getMessage()), family);
         }
     }
 
-    private static Optional<HintEvent> news(Type type, String reason, String message, String family) {
+    private static Optional<HintEvent> event(Type type, String reason, String message, String family) {
         return Optional.of(new HintEvent(type, reason, message + ", addressType: " + family));
     }
 
-    private static @Nullable EndpointHints near(Endpoint endpoint, String wanted) {
-        return switch (wanted) {
+    private static @Nullable EndpointHints near(Endpoint endpoint, String desired) {
+        return switch (desired) {
             case "PreferClose", "PreferSameZone" -> hints(endpoint.getZone(), null);
             case "PreferSameNode" -> hints(endpoint.getZone(), endpoint.getNodeName());
             default -> null;

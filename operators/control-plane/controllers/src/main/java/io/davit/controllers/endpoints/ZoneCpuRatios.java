@@ -67,8 +67,8 @@ record ZoneCpuRatios(Map<String, Double> shares) {
         Map<String, Double> shares = new TreeMap<>();
         double all = supplies.stream().mapToLong(NodeCapacity::processors).sum();
         supplies.forEach(each -> shares.merge(each.zone(), each.processors() / all, Double::sum));
-        boolean known = supplies.stream().noneMatch(each -> each.zone().isEmpty() || each.processors() == 0);
-        return new ZoneCpuRatios(known && shares.size() > 1 ? shares : Map.of());
+        boolean complete = supplies.stream().noneMatch(each -> each.zone().isEmpty() || each.processors() == 0);
+        return new ZoneCpuRatios(complete && shares.size() > 1 ? shares : Map.of());
     }
 
     private static boolean isReady(Node node) {
@@ -82,29 +82,29 @@ record ZoneCpuRatios(Map<String, Double> shares) {
     /**
      * Allocates each endpoint to a zone: its own, except for the fewest that must move to balance the load.
      *
-     * @param places the endpoints' zones; empty where unknown
+     * @param endpointZones the endpoints' zones; empty where unknown
      */
-    List<String> allocate(List<String> places) throws HintsDisabledException {
-        Map<String, Double> wanted = wanted(places.size());
-        if (places.contains("")) {
+    List<String> allocate(List<String> endpointZones) throws HintsDisabledException {
+        Map<String, Double> desired = desiredPerZone(endpointZones.size());
+        if (endpointZones.contains("")) {
             throw new HintsDisabledException("One or more endpoints do not have a zone specified");
         }
-        Map<String, Double> difference = new HashMap<>(wanted);
-        places.forEach(zone -> difference.computeIfPresent(zone, (any, left) -> left - 1));
+        Map<String, Double> difference = new HashMap<>(desired);
+        endpointZones.forEach(zone -> difference.computeIfPresent(zone, (any, left) -> left - 1));
         Map<String, List<String>> moves = new HashMap<>();
         while (true) {
-            Map.Entry<String, Double> giving = most(difference, Comparator.reverseOrder());
-            Map.Entry<String, Double> taking = most(difference, Comparator.naturalOrder());
-            double less = Math.min(-giving.getValue(), taking.getValue());
-            double more = Math.max(-giving.getValue(), taking.getValue());
+            Map.Entry<String, Double> giver = maxZone(difference, Comparator.reverseOrder());
+            Map.Entry<String, Double> receiver = maxZone(difference, Comparator.naturalOrder());
+            double less = Math.min(-giver.getValue(), receiver.getValue());
+            double more = Math.max(-giver.getValue(), receiver.getValue());
             if (less < 0.5 || more < 1) {
                 break;
             }
-            moves.computeIfAbsent(giving.getKey(), any -> new ArrayList<>()).add(taking.getKey());
-            difference.merge(giving.getKey(), 1.0, Double::sum);
-            difference.merge(taking.getKey(), -1.0, Double::sum);
+            moves.computeIfAbsent(giver.getKey(), any -> new ArrayList<>()).add(receiver.getKey());
+            difference.merge(giver.getKey(), 1.0, Double::sum);
+            difference.merge(receiver.getKey(), -1.0, Double::sum);
         }
-        return places.stream()
+        return endpointZones.stream()
                 .map(zone -> {
                     List<String> others = moves.getOrDefault(zone, List.of());
                     return others.isEmpty() ? zone : others.removeFirst();
@@ -112,7 +112,7 @@ record ZoneCpuRatios(Map<String, Double> shares) {
                 .toList();
     }
 
-    private static Map.Entry<String, Double> most(Map<String, Double> zones, Comparator<Double> order) {
+    private static Map.Entry<String, Double> maxZone(Map<String, Double> zones, Comparator<Double> order) {
         return zones.entrySet().stream()
                 .max(Map.Entry.<String, Double>comparingByValue(order)
                         .thenComparing(Map.Entry.comparingByKey(Comparator.reverseOrder())))
@@ -121,7 +121,7 @@ record ZoneCpuRatios(Map<String, Double> shares) {
     }
 
     /** Returns the desired number of endpoints per zone. */
-    private Map<String, Double> wanted(int endpoints) throws HintsDisabledException {
+    private Map<String, Double> desiredPerZone(int endpoints) throws HintsDisabledException {
         if (shares.isEmpty()) {
             throw new HintsDisabledException(
                     "Insufficient Node information: allocatable CPU or zone not specified on one or more nodes");
@@ -130,19 +130,19 @@ record ZoneCpuRatios(Map<String, Double> shares) {
             throw new HintsDisabledException(
                     "Insufficient number of endpoints (%d endpoints, %d zones)".formatted(endpoints, shares.size()));
         }
-        Map<String, Double> wanted = new TreeMap<>();
-        int least = 0;
+        Map<String, Double> desired = new TreeMap<>();
+        int min = 0;
         for (Map.Entry<String, Double> zone : shares.entrySet()) {
             double fair = zone.getValue() * endpoints;
             int minimum = (int) Math.ceil(fair / (1 + OVERLOAD));
-            wanted.put(zone.getKey(), Math.max(fair, minimum));
-            least += minimum;
+            desired.put(zone.getKey(), Math.max(fair, minimum));
+            min += minimum;
         }
-        if (least > endpoints) {
+        if (min > endpoints) {
             throw new HintsDisabledException(
                     "Unable to allocate minimum required endpoints to each zone without exceeding overload threshold (%d endpoints, %d zones)"
                             .formatted(endpoints, shares.size()));
         }
-        return wanted;
+        return desired;
     }
 }

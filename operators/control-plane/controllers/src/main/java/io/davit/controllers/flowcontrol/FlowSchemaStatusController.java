@@ -46,9 +46,9 @@ public final class FlowSchemaStatusController implements Controller {
             schemas.get(key).ifPresent(schema -> {
                 String level = levelOf(schema);
                 boolean exists = levels.get(new Key(null, level)).isPresent();
-                FlowSchemaCondition wanted = condition(level, exists, cluster.now());
-                if (!isReported(schema, wanted)) {
-                    report(cluster, schema, wanted);
+                FlowSchemaCondition desired = condition(level, exists, cluster.now());
+                if (!isReported(schema, desired)) {
+                    report(cluster, schema, desired);
                 }
             });
             return Result.done();
@@ -70,13 +70,13 @@ public final class FlowSchemaStatusController implements Controller {
                 .build();
     }
 
-    private static boolean isReported(FlowSchema schema, FlowSchemaCondition wanted) {
-        List<FlowSchemaCondition> present =
+    private static boolean isReported(FlowSchema schema, FlowSchemaCondition desired) {
+        List<FlowSchemaCondition> existing =
                 schema.getStatus() == null ? List.of() : schema.getStatus().getConditions();
-        Optional<FlowSchemaCondition> same = new ArrayList<>(present)
+        Optional<FlowSchemaCondition> same = new ArrayList<>(existing)
                 .stream().filter(each -> each.getType().equals(TYPE)).findFirst();
-        return same.filter(each -> each.getStatus().equals(wanted.getStatus())
-                        && each.getMessage().equals(wanted.getMessage()))
+        return same.filter(each -> each.getStatus().equals(desired.getStatus())
+                        && each.getMessage().equals(desired.getMessage()))
                 .isPresent();
     }
 

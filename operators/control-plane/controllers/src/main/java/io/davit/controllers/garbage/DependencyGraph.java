@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DependencyGraph {
 
-    private static final int REMEMBERED = 10_000;
+    private static final int CACHE_SIZE = 10_000;
 
     private final Map<String, GraphNode> items = new HashMap<>();
     private final Map<String, Set<String>> dependents = new HashMap<>();
@@ -39,14 +39,15 @@ final class DependencyGraph {
 
             @Override
             protected boolean removeEldestEntry(Map.Entry<T, Boolean> eldest) {
-                return size() > REMEMBERED;
+                return size() > CACHE_SIZE;
             }
         });
     }
 
     /** Records the current state of an object. */
     synchronized Collection<String> observe(GraphNode graphNode) {
-        GraphNode before = graphNode.matters() ? items.put(graphNode.uid(), graphNode) : items.remove(graphNode.uid());
+        GraphNode before =
+                graphNode.isRelevant() ? items.put(graphNode.uid(), graphNode) : items.remove(graphNode.uid());
         Set<String> affected = new LinkedHashSet<>();
         boolean sameOwners = before != null && before.owners().equals(graphNode.owners());
         if (!sameOwners) {
@@ -59,10 +60,10 @@ final class DependencyGraph {
         if (!sameOwners || differs) {
             affected.add(graphNode.uid());
         }
-        if (differs && graphNode.deleting()) {
+        if (differs && graphNode.isDeleting()) {
             affected.addAll(dependentsOf(graphNode.uid()));
         }
-        return known(affected);
+        return retainKnown(affected);
     }
 
     /** Records the deletion of an object. */
@@ -76,10 +77,10 @@ final class DependencyGraph {
         if (before != null) {
             unlink(before, affected);
         }
-        return known(affected);
+        return retainKnown(affected);
     }
 
-    private Collection<String> known(Set<String> uids) {
+    private Collection<String> retainKnown(Set<String> uids) {
         uids.removeIf(uid -> !items.containsKey(uid));
         return uids;
     }
@@ -89,14 +90,14 @@ final class DependencyGraph {
     }
 
     synchronized List<GraphNode> dependents(String uid) {
-        List<GraphNode> found = new ArrayList<>();
+        List<GraphNode> nodes = new ArrayList<>();
         for (String dependent : dependentsOf(uid)) {
             @Nullable GraphNode graphNode = items.get(dependent);
             if (graphNode != null) {
-                found.add(graphNode);
+                nodes.add(graphNode);
             }
         }
-        return found;
+        return nodes;
     }
 
     /** Returns whether a dependent blocks the owner's deletion. */
@@ -108,7 +109,7 @@ final class DependencyGraph {
     }
 
     /** Returns true only the first time that it is called for an unblocked owner. */
-    synchronized boolean isFirstLook(String owner) {
+    synchronized boolean isFirstVisit(String owner) {
         return unblocked.add(owner);
     }
 

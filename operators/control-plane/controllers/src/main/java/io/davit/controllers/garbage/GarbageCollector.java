@@ -21,7 +21,7 @@ public final class GarbageCollector implements Controller {
     static final String NAME = "garbage-collector-controller";
 
     /** The number of workers. More would slow down the other clients of a small server. */
-    private static final int AT_ONCE = 2;
+    private static final int CONCURRENCY = 2;
 
     private final MetadataInformers objects;
 
@@ -39,27 +39,27 @@ public final class GarbageCollector implements Controller {
         DependencyGraph graph = new DependencyGraph();
         MetadataInformers.Started resources = objects.in(cluster, new MetadataInformers.Listener() {
             @Override
-            public void present(ServerResource resource, ObjectMeta object) {
-                wake(graph.observe(new GraphNode(resource, object)));
+            public void onUpsert(ServerResource resource, ObjectMeta object) {
+                enqueue(graph.observe(new GraphNode(resource, object)));
             }
 
             @Override
-            public void gone(ServerResource resource, ObjectMeta object) {
-                wake(graph.remove(new GraphNode(resource, object)));
+            public void onDelete(ServerResource resource, ObjectMeta object) {
+                enqueue(graph.remove(new GraphNode(resource, object)));
             }
 
-            private void wake(Iterable<String> uids) {
+            private void enqueue(Iterable<String> uids) {
                 uids.forEach(uid -> cluster.enqueue(GarbageCollectorWorker.keyOf(uid)));
             }
         });
         GarbageCollectorWorker collector = new GarbageCollectorWorker(cluster, graph, resources);
-        Semaphore places = new Semaphore(AT_ONCE);
+        Semaphore permits = new Semaphore(CONCURRENCY);
         return resources.wrap(key -> {
-            places.acquire();
+            permits.acquire();
             try {
-                return graph.get(key.name()).map(collector::attend).orElseGet(Result::done);
+                return graph.get(key.name()).map(collector::process).orElseGet(Result::done);
             } finally {
-                places.release();
+                permits.release();
             }
         });
     }

@@ -25,18 +25,18 @@ import java.util.function.Predicate;
 /** Processes individual objects: deletes each, waits for its dependents, or orphans them. */
 final class GarbageCollectorWorker {
 
-    private static final Duration UNKNOWN_KIND = Duration.ofSeconds(30);
+    private static final Duration UNKNOWN_KIND_RETRY = Duration.ofSeconds(30);
 
     /**
      * How long the objects in a terminating namespace are left to the namespace controller before they are processed
      * individually.
      */
-    private static final Duration WITH_NAMESPACE = Duration.ofSeconds(10);
+    private static final Duration NAMESPACE_DELETION_GRACE = Duration.ofSeconds(10);
 
-    private static final Duration LATE_REPORTS = Duration.ofMillis(100);
+    private static final Duration LATE_EVENT_DELAY = Duration.ofMillis(100);
 
     /** The number of dependents that are orphaned concurrently. */
-    private static final int AT_ONCE = 8;
+    private static final int CONCURRENCY = 8;
 
     private final Cluster cluster;
     private final DependencyGraph graph;
@@ -57,14 +57,14 @@ final class GarbageCollectorWorker {
         return new Key("uid", uid);
     }
 
-    Result attend(GraphNode graphNode) {
+    Result process(GraphNode graphNode) {
         try {
             if (graphNode.orphansDependents()) {
                 orphan(graphNode);
             } else if (graphNode.waitsForDependents()) {
                 return release(graphNode);
-            } else if (!graphNode.deleting() && !graphNode.owners().isEmpty()) {
-                Duration rest = goesWithNamespace(graphNode);
+            } else if (!graphNode.isDeleting() && !graphNode.owners().isEmpty()) {
+                Duration rest = namespaceDeletionDelay(graphNode);
                 if (rest.isPositive()) {
                     return Result.requeueAfter(rest);
                 }
@@ -72,7 +72,7 @@ final class GarbageCollectorWorker {
             }
             return Result.done();
         } catch (UnknownKindException e) {
-            return Result.requeueAfter(UNKNOWN_KIND);
+            return Result.requeueAfter(UNKNOWN_KIND_RETRY);
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404) {
                 return Result.done();
@@ -88,10 +88,10 @@ final class GarbageCollectorWorker {
      * Returns how long to leave an object to the deletion of its namespace. After that, the namespace may be waiting
      * for this object.
      */
-    private Duration goesWithNamespace(GraphNode graphNode) {
+    private Duration namespaceDeletionDelay(GraphNode graphNode) {
         return started.terminatingSince(graphNode.namespace())
-                .map(end -> Duration.between(cluster.now(), end.plus(WITH_NAMESPACE)))
-                .filter(rest -> rest.compareTo(WITH_NAMESPACE) <= 0) // or the server's clock differs
+                .map(end -> Duration.between(cluster.now(), end.plus(NAMESPACE_DELETION_GRACE)))
+                .filter(rest -> rest.compareTo(NAMESPACE_DELETION_GRACE) <= 0) // or the server's clock differs
                 .orElse(Duration.ZERO);
     }
 
@@ -100,16 +100,16 @@ final class GarbageCollectorWorker {
      *
      * @param step its requests must fail if the object differs from the state passed to it
      */
-    private void change(GraphNode known, Consumer<GraphNode> step) {
+    private void change(GraphNode cached, Consumer<GraphNode> step) {
         try {
-            step.accept(known);
+            step.accept(cached);
         } catch (KubernetesClientException e) {
             if (e.getCode() != 409 && e.getCode() != 404) {
                 throw e;
             }
-            metadata.get(known.resource(), known.namespace(), known.name())
-                    .filter(present -> present.getUid().equals(known.uid()))
-                    .map(present -> new GraphNode(known.resource(), present))
+            metadata.get(cached.resource(), cached.namespace(), cached.name())
+                    .filter(existing -> existing.getUid().equals(cached.uid()))
+                    .map(existing -> new GraphNode(cached.resource(), existing))
                     .ifPresent(step);
         }
     }
@@ -122,53 +122,56 @@ final class GarbageCollectorWorker {
         if (graph.isBlocked(owner.uid())) {
             return Result.done();
         }
-        if (graph.isFirstLook(owner.uid())) {
-            return Result.requeueAfter(LATE_REPORTS);
+        if (graph.isFirstVisit(owner.uid())) {
+            return Result.requeueAfter(LATE_EVENT_DELAY);
         }
-        change(owner, present -> removeFinalizer(present, GraphNode.FOREGROUND));
+        change(owner, existing -> removeFinalizer(existing, GraphNode.FOREGROUND));
         return Result.done();
     }
 
     private void orphan(GraphNode owner) {
         graph.orphans(owner.uid());
-        Concurrently.map(graph.dependents(owner.uid()), AT_ONCE, dependent -> part(dependent, owner.uid()));
-        change(owner, present -> removeFinalizer(present, GraphNode.ORPHAN));
+        Concurrently.map(graph.dependents(owner.uid()), CONCURRENCY, dependent -> part(dependent, owner.uid()));
+        change(owner, existing -> removeFinalizer(existing, GraphNode.ORPHAN));
     }
 
     private GraphNode part(GraphNode dependent, String owner) {
         change(
                 dependent,
-                present -> keepOwners(present, reference -> !reference.getUid().equals(owner)));
+                existing ->
+                        keepOwners(existing, reference -> !reference.getUid().equals(owner)));
         return dependent;
     }
 
     private void collect(GraphNode graphNode) {
-        if (graphNode.deleting() || graphNode.owners().isEmpty()) {
+        if (graphNode.isDeleting() || graphNode.owners().isEmpty()) {
             return;
         }
         if (graphNode.owners().stream().anyMatch(owner -> graph.hasOrphaned(owner.getUid()))) {
             keepOwners(graphNode, owner -> !graph.hasOrphaned(owner.getUid()));
             return;
         }
-        Map<OwnerReference, OwnerState> fates = owners.of(graphNode);
-        fates.forEach((owner, ownerState) -> {
+        Map<OwnerReference, OwnerState> ownerStates = owners.of(graphNode);
+        ownerStates.forEach((owner, ownerState) -> {
             if (ownerState == OwnerState.ELSEWHERE || ownerState == OwnerState.SOMEWHERE) {
                 warnOfForeignOwner(graphNode, owner);
             }
         });
-        if (fates.containsValue(OwnerState.SOMEWHERE)) {
+        if (ownerStates.containsValue(OwnerState.SOMEWHERE)) {
             return;
         }
-        if (fates.values().stream().anyMatch(OwnerState::lives)) {
-            if (!fates.values().stream().allMatch(OwnerState::lives)) {
+        if (ownerStates.values().stream().anyMatch(OwnerState::isPresent)) {
+            if (!ownerStates.values().stream().allMatch(OwnerState::isPresent)) {
                 keepOwners(
                         graphNode,
-                        owner -> fates.getOrDefault(owner, OwnerState.PRESENT).lives());
+                        owner -> ownerStates
+                                .getOrDefault(owner, OwnerState.PRESENT)
+                                .isPresent());
             }
             return;
         }
         List<GraphNode> dependents = graph.dependents(graphNode.uid());
-        if (fates.containsValue(OwnerState.WAITING) && !dependents.isEmpty()) {
+        if (ownerStates.containsValue(OwnerState.WAITING) && !dependents.isEmpty()) {
             GraphNode last =
                     dependents.stream().anyMatch(GraphNode::waitsForDependents) ? unblockOwners(graphNode) : graphNode;
             delete(last, "Foreground");
@@ -211,10 +214,10 @@ final class GarbageCollectorWorker {
 
     private void keepOwners(GraphNode graphNode, Predicate<OwnerReference> keep) {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
-        ArrayNode kept = change.putArray("ownerReferences");
+        ArrayNode retained = change.putArray("ownerReferences");
         graphNode.owners().stream()
                 .filter(keep)
-                .forEach(reference -> kept.add(cluster.api().toTree(reference)));
+                .forEach(reference -> retained.add(cluster.api().toTree(reference)));
         metadata.patch(graphNode.resource(), graphNode.meta(), change);
     }
 

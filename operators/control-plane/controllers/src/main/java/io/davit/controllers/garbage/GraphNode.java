@@ -34,28 +34,28 @@ record GraphNode(ServerResource resource, ObjectMeta meta) {
         return meta.getFinalizers() != null && meta.getFinalizers().contains(finalizer);
     }
 
-    boolean deleting() {
+    boolean isDeleting() {
         return meta.getDeletionTimestamp() != null;
     }
 
     /** Returns whether the object is in foreground deletion. */
     boolean waitsForDependents() {
-        return deleting() && has(FOREGROUND);
+        return isDeleting() && has(FOREGROUND);
     }
 
     /** Returns whether the object is being deleted with the orphan policy. */
     boolean orphansDependents() {
-        return deleting() && has(ORPHAN);
+        return isDeleting() && has(ORPHAN);
     }
 
     /** Returns whether the object is relevant, that is, it has owners or is being deleted. */
-    boolean matters() {
-        return !owners().isEmpty() || deleting();
+    boolean isRelevant() {
+        return !owners().isEmpty() || isDeleting();
     }
 
     /** Returns whether a change since the earlier state affects the collection of the object or its dependents. */
     boolean differs(GraphNode before) {
-        return deleting() != before.deleting()
+        return isDeleting() != before.isDeleting()
                 || waitsForDependents() != before.waitsForDependents()
                 || orphansDependents() != before.orphansDependents();
     }

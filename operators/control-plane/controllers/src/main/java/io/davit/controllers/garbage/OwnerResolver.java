@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnerResolver {
 
-    private static final int REMEMBERED = 1_000;
+    private static final int CACHE_SIZE = 1_000;
 
     private final DependencyGraph graph;
     private final MetadataInformers.Started started;
@@ -31,7 +31,7 @@ final class OwnerResolver {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Missing, OwnerState> eldest) {
-            return size() > REMEMBERED;
+            return size() > CACHE_SIZE;
         }
     });
 
@@ -59,14 +59,14 @@ final class OwnerResolver {
     }
 
     Map<OwnerReference, OwnerState> of(GraphNode dependent) {
-        Map<OwnerReference, OwnerState> fates = new LinkedHashMap<>();
+        Map<OwnerReference, OwnerState> states = new LinkedHashMap<>();
         for (OwnerReference owner : dependent.owners()) {
-            fates.put(owner, fate(dependent, owner));
+            states.put(owner, stateOf(dependent, owner));
         }
-        return fates;
+        return states;
     }
 
-    private OwnerState fate(GraphNode dependent, OwnerReference owner) {
+    private OwnerState stateOf(GraphNode dependent, OwnerReference owner) {
         if (graph.isAbsent(owner, dependent.namespace())) {
             return OwnerState.ABSENT;
         }
@@ -76,30 +76,30 @@ final class OwnerResolver {
             return OwnerState.SOMEWHERE;
         }
         String namespace = resource.namespaced() ? dependent.namespace() : null;
-        Optional<ObjectMeta> known = started.known(resource, namespace, owner.getName())
-                .filter(found -> found.getUid().equals(owner.getUid()) && found.getDeletionTimestamp() == null);
-        return known.isPresent()
+        Optional<ObjectMeta> cached = started.getCached(resource, namespace, owner.getName())
+                .filter(metadata ->
+                        metadata.getUid().equals(owner.getUid()) && metadata.getDeletionTimestamp() == null);
+        return cached.isPresent()
                 ? OwnerState.PRESENT
-                : ask(new Missing(resource, namespace, owner.getName(), owner.getUid()));
+                : lookUp(new Missing(resource, namespace, owner.getName(), owner.getUid()));
     }
 
-    private OwnerState ask(Missing wanted) {
-        OwnerState before = missing.get(wanted);
+    private OwnerState lookUp(Missing key) {
+        OwnerState before = missing.get(key);
         if (before != null) {
             return before;
         }
-        Optional<ObjectMeta> found = metadata.get(wanted.resource(), wanted.namespace(), wanted.name())
-                .filter(owner -> owner.getUid().equals(wanted.uid()));
+        Optional<ObjectMeta> found = metadata.get(key.resource(), key.namespace(), key.name())
+                .filter(owner -> owner.getUid().equals(key.uid()));
         if (found.isPresent()) {
-            return new GraphNode(wanted.resource(), found.get()).waitsForDependents()
+            return new GraphNode(key.resource(), found.get()).waitsForDependents()
                     ? OwnerState.WAITING
                     : OwnerState.PRESENT;
         }
-        OwnerState ownerState =
-                wanted.namespace() != null && metadata.exists(wanted.resource(), wanted.name(), wanted.uid())
-                        ? OwnerState.ELSEWHERE
-                        : OwnerState.ABSENT;
-        missing.put(wanted, ownerState);
+        OwnerState ownerState = key.namespace() != null && metadata.exists(key.resource(), key.name(), key.uid())
+                ? OwnerState.ELSEWHERE
+                : OwnerState.ABSENT;
+        missing.put(key, ownerState);
         return ownerState;
     }
 }

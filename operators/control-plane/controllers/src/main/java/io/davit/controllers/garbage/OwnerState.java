@@ -18,7 +18,7 @@ enum OwnerState {
      */
     SOMEWHERE;
 
-    boolean lives() {
+    boolean isPresent() {
         return this == PRESENT;
     }
 }

@@ -13,19 +13,19 @@ import java.util.Set;
 final class NamespaceContent {
 
     private final Map<ServerResource, Map<String, ObjectMeta>> objects = new HashMap<>();
-    private final Instant end;
+    private final Instant deadline;
     private Set<ServerResource> awaited = Set.of();
     private Instant rest = Instant.MIN;
 
     /**
-     * @param end when this view expires
+     * @param deadline when this view expires
      */
-    NamespaceContent(Instant end) {
-        this.end = end;
+    NamespaceContent(Instant deadline) {
+        this.deadline = deadline;
     }
 
-    Instant end() {
-        return end;
+    Instant deadline() {
+        return deadline;
     }
 
     synchronized void put(ServerResource resource, ObjectMeta object) {
@@ -33,16 +33,16 @@ final class NamespaceContent {
     }
 
     synchronized void remove(ServerResource resource, ObjectMeta object) {
-        objects.computeIfPresent(resource, (any, present) -> {
-            present.remove(object.getUid());
-            return present.isEmpty() ? null : present;
+        objects.computeIfPresent(resource, (any, existing) -> {
+            existing.remove(object.getUid());
+            return existing.isEmpty() ? null : existing;
         });
     }
 
-    synchronized Map<ServerResource, List<ObjectMeta>> present() {
-        Map<ServerResource, List<ObjectMeta>> present = new HashMap<>();
-        objects.forEach((resource, each) -> present.put(resource, new ArrayList<>(each.values())));
-        return present;
+    synchronized Map<ServerResource, List<ObjectMeta>> remainingObjects() {
+        Map<ServerResource, List<ObjectMeta>> existing = new HashMap<>();
+        objects.forEach((resource, each) -> existing.put(resource, new ArrayList<>(each.values())));
+        return existing;
     }
 
     /** Suspends processing until these resources have no objects, or until the given time. */

@@ -21,7 +21,7 @@ final class NamespaceContentTracker implements MetadataInformers.Listener {
      * After this time the contents are rebuilt from the watches, in case one of them ended without reporting a
      * deletion.
      */
-    static final Duration LONGEST = Duration.ofMinutes(1);
+    static final Duration RESYNC_PERIOD = Duration.ofMinutes(1);
 
     private final Cluster cluster;
     private final Map<String, NamespaceContent> terminating = new ConcurrentHashMap<>();
@@ -32,11 +32,11 @@ final class NamespaceContentTracker implements MetadataInformers.Listener {
 
     /** Returns the contents of a namespace, and starts tracking them. */
     NamespaceContent of(String namespace, MetadataInformers.Started started) {
-        NamespaceContent known = terminating.get(namespace);
-        if (known != null && cluster.now().isBefore(known.end())) {
-            return known;
+        NamespaceContent cached = terminating.get(namespace);
+        if (cached != null && cluster.now().isBefore(cached.deadline())) {
+            return cached;
         }
-        NamespaceContent content = new NamespaceContent(cluster.now().plus(LONGEST));
+        NamespaceContent content = new NamespaceContent(cluster.now().plus(RESYNC_PERIOD));
         synchronized (content) {
             // Events wait until the contents are loaded, so that a concurrently deleted object is not added back.
             terminating.put(namespace, content);
@@ -48,8 +48,8 @@ final class NamespaceContentTracker implements MetadataInformers.Listener {
 
     /** Returns when to process a namespace: a past time if there is work to do or the namespace is not tracked. */
     Instant next(String namespace) {
-        NamespaceContent known = terminating.get(namespace);
-        return known == null ? Instant.MIN : known.next();
+        NamespaceContent cached = terminating.get(namespace);
+        return cached == null ? Instant.MIN : cached.next();
     }
 
     void forget(String namespace) {
@@ -57,12 +57,12 @@ final class NamespaceContentTracker implements MetadataInformers.Listener {
     }
 
     @Override
-    public void present(ServerResource resource, ObjectMeta object) {
+    public void onUpsert(ServerResource resource, ObjectMeta object) {
         change(object, content -> content.put(resource, object));
     }
 
     @Override
-    public void gone(ServerResource resource, ObjectMeta object) {
+    public void onDelete(ServerResource resource, ObjectMeta object) {
         change(object, content -> content.remove(resource, object));
     }
 

@@ -31,7 +31,7 @@ public final class NamespaceController implements Controller {
     private static final String FINALIZER = "kubernetes";
 
     /** The minimum interval between condition updates. */
-    private static final Duration SHORTEST_REST = Duration.ofMillis(500);
+    private static final Duration MIN_UPDATE_INTERVAL = Duration.ofMillis(500);
 
     private final MetadataInformers objects;
 
@@ -58,24 +58,24 @@ public final class NamespaceController implements Controller {
             // The cache may be stale: the namespace may have been recreated with new contents.
             Optional<Namespace> terminating = namespaces
                     .get(key)
-                    .filter(NamespaceController::isToBeEmptied)
-                    .flatMap(known -> cluster.api().get(Namespace.class, null, key.name()))
-                    .filter(NamespaceController::isToBeEmptied);
+                    .filter(NamespaceController::needsFinalization)
+                    .flatMap(cached -> cluster.api().get(Namespace.class, null, key.name()))
+                    .filter(NamespaceController::needsFinalization);
             if (terminating.isEmpty()) {
                 contents.forget(key.name());
                 return Result.done();
             }
-            return new Ending(cluster, started, terminating.get(), contents.of(key.name(), started)).goOn();
+            return new NamespaceSync(cluster, started, terminating.get(), contents.of(key.name(), started)).sync();
         });
     }
 
-    private static boolean isToBeEmptied(Namespace namespace) {
+    private static boolean needsFinalization(Namespace namespace) {
         return namespace.getMetadata().getDeletionTimestamp() != null
                 && namespace.getSpec().getFinalizers().contains(FINALIZER);
     }
 
     /** One sync of a terminating namespace. */
-    private static final class Ending {
+    private static final class NamespaceSync {
 
         private final Cluster cluster;
         private final MetadataInformers.Started started;
@@ -84,7 +84,8 @@ public final class NamespaceController implements Controller {
         private final NamespaceContent content;
         private final NamespacedResourcesDeleter deleter;
 
-        Ending(Cluster cluster, MetadataInformers.Started started, Namespace namespace, NamespaceContent content) {
+        NamespaceSync(
+                Cluster cluster, MetadataInformers.Started started, Namespace namespace, NamespaceContent content) {
             this.cluster = cluster;
             this.started = started;
             this.namespace = namespace;
@@ -93,11 +94,11 @@ public final class NamespaceController implements Controller {
             this.deleter = new NamespacedResourcesDeleter(new MetadataClient(cluster.api()), name);
         }
 
-        Result goOn() {
-            Map<ServerResource, List<ObjectMeta>> left = deleter.delete(content.present());
-            Map<String, String> undiscovered = started.undiscovered();
-            boolean known = !left.isEmpty();
-            if (!known) {
+        Result sync() {
+            Map<ServerResource, List<ObjectMeta>> left = deleter.delete(content.remainingObjects());
+            Map<String, String> undiscovered = started.failedGroups();
+            boolean hasCachedContent = !left.isEmpty();
+            if (!hasCachedContent) {
                 Discovery discovery = Discovery.read(cluster.api()::read);
                 undiscovered = discovery.failed();
                 left = deleter.delete(deleter.read(discovery.resources().stream()
@@ -109,11 +110,11 @@ public final class NamespaceController implements Controller {
                 throw new IllegalStateException("not everything can be deleted: " + undiscovered + deleter.failed());
             }
             if (left.isEmpty()) {
-                letGo();
+                removeFinalizer();
                 return Result.done();
             }
-            content.await(left.keySet(), cluster.now().plus(SHORTEST_REST));
-            return Result.requeueAfter(known ? NamespaceContentTracker.LONGEST : SHORTEST_REST);
+            content.await(left.keySet(), cluster.now().plus(MIN_UPDATE_INTERVAL));
+            return Result.requeueAfter(hasCachedContent ? NamespaceContentTracker.RESYNC_PERIOD : MIN_UPDATE_INTERVAL);
         }
 
         private void report(Map<String, String> undiscovered, Map<ServerResource, List<ObjectMeta>> left) {
@@ -133,7 +134,7 @@ public final class NamespaceController implements Controller {
             }
         }
 
-        private void letGo() {
+        private void removeFinalizer() {
             List<String> finalizers = new ArrayList<>(namespace.getSpec().getFinalizers());
             finalizers.remove(FINALIZER);
             Namespace free = new NamespaceBuilder(namespace)

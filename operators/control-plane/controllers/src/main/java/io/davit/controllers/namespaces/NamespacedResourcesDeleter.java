@@ -22,7 +22,7 @@ final class NamespacedResourcesDeleter {
      * The number of resources that are listed concurrently. They are deleted one at a time, to limit the impact on
      * other clients.
      */
-    private static final int READS = 4;
+    private static final int LIST_CONCURRENCY = 4;
 
     private final MetadataClient metadata;
     private final String namespace;
@@ -40,7 +40,7 @@ final class NamespacedResourcesDeleter {
 
     /** Lists the namespace's current contents from the API server. */
     Map<ServerResource, List<ObjectMeta>> read(Collection<ServerResource> resources) {
-        return each(resources, READS, resource -> metadata.list(resource, namespace));
+        return each(resources, LIST_CONCURRENCY, resource -> metadata.list(resource, namespace));
     }
 
     /**
@@ -58,9 +58,9 @@ final class NamespacedResourcesDeleter {
     }
 
     private Map<ServerResource, List<ObjectMeta>> delete(
-            Map<ServerResource, List<ObjectMeta>> content, Predicate<ServerResource> which) {
+            Map<ServerResource, List<ObjectMeta>> content, Predicate<ServerResource> filter) {
         Set<ServerResource> resources = content.keySet();
-        return each(resources.stream().filter(which).toList(), 1, resource -> {
+        return each(resources.stream().filter(filter).toList(), 1, resource -> {
             List<ObjectMeta> objects = content.getOrDefault(resource, List.of());
             if (objects.stream().allMatch(object -> object.getDeletionTimestamp() != null)) {
                 return objects;

@@ -20,6 +20,6 @@ public final class AttachDetachController implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        return ControllerClient.retrying(new AttachDetachReconciler(cluster));
+        return ControllerClient.requeueOnConflict(new AttachDetachReconciler(cluster));
     }
 }

@@ -78,7 +78,7 @@ final class AttachDetachReconciler implements Reconciler {
     @Override
     public Result reconcile(Key key) {
         Optional<Node> node = nodes.get(key);
-        Map<String, List<Pod>> used = volumes.on(key.name());
+        Map<String, List<Pod>> used = volumes.podsByVolume(key.name());
         List<VolumeAttachment> unused = byNode.find(PodReadinessMarker.INDEX, key.name()).stream()
                 .filter(each -> !each.isMarkedForDeletion() && !used.containsKey(volumeName(each)))
                 .toList();
@@ -86,15 +86,15 @@ final class AttachDetachReconciler implements Reconciler {
         List<VolumeAttachment> detachable = node.map(NodeTaints::isOutOfService).orElse(true)
                 ? unused
                 : unused.stream()
-                        .filter(each -> mayDetach(node.orElseThrow(), each, since))
+                        .filter(each -> canDetach(node.orElseThrow(), each, since))
                         .toList();
         unusedSince.compute(key.name(), (name, before) -> since.isEmpty() ? null : since);
         Optional<Node> managed = node.filter(AttachDetachReconciler::isManaged);
         // First, so that the kubelet does not mount a volume that is about to be detached.
-        managed.ifPresent(present -> updateStatus(present, used, detachable));
+        managed.ifPresent(existing -> updateStatus(existing, used, detachable));
         detachable.forEach(controllerClient::delete);
-        managed.ifPresent(present -> used.forEach(
-                (volume, pods) -> attachable(volume, pods).ifPresent(found -> attach(key.name(), found, pods))));
+        managed.ifPresent(existing -> used.forEach((volume, pods) ->
+                attachable(volume, pods).ifPresent(persistentVolume -> attach(key.name(), persistentVolume, pods))));
         return since.values().stream()
                 .map(start -> Duration.between(cluster.now(), start.plus(MAX_WAIT_FOR_UNMOUNT)))
                 .filter(Duration::isPositive)
@@ -108,7 +108,7 @@ final class AttachDetachReconciler implements Reconciler {
      *
      * @param since receives the time since which a mounted volume has been unused
      */
-    private boolean mayDetach(Node node, VolumeAttachment attachment, Map<String, Instant> since) {
+    private boolean canDetach(Node node, VolumeAttachment attachment, Map<String, Instant> since) {
         String nodeName = node.getMetadata().getName();
         Optional<String> name = volumes.volume(volumeName(attachment))
                 .flatMap(CsiVolume::of)
@@ -142,9 +142,9 @@ final class AttachDetachReconciler implements Reconciler {
         String name = volume.getMetadata().getName();
         CsiVolume csi = CsiVolume.of(volume).orElseThrow();
         Key key = new Key(null, csi.attachmentName(node));
-        Optional<VolumeAttachment> present = byVolume.get(key);
-        if (present.isPresent()) {
-            present.map(VolumeAttachment::getStatus)
+        Optional<VolumeAttachment> existing = byVolume.get(key);
+        if (existing.isPresent()) {
+            existing.map(VolumeAttachment::getStatus)
                     .map(status -> status.getAttachError())
                     .ifPresent(error -> record(
                             pods,

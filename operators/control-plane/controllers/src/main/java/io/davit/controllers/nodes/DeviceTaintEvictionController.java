@@ -62,12 +62,12 @@ public final class DeviceTaintEvictionController implements Controller {
                                 .map(name -> new Key(pod.getMetadata().getNamespace(), name))
                                 .toList());
         PodDisruptor podDisruptor = new PodDisruptor(cluster);
-        return ControllerClient.retrying(key -> {
+        return ControllerClient.requeueOnConflict(key -> {
             Optional<ResourceClaim> claim = claims.get(key);
             Optional<Duration> left = claim.stream()
                     .flatMap(DeviceTaintEvictionController::devices)
-                    .flatMap(device ->
-                            taints(device, slices).flatMap(taint -> timeLeft(taint, device, cluster.now()).stream()))
+                    .flatMap(device -> taints(device, slices)
+                            .flatMap(taint -> remainingToleration(taint, device, cluster.now()).stream()))
                     .min(Comparator.naturalOrder());
             if (left.isEmpty() || left.get().isPositive()) {
                 return new Result(left);
@@ -81,7 +81,8 @@ public final class DeviceTaintEvictionController implements Controller {
     }
 
     /** Returns empty if the taint is tolerated without a time limit. */
-    private static Optional<Duration> timeLeft(DeviceTaint taint, DeviceRequestAllocationResult device, Instant now) {
+    private static Optional<Duration> remainingToleration(
+            DeviceTaint taint, DeviceRequestAllocationResult device, Instant now) {
         List<Toleration> tolerations = device.getTolerations().stream()
                 .map(each -> new Toleration(
                         each.getEffect(),
@@ -121,7 +122,7 @@ public final class DeviceTaintEvictionController implements Controller {
                         .stream())
                 .filter(pod -> !PodReadinessMarker.nodes(pod).isEmpty()
                         && !pod.isMarkedForDeletion()
-                        && !PodStates.hasEnded(pod))
+                        && !PodStates.isTerminal(pod))
                 .toList();
     }
 

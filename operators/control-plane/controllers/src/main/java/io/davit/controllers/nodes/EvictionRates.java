@@ -3,7 +3,7 @@ package io.davit.controllers.nodes;
 /**
  * The per-zone rate limits on node eviction, in nodes per second, as set by kube-controller-manager's flags.
  *
- * @param usual {@code --node-eviction-rate}
+ * @param primary {@code --node-eviction-rate}
  * @param secondary {@code --secondary-node-eviction-rate}, for a large zone that is unhealthy
  * @param unhealthy {@code --unhealthy-zone-threshold}: the fraction of not-ready nodes, from 0 to 1, at which a zone is
  *     unhealthy
@@ -11,19 +11,20 @@ package io.davit.controllers.nodes;
  * @see <a href="https://kubernetes.io/docs/concepts/architecture/nodes/#rate-limits-on-eviction">Rate limits on
  *     eviction</a>
  */
-public record EvictionRates(double usual, double secondary, double unhealthy, int large) {
+public record EvictionRates(double primary, double secondary, double unhealthy, int large) {
 
-    public static final EvictionRates USUAL = new EvictionRates(0.1, 0.01, 0.55, 50);
+    public static final EvictionRates DEFAULT = new EvictionRates(0.1, 0.01, 0.55, 50);
 
     /** Up to this many not-ready nodes never make a zone unhealthy. */
-    private static final int FEW = 2;
+    private static final int MAX_TOLERATED_NOT_READY = 2;
 
     /**
      * Returns a zone's eviction rate. The normal rate applies to a zone without any ready node, because that zone has
      * failed while others have not.
      */
     double in(ZoneHealth.Zone zone) {
-        boolean partly = zone.ready() > 0 && zone.bad() > FEW && zone.bad() >= unhealthy * zone.size();
-        return !partly ? usual : zone.size() > large ? secondary : 0;
+        boolean partly =
+                zone.ready() > 0 && zone.bad() > MAX_TOLERATED_NOT_READY && zone.bad() >= unhealthy * zone.size();
+        return !partly ? primary : zone.size() > large ? secondary : 0;
     }
 }

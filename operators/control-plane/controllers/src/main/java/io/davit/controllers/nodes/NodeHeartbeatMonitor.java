@@ -25,22 +25,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeHeartbeatMonitor {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(50);
-    private static final Duration FIRST_PATIENCE = Duration.ofSeconds(60);
-    private static final Duration AFTER_THE_LEASE = Duration.ofSeconds(10);
-    private static final Duration GRACE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(50);
+    private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration LEASE_GRACE_PERIOD = Duration.ofSeconds(10);
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
     private static final List<String> TYPES = List.of("MemoryPressure", "DiskPressure", "PIDPressure", "Ready");
     private static final String UNKNOWN = "Unknown";
 
     private final Map<String, Sign> signs = new ConcurrentHashMap<>();
 
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
 
     /**
-     * @param nanos a monotonic clock, such as {@link System#nanoTime}
+     * @param nanoTime a monotonic clock, such as {@link System#nanoTime}
      */
-    NodeHeartbeatMonitor(LongSupplier nanos) {
-        this.nanos = nanos;
+    NodeHeartbeatMonitor(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
     }
 
     /**
@@ -48,7 +48,8 @@ final class NodeHeartbeatMonitor {
      *
      * @param overdue when the next one was found to be overdue, in nanoseconds; null if it is not
      */
-    private record Sign(String text, Instant seen, @Nullable Long overdue) {}
+    private record Sign(
+            String text, Instant observedAt, @Nullable Long overdue) {}
 
     /** Returns the time until the node counts as unreachable. */
     Duration remainingGracePeriod(Node node, Optional<Lease> lease, Instant now) {
@@ -59,32 +60,33 @@ final class NodeHeartbeatMonitor {
                 .filter(ready -> !UNKNOWN.equals(ready.getStatus()))
                 .map(NodeCondition::getLastHeartbeatTime)
                 .orElse("");
-        Duration patience = renewed.isEmpty() && reported.isEmpty() ? FIRST_PATIENCE : remainingGracePeriod(lease);
+        Duration timeout = renewed.isEmpty() && reported.isEmpty() ? FIRST_TIMEOUT : remainingGracePeriod(lease);
         String text = renewed + " " + reported;
         Sign sign = Objects.requireNonNull(signs.compute(node.getMetadata().getName(), (name, before) -> {
             Sign last = before != null && before.text().equals(text) ? before : new Sign(text, now, null);
-            boolean due = last.overdue() == null && !last.seen().plus(patience).isAfter(now);
-            return due ? new Sign(text, last.seen(), nanos.getAsLong()) : last;
+            boolean due =
+                    last.overdue() == null && !last.observedAt().plus(timeout).isAfter(now);
+            return due ? new Sign(text, last.observedAt(), nanoTime.getAsLong()) : last;
         }));
         return sign.overdue() == null
-                ? Duration.between(now, sign.seen().plus(patience))
-                : GRACE.minusNanos(nanos.getAsLong() - sign.overdue());
+                ? Duration.between(now, sign.observedAt().plus(timeout))
+                : GRACE_PERIOD.minusNanos(nanoTime.getAsLong() - sign.overdue());
     }
 
     /** Returns the grace period. A node that renews its Lease less often specifies a longer duration in it. */
     private static Duration remainingGracePeriod(Optional<Lease> lease) {
         return lease.map(Lease::getSpec)
                 .map(LeaseSpec::getLeaseDurationSeconds)
-                .map(seconds -> Duration.ofSeconds(seconds).plus(AFTER_THE_LEASE))
-                .filter(longer -> longer.compareTo(PATIENCE) > 0)
-                .orElse(PATIENCE);
+                .map(seconds -> Duration.ofSeconds(seconds).plus(LEASE_GRACE_PERIOD))
+                .filter(longer -> longer.compareTo(TIMEOUT) > 0)
+                .orElse(TIMEOUT);
     }
 
     void forget(String node) {
         signs.remove(node);
     }
 
-    static boolean isSaid(Node node) {
+    static boolean isMarkedUnknown(Node node) {
         return find(node, "Ready")
                 .filter(ready -> UNKNOWN.equals(ready.getStatus()))
                 .isPresent();

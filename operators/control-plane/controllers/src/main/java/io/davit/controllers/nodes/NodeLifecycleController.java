@@ -56,7 +56,7 @@ public final class NodeLifecycleController implements Controller {
         NodeRegistrationEvents events = new NodeRegistrationEvents(cluster);
         NodeHeartbeatMonitor monitor = new NodeHeartbeatMonitor(System::nanoTime);
         ZoneEvictionLimiter limiter = new ZoneEvictionLimiter();
-        return ControllerClient.retrying(key -> {
+        return ControllerClient.requeueOnConflict(key -> {
             Node node = nodes.get(key).orElse(null);
             if (node == null) {
                 monitor.forget(key.name());
@@ -66,8 +66,8 @@ public final class NodeLifecycleController implements Controller {
             }
             events.add(node);
             Duration left = monitor.remainingGracePeriod(node, leases.get(new Key(LEASES, key.name())), cluster.now());
-            if (!left.isPositive() && !NodeHeartbeatMonitor.isSaid(node)) {
-                giveUp(cluster, node);
+            if (!left.isPositive() && !NodeHeartbeatMonitor.isMarkedUnknown(node)) {
+                markUnknown(cluster, node);
                 return Result.done();
             }
             boolean ready = ZoneHealth.isReady(node).orElse(true);
@@ -76,15 +76,15 @@ public final class NodeLifecycleController implements Controller {
             } else {
                 bad.add(key);
             }
-            Optional<Duration> stay =
-                    ready ? Optional.empty() : stay(node, ZoneHealth.of(nodes.all()), limiter, cluster.now());
+            Optional<Duration> evictionDelay =
+                    ready ? Optional.empty() : evictionDelay(node, ZoneHealth.of(nodes.all()), limiter, cluster.now());
             List<Taint> taints =
-                    NodeTaints.of(node, stay.filter(Duration::isZero).isPresent());
+                    NodeTaints.of(node, evictionDelay.filter(Duration::isZero).isPresent());
             if (!taints.equals(node.getSpec().getTaints())) {
                 taint(cluster, node, taints);
             }
-            pods.follow(node);
-            return Stream.concat(Stream.of(left), stay.stream())
+            pods.sync(node);
+            return Stream.concat(Stream.of(left), evictionDelay.stream())
                     .filter(Duration::isPositive)
                     .min(Comparator.naturalOrder())
                     .map(Result::requeueAfter)
@@ -93,21 +93,22 @@ public final class NodeLifecycleController implements Controller {
     }
 
     /** Returns the time until the pods of a not-ready node are evicted; empty if only a change can trigger that. */
-    private Optional<Duration> stay(Node node, ZoneHealth zoneHealth, ZoneEvictionLimiter limiter, Instant now) {
+    private Optional<Duration> evictionDelay(
+            Node node, ZoneHealth zoneHealth, ZoneEvictionLimiter limiter, Instant now) {
         if (zoneHealth.isTotal()) {
             return Optional.empty();
         }
         if (NodeTaints.evictsPods(node)) {
             return Optional.of(Duration.ZERO);
         }
-        double rate = rates.in(zoneHealth.around(node));
+        double rate = rates.in(zoneHealth.zoneOf(node));
         return rate > 0
                 ? Optional.of(
                         limiter.wait(ZoneHealth.zone(node), node.getMetadata().getName(), rate, now))
                 : Optional.empty();
     }
 
-    private static void giveUp(Cluster cluster, Node node) {
+    private static void markUnknown(Cluster cluster, Node node) {
         new ControllerClient(cluster.api())
                 .replaceStatus(new NodeBuilder(node)
                         .editOrNewStatus()

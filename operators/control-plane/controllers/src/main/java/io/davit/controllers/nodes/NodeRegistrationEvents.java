@@ -20,28 +20,28 @@ final class NodeRegistrationEvents {
 
     void add(Node node) {
         String name = node.getMetadata().getName();
-        Node brief = new NodeBuilder()
+        Node reference = new NodeBuilder()
                 .withNewMetadata()
                 .withName(name)
                 .withUid(node.getMetadata().getUid())
                 .endMetadata()
                 .build();
-        if (!brief.equals(nodes.put(name, brief))) {
-            say(brief, "RegisteredNode", "Registered Node");
+        if (!reference.equals(nodes.put(name, reference))) {
+            recordEvent(reference, "RegisteredNode", "Registered Node");
         }
     }
 
     void remove(String name) {
         Node node = nodes.remove(name);
         if (node != null) {
-            say(node, "RemovingNode", "Removing Node");
+            recordEvent(node, "RemovingNode", "Removing Node");
         }
     }
 
-    private void say(Node node, String reason, String what) {
+    private void recordEvent(Node node, String reason, String description) {
         String name = node.getMetadata().getName();
         String preposition = reason.equals("RemovingNode") ? "from" : "in";
-        String message = "Node %s event: %s %s %s Controller".formatted(name, what, name, preposition);
+        String message = "Node %s event: %s %s %s Controller".formatted(name, description, name, preposition);
         cluster.events().from(NodeLifecycleController.SOURCE).normal(node, reason, message);
     }
 }

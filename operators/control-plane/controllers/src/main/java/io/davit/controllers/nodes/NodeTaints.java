@@ -44,12 +44,12 @@ final class NodeTaints {
      * @param clears whether a not-ready node also gets a {@code NoExecute} taint, which eventually evicts its pods
      */
     static List<Taint> of(Node node, boolean clears) {
-        Map<String, Set<String>> wanted = new TreeMap<>();
+        Map<String, Set<String>> desired = new TreeMap<>();
         if (node.getStatus() != null) {
             for (NodeCondition condition : node.getStatus().getConditions()) {
                 String key = KEYS.get(condition.getType() + "=" + condition.getStatus());
                 if (key != null) {
-                    wanted.put(
+                    desired.put(
                             key,
                             new TreeSet<>(
                                     clears && condition.getType().equals("Ready")
@@ -59,17 +59,17 @@ final class NodeTaints {
             }
         }
         if (Boolean.TRUE.equals(node.getSpec().getUnschedulable())) {
-            wanted.put(UNSCHEDULABLE, new TreeSet<>(Set.of(Taints.NO_SCHEDULE)));
+            desired.put(UNSCHEDULABLE, new TreeSet<>(Set.of(Taints.NO_SCHEDULE)));
         }
         List<Taint> taints = new ArrayList<>();
-        for (Taint present : node.getSpec().getTaints()) {
-            boolean stays =
-                    wanted.getOrDefault(present.getKey(), new TreeSet<>()).remove(present.getEffect());
-            if (stays || !isOwn(present)) {
-                taints.add(present);
+        for (Taint existing : node.getSpec().getTaints()) {
+            boolean retained =
+                    desired.getOrDefault(existing.getKey(), new TreeSet<>()).remove(existing.getEffect());
+            if (retained || !isManaged(existing)) {
+                taints.add(existing);
             }
         }
-        wanted.forEach((key, effects) -> effects.forEach(effect ->
+        desired.forEach((key, effects) -> effects.forEach(effect ->
                 taints.add(new TaintBuilder().withKey(key).withEffect(effect).build())));
         return taints;
     }
@@ -77,7 +77,7 @@ final class NodeTaints {
     /** Returns whether the node has a {@code NoExecute} taint for not being ready. */
     static boolean evictsPods(Node node) {
         return node.getSpec().getTaints().stream()
-                .anyMatch(taint -> taint.getEffect().equals(Taints.NO_EXECUTE) && isOwn(taint));
+                .anyMatch(taint -> taint.getEffect().equals(Taints.NO_EXECUTE) && isManaged(taint));
     }
 
     /**
@@ -94,10 +94,11 @@ final class NodeTaints {
                         .anyMatch(taint -> taint.getKey().equals(OUT_OF_SERVICE));
     }
 
-    private static boolean isOwn(Taint taint) {
-        boolean either = taint.getKey().equals(NOT_READY) || taint.getKey().equals(UNREACHABLE);
+    private static boolean isManaged(Taint taint) {
+        boolean isReadinessTaint =
+                taint.getKey().equals(NOT_READY) || taint.getKey().equals(UNREACHABLE);
         return (taint.getEffect().equals(Taints.NO_SCHEDULE)
                         && (KEYS.containsValue(taint.getKey()) || taint.getKey().equals(UNSCHEDULABLE)))
-                || (taint.getEffect().equals(Taints.NO_EXECUTE) && either);
+                || (taint.getEffect().equals(Taints.NO_EXECUTE) && isReadinessTaint);
     }
 }

@@ -38,7 +38,7 @@ final class PodDisruptor {
         ObjectNode status = status(cause);
         remove(
                 pod,
-                PodStates.hasEnded(pod) ? JsonNodeFactory.instance.objectNode() : status.put("phase", "Failed"),
+                PodStates.isTerminal(pod) ? JsonNodeFactory.instance.objectNode() : status.put("phase", "Failed"),
                 0L);
     }
 

@@ -30,16 +30,16 @@ import org.jspecify.annotations.Nullable;
 public final class PodGcController implements Controller {
 
     /** The default of {@code --terminated-pod-gc-threshold}, the number of terminated pods to keep. */
-    public static final int USUAL_THRESHOLD = 12_500;
+    public static final int DEFAULT_THRESHOLD = 12_500;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
-    private static final Duration PAUSE = Duration.ofSeconds(20);
-    private static final String ENDED = "ended";
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration GC_PERIOD = Duration.ofSeconds(20);
+    private static final String TERMINATED = "ended";
     private static final PodDisruptor.Cause ORPHANED =
             new PodDisruptor.Cause("DeletionByPodGC", "PodGC: node no longer exists");
 
     /** The single queue key for all terminated pods. */
-    private static final Key ALL_ENDED = new Key(null, ENDED);
+    private static final Key TERMINATED_PODS_KEY = new Key(null, TERMINATED);
 
     private final int threshold;
 
@@ -58,7 +58,8 @@ public final class PodGcController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Collector collector = new Collector(cluster);
-        return ControllerClient.retrying(key -> key.equals(ALL_ENDED) ? collector.thinOut() : collector.look(key));
+        return ControllerClient.requeueOnConflict(
+                key -> key.equals(TERMINATED_PODS_KEY) ? collector.collectTerminated() : collector.sync(key));
     }
 
     /** The action to take on a pod. */
@@ -73,7 +74,7 @@ public final class PodGcController implements Controller {
     /**
      * @param node the pod's node; null if there is none
      */
-    static Action fate(Pod pod, @Nullable Node node) {
+    static Action decide(Pod pod, @Nullable Node node) {
         boolean deleted = pod.getMetadata().getDeletionTimestamp() != null;
         if (PodReadinessMarker.nodes(pod).isEmpty()) {
             return deleted ? Action.GOES : Action.STAYS;
@@ -85,13 +86,13 @@ public final class PodGcController implements Controller {
     }
 
     /** Returns the terminated pods above the threshold: evicted ones first, then the oldest. */
-    static List<Pod> surplus(Collection<Pod> ended, int threshold) {
-        return ended.stream()
+    static List<Pod> surplus(Collection<Pod> terminated, int threshold) {
+        return terminated.stream()
                 .sorted(Comparator.comparing(
                                 (Pod pod) -> !"Evicted".equals(pod.getStatus().getReason()))
                         .thenComparing(pod -> pod.getMetadata().getCreationTimestamp())
                         .thenComparing(pod -> pod.getMetadata().getName()))
-                .limit(Math.max(0, ended.size() - threshold))
+                .limit(Math.max(0, terminated.size() - threshold))
                 .toList();
     }
 
@@ -105,15 +106,15 @@ public final class PodGcController implements Controller {
         /** When each node was first found to be missing. */
         private final Map<String, Instant> missing = new ConcurrentHashMap<>();
 
-        private Instant thinned = Instant.MIN;
+        private Instant lastCollection = Instant.MIN;
 
         Collector(Cluster cluster) {
             this.cluster = cluster;
             this.podDisruptor = new PodDisruptor(cluster);
             this.nodes = cluster.watchAll(Node.class, node -> List.of());
-            cluster.indexed(Pod.class, ENDED, pod -> PodStates.hasEnded(pod) ? List.of(ENDED) : List.of());
+            cluster.indexed(Pod.class, TERMINATED, pod -> PodStates.isTerminal(pod) ? List.of(TERMINATED) : List.of());
             this.pods = cluster.indexed(Pod.class, PodReadinessMarker.INDEX, PodReadinessMarker.NODES);
-            cluster.watchAll(Pod.class, this::concerned);
+            cluster.watchAll(Pod.class, this::affectedKeys);
             nodes.onChange(change -> {
                 Node node = change.object();
                 String name = node.getMetadata().getName();
@@ -126,13 +127,13 @@ public final class PodGcController implements Controller {
             });
         }
 
-        private Collection<Key> concerned(Pod pod) {
+        private Collection<Key> affectedKeys(Pod pod) {
             List<Key> keys = new ArrayList<>();
-            if (fate(pod, nodeOf(pod)) != Action.STAYS) {
+            if (decide(pod, nodeOf(pod)) != Action.STAYS) {
                 keys.add(Key.of(pod));
             }
-            if (threshold > 0 && PodStates.hasEnded(pod)) {
-                keys.add(ALL_ENDED);
+            if (threshold > 0 && PodStates.isTerminal(pod)) {
+                keys.add(TERMINATED_PODS_KEY);
             }
             return keys;
         }
@@ -144,19 +145,19 @@ public final class PodGcController implements Controller {
                     .orElse(null);
         }
 
-        Result look(Key key) {
+        Result sync(Key key) {
             Optional<Pod> pod = pods.get(key);
-            return switch (pod.map(found -> fate(found, nodeOf(found))).orElse(Action.STAYS)) {
+            return switch (pod.map(found -> decide(found, nodeOf(found))).orElse(Action.STAYS)) {
                 case STAYS -> Result.done();
-                case GOES -> end(pod.orElseThrow());
-                case ORPHANED -> orphaned(pod.orElseThrow());
+                case GOES -> deletePod(pod.orElseThrow());
+                case ORPHANED -> collectOrphaned(pod.orElseThrow());
             };
         }
 
         /** Deletes a pod. For one that was never scheduled, its finalizers first get some time to be removed. */
-        private Result end(Pod pod) {
+        private Result deletePod(Pod pod) {
             Instant end =
-                    Instant.parse(pod.getMetadata().getDeletionTimestamp()).plus(PAUSE);
+                    Instant.parse(pod.getMetadata().getDeletionTimestamp()).plus(GC_PERIOD);
             if (PodReadinessMarker.nodes(pod).isEmpty() && end.isAfter(cluster.now())) {
                 return Result.requeueAfter(Duration.between(cluster.now(), end));
             }
@@ -164,9 +165,9 @@ public final class PodGcController implements Controller {
             return Result.done();
         }
 
-        private Result orphaned(Pod pod) {
+        private Result collectOrphaned(Pod pod) {
             String node = Objects.requireNonNull(pod.getSpec().getNodeName());
-            Instant end = missing.computeIfAbsent(node, any -> cluster.now()).plus(PATIENCE);
+            Instant end = missing.computeIfAbsent(node, any -> cluster.now()).plus(TIMEOUT);
             if (end.isAfter(cluster.now())) {
                 return Result.requeueAfter(Duration.between(cluster.now(), end));
             }
@@ -177,13 +178,13 @@ public final class PodGcController implements Controller {
         }
 
         /** Deletes excess terminated pods, periodically rather than on every termination. */
-        Result thinOut() {
-            Instant next = thinned.equals(Instant.MIN) ? thinned : thinned.plus(PAUSE);
+        Result collectTerminated() {
+            Instant next = lastCollection.equals(Instant.MIN) ? lastCollection : lastCollection.plus(GC_PERIOD);
             if (next.isAfter(cluster.now())) {
                 return Result.requeueAfter(Duration.between(cluster.now(), next));
             }
-            thinned = cluster.now();
-            surplus(pods.find(ENDED, ENDED), threshold).forEach(pod -> podDisruptor.force(pod, null));
+            lastCollection = cluster.now();
+            surplus(pods.find(TERMINATED, TERMINATED), threshold).forEach(pod -> podDisruptor.force(pod, null));
             return Result.done();
         }
     }

@@ -37,10 +37,10 @@ final class PodReadinessMarker {
         return node == null || node.isEmpty() ? List.of() : List.of(node);
     }
 
-    void follow(Node node) {
+    void sync(Node node) {
         if (!ZoneHealth.isReady(node).orElse(true)) {
             pods.find(INDEX, node.getMetadata().getName()).stream()
-                    .filter(pod -> PodStates.isReady(pod) && !PodStates.hasEnded(pod))
+                    .filter(pod -> PodStates.isReady(pod) && !PodStates.isTerminal(pod))
                     .forEach(this::mark);
         }
     }

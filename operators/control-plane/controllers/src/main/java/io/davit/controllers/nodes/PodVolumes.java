@@ -36,7 +36,7 @@ final class PodVolumes {
     }
 
     /** Returns the pods on a node that have not terminated, by the names of their PersistentVolumes. */
-    Map<String, List<Pod>> on(String node) {
+    Map<String, List<Pod>> podsByVolume(String node) {
         Map<String, List<Pod>> used = new TreeMap<>();
         for (Pod pod : byNode.find(BY_NODE, node)) {
             for (Volume volume : pod.getSpec().getVolumes()) {
@@ -96,7 +96,7 @@ final class PodVolumes {
     }
 
     private static List<String> claimKeys(Pod pod) {
-        return PodStates.hasEnded(pod) || PodReadinessMarker.nodes(pod).isEmpty()
+        return PodStates.isTerminal(pod) || PodReadinessMarker.nodes(pod).isEmpty()
                 ? List.of()
                 : pod.getSpec().getVolumes().stream()
                         .flatMap(volume -> PodStates.claim(pod, volume).stream())

@@ -57,24 +57,24 @@ public final class TaintEvictionController implements Controller {
                         ? null
                         : Key.of(pod));
         PodDisruptor podDisruptor = new PodDisruptor(cluster);
-        return ControllerClient.retrying(key -> {
+        return ControllerClient.requeueOnConflict(key -> {
             Optional<Pod> pod = pods.get(key)
-                    .filter(each -> each.getMetadata().getDeletionTimestamp() == null && !PodStates.hasEnded(each));
+                    .filter(each -> each.getMetadata().getDeletionTimestamp() == null && !PodStates.isTerminal(each));
             List<Taint> taints = pod.stream()
                     .flatMap(each -> PodReadinessMarker.nodes(each).stream())
                     .flatMap(name -> nodes.get(new Key(null, name)).stream())
                     .flatMap(node -> taints(node).stream())
                     .toList();
-            Optional<Duration> patience = pod.isEmpty() || taints.isEmpty()
+            Optional<Duration> timeout = pod.isEmpty() || taints.isEmpty()
                     ? Optional.empty()
                     : tolerationTime(taints, pod.get().getSpec().getTolerations());
-            if (patience.isEmpty()) {
+            if (timeout.isEmpty()) {
                 if (since.remove(key) != null && pod.isPresent()) {
                     record(cluster, pod.get(), "Cancelling deletion of Pod " + key);
                 }
                 return Result.done();
             }
-            Instant end = since.computeIfAbsent(key, any -> cluster.now()).plus(patience.get());
+            Instant end = since.computeIfAbsent(key, any -> cluster.now()).plus(timeout.get());
             if (end.isAfter(cluster.now())) {
                 return Result.requeueAfter(Duration.between(cluster.now(), end));
             }
@@ -87,7 +87,8 @@ public final class TaintEvictionController implements Controller {
 
     /** Returns how long the pod tolerates the taints; empty for indefinitely. */
     static Optional<Duration> tolerationTime(List<Taint> taints, List<Toleration> tolerations) {
-        if (Taints.untolerated(taints, tolerations, List.of(Taints.NO_EXECUTE)).isPresent()) {
+        if (Taints.findUntolerated(taints, tolerations, List.of(Taints.NO_EXECUTE))
+                .isPresent()) {
             return Optional.of(Duration.ZERO);
         }
         return tolerations.stream()

@@ -20,13 +20,13 @@ public final class TtlController implements Controller {
     private static final String ANNOTATION = "node.alpha.kubernetes.io/ttl";
 
     /** How long the node count must be stable before nodes are annotated. */
-    private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Duration STABILIZATION_PERIOD = Duration.ofSeconds(5);
 
     /**
-     * @param most the maximum number of nodes; above it the next step applies, until the count falls below that step's
+     * @param max the maximum number of nodes; above it the next step applies, until the count falls below that step's
      *     minimum
      */
-    private record Step(int least, int most, int seconds) {}
+    private record Step(int min, int max, int seconds) {}
 
     private static final List<Step> STEPS = List.of(
             new Step(0, 100, 0),
@@ -43,10 +43,10 @@ public final class TtlController implements Controller {
     /** Returns the index of the step that applies to a node count, given the current step. */
     static int next(int step, int nodes) {
         int next = step;
-        while (nodes > STEPS.get(next).most()) {
+        while (nodes > STEPS.get(next).max()) {
             next++;
         }
-        while (nodes < STEPS.get(next).least()) {
+        while (nodes < STEPS.get(next).min()) {
             next--;
         }
         return next;
@@ -61,15 +61,15 @@ public final class TtlController implements Controller {
         Cache<Node> nodes = cluster.watch(Node.class);
         Size size = new Size(cluster, nodes);
         ControllerClient controllerClient = new ControllerClient(cluster.api());
-        return ControllerClient.retrying(key -> {
-            Duration left = size.look();
+        return ControllerClient.requeueOnConflict(key -> {
+            Duration left = size.timeUntilStable();
             if (left.isPositive()) {
                 return Result.requeueAfter(left);
             }
-            String wanted = Integer.toString(seconds(size.step));
-            nodes.get(key).filter(node -> !wanted.equals(ttl(node))).ifPresent(node -> {
+            String desired = Integer.toString(seconds(size.step));
+            nodes.get(key).filter(node -> !desired.equals(ttl(node))).ifPresent(node -> {
                 ObjectNode metadata = JsonNodeFactory.instance.objectNode();
-                metadata.putObject("annotations").put(ANNOTATION, wanted);
+                metadata.putObject("annotations").put(ANNOTATION, desired);
                 controllerClient.patchMetadata(node, metadata);
             });
             return Result.done();
@@ -96,12 +96,12 @@ public final class TtlController implements Controller {
         }
 
         /** Returns the time until the node count is stable. If the TTL changes, all nodes are enqueued. */
-        synchronized Duration look() {
+        synchronized Duration timeUntilStable() {
             if (nodes.size() != count) {
                 count = nodes.size();
                 since = cluster.now();
             }
-            Duration left = Duration.between(cluster.now(), since.plus(PAUSE));
+            Duration left = Duration.between(cluster.now(), since.plus(STABILIZATION_PERIOD));
             if (!left.isPositive() && next(step, count) != step) {
                 step = next(step, count);
                 nodes.all().forEach(node -> cluster.enqueue(Key.of(node)));

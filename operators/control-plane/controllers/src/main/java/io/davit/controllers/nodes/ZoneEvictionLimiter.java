@@ -8,11 +8,11 @@ import java.util.Map;
 /** Rate-limits evictions in each zone, one node at a time. */
 final class ZoneEvictionLimiter {
 
-    private static final Duration LONGEST = Duration.ofDays(1);
+    private static final Duration MAX_DELAY = Duration.ofDays(1);
 
-    private final Map<String, Turn> last = new HashMap<>();
+    private final Map<String, LastEviction> lastEvictions = new HashMap<>();
 
-    private record Turn(String node, Instant at) {}
+    private record LastEviction(String node, Instant at) {}
 
     /**
      * Returns how long a node must wait for its turn. If there is no wait, the node takes the turn and keeps it until
@@ -21,17 +21,17 @@ final class ZoneEvictionLimiter {
      * @param rate the nodes per second, greater than 0
      */
     synchronized Duration wait(String zone, String node, double rate, Instant now) {
-        Turn before = last.get(zone);
+        LastEviction before = lastEvictions.get(zone);
         if (before == null || before.node().equals(node)) {
-            last.put(zone, new Turn(node, before == null ? now : before.at()));
+            lastEvictions.put(zone, new LastEviction(node, before == null ? now : before.at()));
             return Duration.ZERO;
         }
-        Duration pause = Duration.ofMillis((long) Math.min(1000 / rate, LONGEST.toMillis()));
-        Duration left = Duration.between(now, before.at().plus(pause));
+        Duration delay = Duration.ofMillis((long) Math.min(1000 / rate, MAX_DELAY.toMillis()));
+        Duration left = Duration.between(now, before.at().plus(delay));
         if (left.isPositive()) {
             return left;
         }
-        last.put(zone, new Turn(node, now));
+        lastEvictions.put(zone, new LastEviction(node, now));
         return Duration.ZERO;
     }
 }

@@ -49,7 +49,7 @@ record ZoneHealth(Map<String, Zone> zones) {
         return zones.values().stream().allMatch(zone -> zone.ready() == 0);
     }
 
-    Zone around(Node node) {
+    Zone zoneOf(Node node) {
         return zones.getOrDefault(zone(node), new Zone(0, 0));
     }
 

@@ -32,8 +32,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ResourceQuotaController implements Controller {
 
-    private static final Duration AGAIN = Duration.ofMinutes(5);
-    private static final Duration SHORTEST_REST = Duration.ofMillis(500);
+    private static final Duration RESYNC_PERIOD = Duration.ofMinutes(5);
+    private static final Duration MIN_SYNC_INTERVAL = Duration.ofMillis(500);
 
     /** Recalculation takes at most one part in this many of the elapsed time, regardless of churn. */
     private static final int PART_OF_TIME = 10;
@@ -60,10 +60,10 @@ public final class ResourceQuotaController implements Controller {
         MetadataInformers.Started started = objects.in(cluster, new Waking(cluster, limited.keySet()));
         return started.wrap(key -> {
             String namespace = key.name();
-            List<ResourceQuota> present = quotas.all().stream()
+            List<ResourceQuota> existing = quotas.all().stream()
                     .filter(quota -> namespace.equals(quota.getMetadata().getNamespace()))
                     .toList();
-            if (present.isEmpty()) {
+            if (existing.isEmpty()) {
                 limited.remove(namespace);
                 return Result.done();
             }
@@ -71,22 +71,23 @@ public final class ResourceQuotaController implements Controller {
             if (rest.isPositive()) {
                 return Result.requeueAfter(rest);
             }
-            long begin = System.nanoTime();
-            boolean written = count(cluster, namespace, present, started.served());
-            Duration pause = Duration.ofNanos(System.nanoTime() - begin).multipliedBy(PART_OF_TIME);
-            limited.put(namespace, cluster.now().plus(pause.compareTo(SHORTEST_REST) < 0 ? SHORTEST_REST : pause));
-            return Result.requeueAfter(written ? AGAIN : SHORTEST_REST);
+            long start = System.nanoTime();
+            boolean written = count(cluster, namespace, existing, started.servedResources());
+            Duration delay = Duration.ofNanos(System.nanoTime() - start).multipliedBy(PART_OF_TIME);
+            limited.put(
+                    namespace, cluster.now().plus(delay.compareTo(MIN_SYNC_INTERVAL) < 0 ? MIN_SYNC_INTERVAL : delay));
+            return Result.requeueAfter(written ? RESYNC_PERIOD : MIN_SYNC_INTERVAL);
         });
     }
 
     /** Updates the usage. Returns false if a quota changed concurrently, so that it must be recalculated. */
     private static boolean count(
             Cluster cluster, String namespace, List<ResourceQuota> quotas, List<ServerResource> resources) {
-        List<Quota> wanted = quotas.stream()
-                .map(quota -> Quota.wanted(
+        List<Quota> desired = quotas.stream()
+                .map(quota -> Quota.fromSpec(
                         (ObjectNode) Json.parse(cluster.api().toTree(quota).toString())))
                 .toList();
-        List<ResourceList> used = new UsageCalculator(cluster.api(), namespace).of(wanted, resources);
+        List<ResourceList> used = new UsageCalculator(cluster.api(), namespace).of(desired, resources);
         boolean written = true;
         for (int i = 0; i < quotas.size(); i++) {
             written &= report(cluster, quotas.get(i), used.get(i));
@@ -118,14 +119,14 @@ public final class ResourceQuotaController implements Controller {
     private record Waking(Cluster cluster, Set<String> limited) implements MetadataInformers.Listener {
 
         @Override
-        public void present(ServerResource resource, ObjectMeta object) {
+        public void onUpsert(ServerResource resource, ObjectMeta object) {
             if (SHRINKING.contains(resource.groupResource())) {
-                gone(resource, object);
+                onDelete(resource, object);
             }
         }
 
         @Override
-        public void gone(ServerResource resource, ObjectMeta object) {
+        public void onDelete(ServerResource resource, ObjectMeta object) {
             if (object.getNamespace() != null && limited.contains(object.getNamespace())) {
                 cluster.enqueue(new Key(null, object.getNamespace()));
             }

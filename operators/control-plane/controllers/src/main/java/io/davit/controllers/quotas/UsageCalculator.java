@@ -19,8 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Computes the quota usage of a namespace. Each resource is listed once, and only if a quota covers it. */
 final class UsageCalculator {
 
-    private static final int PAGE = 500;
-    private static final String WHOLE = "application/json";
+    private static final int PAGE_SIZE = 500;
+    private static final String FULL_OBJECTS = "application/json";
     private static final String METADATA =
             "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json";
 
@@ -41,18 +41,19 @@ final class UsageCalculator {
                 continue;
             }
             for (int i = 0; i < quotas.size(); i++) {
-                add(used, i, ResourceList.ofEach(List.copyOf(quotas.get(i).counted(quotaEvaluator)), 0));
+                add(used, i, ResourceList.ofEach(List.copyOf(quotas.get(i).matchingResources(quotaEvaluator)), 0));
             }
-            if (quotas.stream().anyMatch(quota -> !quota.counted(quotaEvaluator).isEmpty())) {
-                each(resource, quotaEvaluator.countsOnly() ? METADATA : WHOLE, object -> {
+            if (quotas.stream()
+                    .anyMatch(quota -> !quota.matchingResources(quotaEvaluator).isEmpty())) {
+                each(resource, quotaEvaluator.countsOnly() ? METADATA : FULL_OBJECTS, object -> {
                     for (int i = 0; i < quotas.size(); i++) {
-                        if (quotas.get(i).concerns(quotaEvaluator, object)) {
+                        if (quotas.get(i).appliesTo(quotaEvaluator, object)) {
                             add(
                                     used,
                                     i,
                                     quotaEvaluator
                                             .usage(object)
-                                            .only(quotas.get(i).counted(quotaEvaluator)));
+                                            .only(quotas.get(i).matchingResources(quotaEvaluator)));
                         }
                     }
                 });
@@ -68,7 +69,7 @@ final class UsageCalculator {
     private void each(ServerResource resource, String accept, Consumer<ObjectNode> action) {
         String next = "";
         do {
-            String path = resource.path(namespace) + "?limit=" + PAGE
+            String path = resource.path(namespace) + "?limit=" + PAGE_SIZE
                     + (next.isEmpty() ? "" : "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8));
             JsonNode page = Json.parse(api.readBytes(path, accept));
             page.path("items").forEach(object -> action.accept((ObjectNode) object));

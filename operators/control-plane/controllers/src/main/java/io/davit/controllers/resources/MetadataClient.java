@@ -21,7 +21,7 @@ public final class MetadataClient {
 
     private static final String ONE = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json";
 
-    private static final int PAGE = 500;
+    private static final int PAGE_SIZE = 500;
 
     /** The part of a {@code deletecollection} response that is read. */
     private record Deleted(ListMeta metadata) {}
@@ -46,8 +46,8 @@ public final class MetadataClient {
 
     /** Returns whether an object with this name and UID exists in any namespace. */
     public boolean exists(ServerResource resource, String name, String uid) {
-        String named = "?fieldSelector=" + URLEncoder.encode("metadata.name=" + name, StandardCharsets.UTF_8);
-        return list(resource.path(null) + named).stream()
+        String nameQuery = "?fieldSelector=" + URLEncoder.encode("metadata.name=" + name, StandardCharsets.UTF_8);
+        return list(resource.path(null) + nameQuery).stream()
                 .anyMatch(object -> object.getUid().equals(uid));
     }
 
@@ -98,7 +98,7 @@ public final class MetadataClient {
         options.setPropagationPolicy("Background");
         String next = "";
         do {
-            String path = resource.path(namespace) + "?limit=" + PAGE
+            String path = resource.path(namespace) + "?limit=" + PAGE_SIZE
                     + (next.isEmpty() ? "" : "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8));
             next = Objects.requireNonNullElse(
                     api.send("DELETE", path, "application/json", options, Deleted.class)

@@ -18,17 +18,17 @@ import org.jspecify.annotations.Nullable;
 final class MetadataInformer implements AutoCloseable {
 
     private final Informer<PartialObjectMetadata> objects;
-    private final Consumer<ObjectMeta> present;
-    private final Consumer<ObjectMeta> gone;
+    private final Consumer<ObjectMeta> onUpsert;
+    private final Consumer<ObjectMeta> onDelete;
 
     /**
-     * @param present receives each added or updated object
-     * @param gone receives each deleted object
+     * @param onUpsert receives each added or updated object
+     * @param onDelete receives each deleted object
      */
     MetadataInformer(
-            ClusterClient api, ServerResource resource, Consumer<ObjectMeta> present, Consumer<ObjectMeta> gone) {
-        this.present = present;
-        this.gone = gone;
+            ClusterClient api, ServerResource resource, Consumer<ObjectMeta> onUpsert, Consumer<ObjectMeta> onDelete) {
+        this.onUpsert = onUpsert;
+        this.onDelete = onDelete;
         this.objects =
                 api.informer(resource.path(null), PartialObjectMetadata.class, ReducedMetadata::of, this::report);
     }
@@ -39,18 +39,18 @@ final class MetadataInformer implements AutoCloseable {
     }
 
     /** Returns all cached objects. */
-    Stream<ObjectMeta> known() {
+    Stream<ObjectMeta> cachedObjects() {
         return objects.all().stream().map(PartialObjectMetadata::getMetadata);
     }
 
-    List<ObjectMeta> knownIn(String namespace) {
+    List<ObjectMeta> cachedIn(String namespace) {
         return objects.all().stream()
                 .filter(object -> namespace.equals(ReducedMetadata.namespaceOf(object)))
                 .map(PartialObjectMetadata::getMetadata)
                 .toList();
     }
 
-    Optional<ObjectMeta> known(@Nullable String namespace, String name) {
+    Optional<ObjectMeta> cachedObjects(@Nullable String namespace, String name) {
         return Optional.ofNullable(objects.get(new Key(namespace, name))).map(PartialObjectMetadata::getMetadata);
     }
 
@@ -63,10 +63,10 @@ final class MetadataInformer implements AutoCloseable {
         ObjectMeta before = metadata(change.before());
         ObjectMeta after = metadata(change.after());
         if (before != null && (after == null || !before.getUid().equals(after.getUid()))) {
-            gone.accept(before);
+            onDelete.accept(before);
         }
         if (after != null) {
-            present.accept(after);
+            onUpsert.accept(after);
         }
     }
 

@@ -36,10 +36,10 @@ public final class MetadataInformers {
     private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
     private static final String NAMESPACES = "namespaces.";
     private static final Key RESOURCES = new Key("", "resources");
-    private static final Duration AGAIN = Duration.ofMinutes(5);
-    private static final Duration SOON = Duration.ofSeconds(1);
-    private static final Duration SHORTLY = Duration.ofMillis(50);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration DISCOVERY_PERIOD = Duration.ofMinutes(5);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration SHORT_RETRY_DELAY = Duration.ofMillis(50);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final IdentityHashMap<KubernetesClient, Started> clusters = new IdentityHashMap<>();
 
@@ -47,9 +47,9 @@ public final class MetadataInformers {
     public interface Listener {
 
         /** Called when an object is added or updated. */
-        void present(ServerResource resource, ObjectMeta object);
+        void onUpsert(ServerResource resource, ObjectMeta object);
 
-        void gone(ServerResource resource, ObjectMeta object);
+        void onDelete(ServerResource resource, ObjectMeta object);
     }
 
     /**
@@ -97,12 +97,12 @@ public final class MetadataInformers {
          * Wraps a controller's reconcile function, so that it runs only once the caches have synced and the watches'
          * own keys are handled too.
          */
-        public Reconciler wrap(Reconciler own) {
+        public Reconciler wrap(Reconciler delegate) {
             return key -> {
                 if (key.equals(RESOURCES)) {
                     return refresh();
                 }
-                return known ? own.reconcile(key) : Result.requeueAfter(SHORTLY);
+                return known ? delegate.reconcile(key) : Result.requeueAfter(SHORT_RETRY_DELAY);
             };
         }
 
@@ -111,25 +111,25 @@ public final class MetadataInformers {
             lock.lock();
             try {
                 discovery = Discovery.read(cluster.api()::read);
-                List<ServerResource> wanted = discovery.deletable().stream()
+                List<ServerResource> desired = discovery.deletable().stream()
                         .filter(resource -> !NOT_WATCHED.contains(resource.groupResource()))
                         .toList();
                 Set<String> before = defined;
                 defined = all(DEFINITIONS).map(ObjectMeta::getName).collect(Collectors.toSet());
                 watches.entrySet().removeIf(watch -> {
                     ServerResource resource = watch.getKey();
-                    if (wanted.contains(resource)) {
+                    if (desired.contains(resource)) {
                         return false;
                     }
                     watch.getValue().close();
                     if (before.contains(resource.groupResource()) && !defined.contains(resource.groupResource())) {
                         // Its objects were deleted with the CRD, and the watch may have ended before reporting that.
-                        watch.getValue().known().forEach(object -> gone(resource, object));
+                        watch.getValue().cachedObjects().forEach(object -> onDelete(resource, object));
                     }
                     return true;
                 });
                 List<CompletableFuture<Void>> starting = new ArrayList<>();
-                for (ServerResource resource : wanted) {
+                for (ServerResource resource : desired) {
                     if (!watches.containsKey(resource)) {
                         MetadataInformer watch = watch(resource);
                         watches.put(resource, watch);
@@ -138,28 +138,28 @@ public final class MetadataInformers {
                 }
                 // A watch that cannot list yet keeps retrying, without blocking the others any longer.
                 CompletableFuture.allOf(starting.toArray(CompletableFuture[]::new))
-                        .completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                        .completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .join();
                 known = true;
-                return Result.requeueAfter(discovery.failed().isEmpty() ? AGAIN : SOON);
+                return Result.requeueAfter(discovery.failed().isEmpty() ? DISCOVERY_PERIOD : RETRY_DELAY);
             } finally {
                 lock.unlock();
             }
         }
 
         /** Returns all resources as of the last discovery. */
-        public List<ServerResource> served() {
+        public List<ServerResource> servedResources() {
             return discovery.resources();
         }
 
         /** Returns the groups that failed the last discovery, with the error. */
-        public Map<String, String> undiscovered() {
+        public Map<String, String> failedGroups() {
             return discovery.failed();
         }
 
         /** Returns an object from the cache; also empty if its resource is not watched. */
-        public Optional<ObjectMeta> known(ServerResource resource, @Nullable String namespace, String name) {
-            return Optional.ofNullable(watches.get(resource)).flatMap(watch -> watch.known(namespace, name));
+        public Optional<ObjectMeta> getCached(ServerResource resource, @Nullable String namespace, String name) {
+            return Optional.ofNullable(watches.get(resource)).flatMap(watch -> watch.cachedObjects(namespace, name));
         }
 
         /** Returns when a namespace started terminating; empty if it is not terminating. */
@@ -173,14 +173,14 @@ public final class MetadataInformers {
         private Stream<ObjectMeta> all(String groupResource) {
             return watches.entrySet().stream()
                     .filter(watch -> watch.getKey().groupResource().equals(groupResource))
-                    .flatMap(watch -> watch.getValue().known());
+                    .flatMap(watch -> watch.getValue().cachedObjects());
         }
 
         /** Returns all cached objects in a namespace. */
         public Map<ServerResource, List<ObjectMeta>> content(String namespace) {
             Map<ServerResource, List<ObjectMeta>> content = new HashMap<>();
             watches.forEach((resource, watch) -> {
-                List<ObjectMeta> objects = resource.namespaced() ? watch.knownIn(namespace) : List.of();
+                List<ObjectMeta> objects = resource.namespaced() ? watch.cachedIn(namespace) : List.of();
                 if (!objects.isEmpty()) {
                     content.put(resource, objects);
                 }
@@ -195,11 +195,11 @@ public final class MetadataInformers {
         public Optional<ServerResource> find(String apiVersion, String kind) {
             Discovery now = discovery;
             return now.allVersions().stream()
-                    .filter(named ->
-                            named.kind().equals(kind) && named.apiVersion().equals(apiVersion))
+                    .filter(match ->
+                            match.kind().equals(kind) && match.apiVersion().equals(apiVersion))
                     .findFirst()
-                    .flatMap(named -> now.resources().stream()
-                            .filter(resource -> resource.groupResource().equals(named.groupResource()))
+                    .flatMap(match -> now.resources().stream()
+                            .filter(resource -> resource.groupResource().equals(match.groupResource()))
                             .findFirst());
         }
 
@@ -208,21 +208,21 @@ public final class MetadataInformers {
                     api,
                     resource,
                     object -> {
-                        listeners.forEach(listener -> listener.present(resource, object));
-                        lookAgain(resource);
+                        listeners.forEach(listener -> listener.onUpsert(resource, object));
+                        refreshDiscovery(resource);
                     },
                     object -> {
-                        gone(resource, object);
-                        lookAgain(resource);
+                        onDelete(resource, object);
+                        refreshDiscovery(resource);
                     });
         }
 
-        private void gone(ServerResource resource, ObjectMeta object) {
-            listeners.forEach(listener -> listener.gone(resource, object));
+        private void onDelete(ServerResource resource, ObjectMeta object) {
+            listeners.forEach(listener -> listener.onDelete(resource, object));
         }
 
         /** Triggers a discovery refresh when a CRD changes. */
-        private void lookAgain(ServerResource changed) {
+        private void refreshDiscovery(ServerResource changed) {
             if (changed.groupResource().equals(DEFINITIONS)) {
                 cluster.enqueue(RESOURCES);
             }

@@ -19,7 +19,7 @@ final class ReducedMetadata {
         reduced.setOwnerReferences(sharedIfEmpty(full.getOwnerReferences()));
         reduced.setFinalizers(sharedIfEmpty(full.getFinalizers()));
         reduced.setDeletionTimestamp(full.getDeletionTimestamp());
-        Packed packed = packed(reduced);
+        Packed packed = pack(reduced);
         if (packed != null) {
             return packed;
         }
@@ -40,7 +40,7 @@ final class ReducedMetadata {
      * keeps the {@link ObjectMeta} of most of those anyway, and for a UID or version that is not in Kubernetes' format,
      * as an extension server's may be.
      */
-    private static @Nullable Packed packed(ObjectMeta metadata) {
+    private static @Nullable Packed pack(ObjectMeta metadata) {
         if (!metadata.getOwnerReferences().isEmpty()
                 || !metadata.getFinalizers().isEmpty()
                 || metadata.getDeletionTimestamp() != null) {

@@ -41,14 +41,14 @@ public final class ServiceCidrController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<ServiceCIDR> ranges = cluster.watch(ServiceCIDR.class);
-        cluster.watchAll(ServiceCIDR.class, any -> terminating(ranges));
-        Cache<IPAddress> addresses = cluster.watchAll(IPAddress.class, any -> terminating(ranges));
-        return ControllerClient.retrying(key -> ranges.get(key)
+        cluster.watchAll(ServiceCIDR.class, any -> terminatingKeys(ranges));
+        Cache<IPAddress> addresses = cluster.watchAll(IPAddress.class, any -> terminatingKeys(ranges));
+        return ControllerClient.requeueOnConflict(key -> ranges.get(key)
                 .map(range -> reconcile(cluster, range, ranges, addresses))
                 .orElse(Result.done()));
     }
 
-    private static List<Key> terminating(Cache<ServiceCIDR> ranges) {
+    private static List<Key> terminatingKeys(Cache<ServiceCIDR> ranges) {
         return ranges.all().stream()
                 .filter(ServiceCIDR::isMarkedForDeletion)
                 .map(Key::of)
@@ -82,7 +82,7 @@ public final class ServiceCidrController implements Controller {
 
     /** Returns whether the range contains an allocated address that no remaining range contains. */
     private static boolean isNeeded(ServiceCIDR range, List<ServiceCIDR> all, List<IPAddress> addresses) {
-        List<Cidr> own = cidrs(range).toList();
+        List<Cidr> ownCidrs = cidrs(range).toList();
         List<Cidr> remaining = all.stream()
                 .filter(other -> !other.isMarkedForDeletion())
                 .flatMap(ServiceCidrController::cidrs)
@@ -92,7 +92,7 @@ public final class ServiceCidrController implements Controller {
                         && ALLOCATOR.equals(address.getMetadata().getLabels().get(MANAGED_BY)))
                 .flatMap(address ->
                         Stream.ofNullable(Ip.lenient(address.getMetadata().getName())))
-                .anyMatch(ip -> own.stream().anyMatch(cidr -> cidr.contains(ip))
+                .anyMatch(ip -> ownCidrs.stream().anyMatch(cidr -> cidr.contains(ip))
                         && remaining.stream().noneMatch(cidr -> cidr.contains(ip)));
     }
 

@@ -35,7 +35,7 @@ public final class EphemeralVolumeController implements Controller {
                         : null);
         Cache<PersistentVolumeClaim> claims = cluster.cache(PersistentVolumeClaim.class);
         ControllerClient controllerClient = new ControllerClient(cluster.api());
-        return ControllerClient.retrying(key -> {
+        return ControllerClient.requeueOnConflict(key -> {
             pods.get(key)
                     .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                     .ifPresent(pod -> pod.getSpec().getVolumes().stream()

@@ -24,14 +24,14 @@ final class Finalizers {
                 && object.getMetadata().getFinalizers().contains(finalizer);
     }
 
-    /** Removes a finalizer. A conflict is thrown: see {@link io.davit.controllers.workloads.ControllerClient#retrying}. */
+    /** Removes a finalizer. A conflict is thrown: see {@link io.davit.controllers.workloads.ControllerClient#requeueOnConflict}. */
     static <T extends HasMetadata> void remove(Cluster cluster, T object, String finalizer) {
         ObjectMeta meta = object.getMetadata();
         String path = Kind.of(object).path(meta.getNamespace(), meta.getName());
         try {
             // Use a JSON tree, because the client's classes may lack the fields of a newer server.
-            ObjectNode present = cluster.api().read(path, ObjectNode.class);
-            ObjectNode metadata = present.withObject("metadata");
+            ObjectNode existing = cluster.api().read(path, ObjectNode.class);
+            ObjectNode metadata = existing.withObject("metadata");
             if (!metadata.path("uid").asText().equals(meta.getUid())) {
                 return;
             }
@@ -41,7 +41,7 @@ final class Finalizers {
                     .filter(each -> !each.asText().equals(finalizer))
                     .forEach(left::add);
             metadata.set("finalizers", left);
-            cluster.api().send("PUT", path, JSON, present, JsonNode.class);
+            cluster.api().send("PUT", path, JSON, existing, JsonNode.class);
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404) {
                 throw e;

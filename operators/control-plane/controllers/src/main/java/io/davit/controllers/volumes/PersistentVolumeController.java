@@ -49,7 +49,7 @@ public final class PersistentVolumeController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Binder binder = new Binder(cluster);
-        return ControllerClient.retrying(key -> {
+        return ControllerClient.requeueOnConflict(key -> {
             if (key.namespace() == null) {
                 binder.volumes.get(key).ifPresent(binder::report);
             } else {
@@ -81,8 +81,10 @@ public final class PersistentVolumeController implements Controller {
             cluster.watchAll(PersistentVolume.class, volume -> unbound());
             this.classes = cluster.watchAll(StorageClass.class, any -> unbound());
             this.pods = cluster.indexed(
-                    Pod.class, CLAIMS, pod -> waiting(pod).map(Key::toString).toList());
-            cluster.watchAll(Pod.class, pod -> waiting(pod).toList());
+                    Pod.class,
+                    CLAIMS,
+                    pod -> pendingClaims(pod).map(Key::toString).toList());
+            cluster.watchAll(Pod.class, pod -> pendingClaims(pod).toList());
         }
 
         /** Returns the unbound PVCs, which a change to a PV or StorageClass may allow to bind. */
@@ -94,7 +96,7 @@ public final class PersistentVolumeController implements Controller {
         }
 
         /** Returns the PVCs of an unscheduled pod. */
-        private static Stream<Key> waiting(Pod pod) {
+        private static Stream<Key> pendingClaims(Pod pod) {
             return !VolumeMatcher.isEmpty(pod.getSpec().getNodeName())
                     ? Stream.empty()
                     : pod.getSpec().getVolumes().stream()
@@ -146,17 +148,20 @@ public final class PersistentVolumeController implements Controller {
                 }
                 return;
             }
-            Optional<String> lack = VolumeMatcher.isFor(volume.get(), claim)
+            Optional<String> mismatch = VolumeMatcher.isFor(volume.get(), claim)
                     ? Optional.empty()
                     : VolumeMatcher.mismatch(claim, volume.get());
-            boolean isOfAnother =
+            boolean isBoundElsewhere =
                     volume.get().getSpec().getClaimRef() != null && !VolumeMatcher.isFor(volume.get(), claim);
-            if (isOfAnother && isCompleted(claim)) {
+            if (isBoundElsewhere && isCompleted(claim)) {
                 lose(claim, "ClaimMisbound", "Two claims are bound to the same volume, this one is bound incorrectly");
-            } else if (isOfAnother) {
+            } else if (isBoundElsewhere) {
                 warn(claim, "FailedBinding", "volume \"%s\" already bound to a different claim.".formatted(name));
-            } else if (lack.isPresent()) {
-                warn(claim, "VolumeMismatch", "Cannot bind to requested volume \"%s\": %s".formatted(name, lack.get()));
+            } else if (mismatch.isPresent()) {
+                warn(
+                        claim,
+                        "VolumeMismatch",
+                        "Cannot bind to requested volume \"%s\": %s".formatted(name, mismatch.get()));
             } else {
                 bind(claim, volume.get());
             }
@@ -168,7 +173,7 @@ public final class PersistentVolumeController implements Controller {
          */
         private Optional<PersistentVolume> volumeFor(PersistentVolumeClaim claim) {
             return waitsForNode(claim)
-                    ? VolumeMatcher.kept(claim, volumes.all())
+                    ? VolumeMatcher.findPrebound(claim, volumes.all())
                     : VolumeMatcher.of(claim, volumes.all());
         }
 
@@ -188,7 +193,7 @@ public final class PersistentVolumeController implements Controller {
         /** Binds both objects, in an order that is safe to interrupt at any point. */
         private void bind(PersistentVolumeClaim claim, PersistentVolume volume) {
             ObjectReference reference = volume.getSpec().getClaimRef();
-            PersistentVolume taken = volume;
+            PersistentVolume reserved = volume;
             if (reference == null || VolumeMatcher.isEmpty(reference.getUid())) {
                 PersistentVolumeBuilder change = new PersistentVolumeBuilder(volume)
                         .editSpec()
@@ -201,7 +206,7 @@ public final class PersistentVolumeController implements Controller {
                         .withResourceVersion(claim.getMetadata().getResourceVersion())
                         .endClaimRef()
                         .endSpec();
-                taken = controllerClient.replace(
+                reserved = controllerClient.replace(
                         reference != null
                                 ? change.build()
                                 : change.editMetadata()
@@ -209,18 +214,19 @@ public final class PersistentVolumeController implements Controller {
                                         .endMetadata()
                                         .build());
             }
-            if (taken.getStatus() == null || !"Bound".equals(taken.getStatus().getPhase())) {
-                controllerClient.replaceStatus(new PersistentVolumeBuilder(taken)
+            if (reserved.getStatus() == null
+                    || !"Bound".equals(reserved.getStatus().getPhase())) {
+                controllerClient.replaceStatus(new PersistentVolumeBuilder(reserved)
                         .editOrNewStatus()
                         .withPhase("Bound")
                         .endStatus()
                         .build());
             }
-            complete(claim, taken);
+            complete(claim, reserved);
         }
 
         private void complete(PersistentVolumeClaim claim, PersistentVolume volume) {
-            boolean chosenHere = VolumeMatcher.isEmpty(claim.getSpec().getVolumeName());
+            boolean boundByController = VolumeMatcher.isEmpty(claim.getSpec().getVolumeName());
             PersistentVolumeClaimBuilder change = new PersistentVolumeClaimBuilder(claim)
                     .editMetadata()
                     .addToAnnotations(COMPLETED, YES)
@@ -228,13 +234,13 @@ public final class PersistentVolumeController implements Controller {
                     .editSpec()
                     .withVolumeName(volume.getMetadata().getName())
                     .endSpec();
-            PersistentVolumeClaim wanted = chosenHere
+            PersistentVolumeClaim desired = boundByController
                     ? change.editMetadata()
                             .addToAnnotations(BOUND_BY_CONTROLLER, YES)
                             .endMetadata()
                             .build()
                     : change.build();
-            PersistentVolumeClaim bound = wanted.equals(claim) ? claim : controllerClient.replace(wanted);
+            PersistentVolumeClaim bound = desired.equals(claim) ? claim : controllerClient.replace(desired);
             PersistentVolumeClaimStatus status = new PersistentVolumeClaimStatusBuilder(bound.getStatus())
                     .withPhase("Bound")
                     .withAccessModes(volume.getSpec().getAccessModes())
@@ -263,13 +269,14 @@ public final class PersistentVolumeController implements Controller {
         private void explain(PersistentVolumeClaim claim) {
             String name = claim.getSpec().getStorageClassName();
             if (name == null) {
-                Optional<StorageClass> usual = classes.all().stream()
+                Optional<StorageClass> defaultClass = classes.all().stream()
                         .filter(PersistentVolumeController::isDefault)
                         .max(Comparator.comparing(each -> each.getMetadata().getCreationTimestamp()));
-                if (usual.isPresent()) {
+                if (defaultClass.isPresent()) {
                     controllerClient.replace(new PersistentVolumeClaimBuilder(claim)
                             .editSpec()
-                            .withStorageClassName(usual.get().getMetadata().getName())
+                            .withStorageClassName(
+                                    defaultClass.get().getMetadata().getName())
                             .endSpec()
                             .build());
                     return;
@@ -279,28 +286,31 @@ public final class PersistentVolumeController implements Controller {
             if (storage.isEmpty() && name != null && !name.isEmpty()) {
                 warn(claim, "ProvisioningFailed", "storageclass.storage.k8s.io \"%s\" not found".formatted(name));
             } else if (storage.isEmpty()) {
-                say(
+                recordEvent(
                         claim,
                         "FailedBinding",
                         "no persistent volumes available for this claim and no storage class is set");
             } else if (waitsForNode(claim)) {
-                sayWhoIsMissing(claim);
+                reportMissingProvisioner(claim);
             } else {
                 provision(claim, storage.get().getProvisioner());
             }
         }
 
-        private void sayWhoIsMissing(PersistentVolumeClaim claim) {
+        private void reportMissingProvisioner(PersistentVolumeClaim claim) {
             List<String> waiting = pods.find(CLAIMS, Key.of(claim).toString()).stream()
                     .map(pod -> pod.getMetadata().getName())
                     .sorted()
                     .toList();
             switch (waiting.size()) {
-                case 0 -> say(claim, "WaitForFirstConsumer", "waiting for first consumer to be created before binding");
+                case 0 ->
+                    recordEvent(
+                            claim, "WaitForFirstConsumer", "waiting for first consumer to be created before binding");
                 case 1 ->
-                    say(claim, "WaitForPodScheduled", "waiting for pod " + waiting.getFirst() + " to be scheduled");
+                    recordEvent(
+                            claim, "WaitForPodScheduled", "waiting for pod " + waiting.getFirst() + " to be scheduled");
                 default ->
-                    say(
+                    recordEvent(
                             claim,
                             "WaitForPodScheduled",
                             "waiting for pods " + String.join(",", waiting) + " to be scheduled");
@@ -308,9 +318,9 @@ public final class PersistentVolumeController implements Controller {
         }
 
         private void provision(PersistentVolumeClaim claim, String provisioner) {
-            boolean asked = claim.getMetadata().getAnnotations() != null
+            boolean requested = claim.getMetadata().getAnnotations() != null
                     && provisioner.equals(claim.getMetadata().getAnnotations().get(PROVISIONER));
-            if (!asked) {
+            if (!requested) {
                 controllerClient.replace(new PersistentVolumeClaimBuilder(claim)
                         .editMetadata()
                         .addToAnnotations(PROVISIONER, provisioner)
@@ -318,14 +328,14 @@ public final class PersistentVolumeController implements Controller {
                         .endMetadata()
                         .build());
             }
-            say(
+            recordEvent(
                     claim,
                     "ExternalProvisioning",
                     "Waiting for a volume to be created either by the external provisioner '%s' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered."
                             .formatted(provisioner));
         }
 
-        private void say(PersistentVolumeClaim claim, String reason, String message) {
+        private void recordEvent(PersistentVolumeClaim claim, String reason, String message) {
             cluster.events().from(SOURCE).normal(claim, reason, message);
         }
 

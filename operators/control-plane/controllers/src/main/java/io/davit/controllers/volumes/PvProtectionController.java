@@ -21,7 +21,7 @@ public final class PvProtectionController implements Controller {
     public Reconciler start(Cluster cluster) {
         Cache<PersistentVolume> volumes =
                 cluster.watch(PersistentVolume.class, volume -> isFree(volume) ? Key.of(volume) : null);
-        return ControllerClient.retrying(key -> {
+        return ControllerClient.requeueOnConflict(key -> {
             volumes.get(key)
                     .filter(PvProtectionController::isFree)
                     .ifPresent(volume -> Finalizers.remove(cluster, volume, FINALIZER));

@@ -47,21 +47,21 @@ public final class PvcProtectionController implements Controller {
                         : List.of());
         MetadataInformers.Started started = objects.in(cluster, new MetadataInformers.Listener() {
             @Override
-            public void present(ServerResource resource, ObjectMeta object) {
+            public void onUpsert(ServerResource resource, ObjectMeta object) {
                 if (object.getDeletionTimestamp() != null) { // The pod may have shut down.
-                    gone(resource, object);
+                    onDelete(resource, object);
                 }
             }
 
             @Override
-            public void gone(ServerResource resource, ObjectMeta object) {
+            public void onDelete(ServerResource resource, ObjectMeta object) {
                 if (resource.groupResource().equals("pods.")) {
                     waiting.find(WAITING, object.getNamespace()).forEach(claim -> cluster.enqueue(Key.of(claim)));
                 }
             }
         });
         PvcsInUse used = new PvcsInUse(cluster);
-        return started.wrap(ControllerClient.retrying(key -> {
+        return started.wrap(ControllerClient.requeueOnConflict(key -> {
             Optional<PersistentVolumeClaim> deleted =
                     claims.get(key).filter(claim -> Finalizers.blocks(claim, FINALIZER));
             if (deleted.isPresent() && !used.contain(key)) {

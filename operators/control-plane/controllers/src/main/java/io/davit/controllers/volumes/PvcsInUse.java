@@ -20,7 +20,7 @@ final class PvcsInUse {
 
     private final Cluster cluster;
     private String namespace = "";
-    private long asked = System.nanoTime();
+    private long requestedAt = System.nanoTime();
     private Set<String> claims = Set.of();
 
     PvcsInUse(Cluster cluster) {
@@ -33,15 +33,15 @@ final class PvcsInUse {
     }
 
     /** Returns the PVCs in use in a namespace, as of this {@link System#nanoTime()} or later. */
-    private synchronized Set<String> in(String wanted, long since) {
-        if (!wanted.equals(namespace) || asked - since < 0) {
+    private synchronized Set<String> in(String desired, long since) {
+        if (!desired.equals(namespace) || requestedAt - since < 0) {
             long now = System.nanoTime();
-            claims = cluster.client().pods().inNamespace(wanted).list().getItems().stream()
+            claims = cluster.client().pods().inNamespace(desired).list().getItems().stream()
                     .filter(PvcsInUse::isScheduled)
                     .flatMap(PvcsInUse::claims)
                     .collect(Collectors.toSet());
-            namespace = wanted;
-            asked = now;
+            namespace = desired;
+            requestedAt = now;
         }
         return claims;
     }

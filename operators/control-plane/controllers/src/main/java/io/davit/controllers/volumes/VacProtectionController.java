@@ -37,7 +37,7 @@ public final class VacProtectionController implements Controller {
                 cluster.indexed(PersistentVolumeClaim.class, INDEX, each -> classes(each));
         cluster.watchAll(PersistentVolume.class, each -> keys(classes(each)));
         cluster.watchAll(PersistentVolumeClaim.class, each -> keys(classes(each)));
-        return ControllerClient.retrying(key -> {
+        return ControllerClient.requeueOnConflict(key -> {
             classes.get(key)
                     .filter(found -> Finalizers.blocks(found, FINALIZER))
                     .filter(found -> volumes.find(INDEX, key.name()).isEmpty()

@@ -26,7 +26,7 @@ final class VolumeMatcher {
 
     /** Returns the PV that is reserved for the PVC, or else the smallest that matches. */
     static Optional<PersistentVolume> of(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
-        return kept(claim, volumes)
+        return findPrebound(claim, volumes)
                 .or(() -> volumes.stream()
                         .filter(volume -> volume.getSpec().getClaimRef() == null
                                 && volume.getMetadata().getDeletionTimestamp() == null
@@ -37,7 +37,7 @@ final class VolumeMatcher {
     }
 
     /** Returns the PV whose {@code claimRef} refers to the PVC. */
-    static Optional<PersistentVolume> kept(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
+    static Optional<PersistentVolume> findPrebound(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
         return volumes.stream().filter(volume -> isFor(volume, claim)).findFirst();
     }
 

@@ -64,10 +64,10 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
         this.fits = fits;
         this.owners = cluster.indexed(owner, SELECTOR, each -> List.of(selectorKey(each)));
         this.objects = byController(cluster, kind);
-        cluster.watchAll(kind, this::concerned);
+        cluster.watchAll(kind, this::affectedOwners);
     }
 
-    /** Returns the informer of a kind, indexed for {@link #controlled}. */
+    /** Returns the informer of a kind, indexed for {@link #controlledBy}. */
     public static <T extends HasMetadata> Cache<T> byController(Cluster cluster, Class<T> kind) {
         return cluster.indexed(
                 kind,
@@ -80,7 +80,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     }
 
     /** Returns the objects that the owner with this UID controls. */
-    public static <T extends HasMetadata> List<T> controlled(Cache<T> objects, String uid) {
+    public static <T extends HasMetadata> List<T> controlledBy(Cache<T> objects, String uid) {
         return objects.find(CONTROLLER, uid);
     }
 
@@ -95,16 +95,16 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
      * match are released.
      */
     public List<T> of(O owner) {
-        boolean stays = owner.getMetadata().getDeletionTimestamp() == null;
+        boolean ownerIsLive = owner.getMetadata().getDeletionTimestamp() == null;
         List<T> all = new ArrayList<>();
-        for (T each : controlled(objects, owner.getMetadata().getUid())) {
+        for (T each : controlledBy(objects, owner.getMetadata().getUid())) {
             if (selects(owner, each)) {
                 all.add(each);
-            } else if (stays) {
+            } else if (ownerIsLive) {
                 release(owner, each);
             }
         }
-        if (stays) {
+        if (ownerIsLive) {
             adopt(owner, all);
         }
         return all;
@@ -127,15 +127,15 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
 
     /** Deletes the object if its UID still matches, and requeues the owner. Returns false if it was already deleted. */
     public boolean delete(O owner, T object) {
-        List<JsonNode> answers = new ArrayList<>(1);
+        List<JsonNode> responses = new ArrayList<>(1);
         objects.delete(
-                object, () -> controllerClient.request(object, "Background").ifPresent(answers::add));
-        answers.stream()
-                .filter(answer -> answer.at("/metadata/deletionTimestamp").isTextual())
-                .map(answer -> cluster.api().fromTree(answer, objects.type()))
+                object, () -> controllerClient.request(object, "Background").ifPresent(responses::add));
+        responses.stream()
+                .filter(response -> response.at("/metadata/deletionTimestamp").isTextual())
+                .map(response -> cluster.api().fromTree(response, objects.type()))
                 .forEach(objects::wrote);
         cluster.enqueue(Key.of(owner));
-        return !answers.isEmpty();
+        return !responses.isEmpty();
     }
 
     /** Returns whether the object is terminating or deleted. */
@@ -152,7 +152,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
         List<T> free = objects.find(CONTROLLER, FREE + selectorKey(owner)).stream()
                 .filter(each -> selects(owner, each) && !isDeleted(each))
                 .toList();
-        if (free.isEmpty() || !isStillThere(owner)) {
+        if (free.isEmpty() || !stillExists(owner)) {
             return;
         }
         for (T each : free) {
@@ -160,7 +160,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
             ControllerRefs.references(each)
                     .forEach(reference -> references.add(cluster.api().toTree(reference)));
             references.add(cluster.api().toTree(ControllerRefs.reference(owner)));
-            all.add(controllerClient.patchMetadata(each, owned(each, references)));
+            all.add(controllerClient.patchMetadata(each, ownerPatch(each, references)));
         }
     }
 
@@ -170,10 +170,10 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
                 .filter(reference ->
                         !reference.getUid().equals(owner.getMetadata().getUid()))
                 .forEach(reference -> references.add(cluster.api().toTree(reference)));
-        controllerClient.patchMetadata(object, owned(object, references));
+        controllerClient.patchMetadata(object, ownerPatch(object, references));
     }
 
-    private static ObjectNode owned(HasMetadata object, ArrayNode references) {
+    private static ObjectNode ownerPatch(HasMetadata object, ArrayNode references) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         metadata.put("resourceVersion", object.getMetadata().getResourceVersion());
         metadata.set("ownerReferences", references);
@@ -181,7 +181,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     }
 
     /** Checks with the API server that the owner still exists, because a deleted owner must not adopt. */
-    private boolean isStillThere(O owner) {
+    private boolean stillExists(O owner) {
         return cluster.api()
                 .get(
                         ownerKind.type(),
@@ -199,7 +199,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
                 && fits.test(owner, object);
     }
 
-    private Collection<Key> concerned(T object) {
+    private Collection<Key> affectedOwners(T object) {
         String namespace = object.getMetadata().getNamespace();
         return ControllerRefs.controllerOf(object)
                 .map(reference ->

@@ -17,14 +17,14 @@ import java.util.Optional;
 
 /**
  * Writes objects as kube-controller-manager. Updates use optimistic locking: on a conflict the server responds with
- * 409, and {@link #retrying} requeues the key.
+ * 409, and {@link #requeueOnConflict} requeues the key.
  */
 public final class ControllerClient {
 
     private static final String MANAGER = "kube-controller-manager";
     private static final String QUERY = "?fieldManager=" + MANAGER;
     private static final String JSON = "application/json";
-    private static final Duration SOON = Duration.ofMillis(50);
+    private static final Duration CONFLICT_RETRY_DELAY = Duration.ofMillis(50);
 
     private final ClusterClient api;
 
@@ -36,16 +36,16 @@ public final class ControllerClient {
      * Wraps a reconcile function to requeue a key whose object was modified or deleted concurrently, and to ignore one
      * whose namespace is terminating.
      */
-    public static Reconciler retrying(Reconciler reconcile) {
+    public static Reconciler requeueOnConflict(Reconciler reconcile) {
         return key -> {
             try {
                 return reconcile.reconcile(key);
             } catch (KubernetesClientException e) {
-                if (isNamespaceEnding(e)) {
+                if (isNamespaceTerminating(e)) {
                     return Result.done();
                 }
                 if (e.getCode() == 409 || e.getCode() == 404) {
-                    return Result.requeueAfter(SOON);
+                    return Result.requeueAfter(CONFLICT_RETRY_DELAY);
                 }
                 throw e;
             }
@@ -56,12 +56,12 @@ public final class ControllerClient {
      * Returns whether the error is {@code AlreadyExists}. Any other conflict is transient, and the create can be
      * retried.
      */
-    public static boolean isTaken(KubernetesClientException e) {
+    public static boolean isAlreadyExists(KubernetesClientException e) {
         return e.getStatus() != null && "AlreadyExists".equals(e.getStatus().getReason());
     }
 
     /** Returns whether the request failed because the namespace is terminating. */
-    public static boolean isNamespaceEnding(KubernetesClientException e) {
+    public static boolean isNamespaceTerminating(KubernetesClientException e) {
         return e.getStatus() != null
                 && e.getStatus().getDetails() != null
                 && e.getStatus().getDetails().getCauses().stream()

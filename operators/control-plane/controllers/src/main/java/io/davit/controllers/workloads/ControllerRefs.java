@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Reads and builds controller owner references. */
 public final class ControllerRefs {
 
-    private static final int LONGEST_NAME = 253;
+    private static final int MAX_NAME_LENGTH = 253;
 
     private ControllerRefs() {}
 
@@ -19,8 +19,10 @@ public final class ControllerRefs {
      */
     public static String revisionName(HasMetadata owner, String hash) {
         String name = owner.getMetadata().getName();
-        int room = LONGEST_NAME - hash.length() - 1;
-        return (name.length() <= room ? name : name.substring(0, room).replaceFirst("\\.$", "")) + "-" + hash;
+        int maxPrefixLength = MAX_NAME_LENGTH - hash.length() - 1;
+        return (name.length() <= maxPrefixLength
+                        ? name
+                        : name.substring(0, maxPrefixLength).replaceFirst("\\.$", "")) + "-" + hash;
     }
 
     public static Optional<OwnerReference> controllerOf(HasMetadata object) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates and deletes the pods of one kind of owner, and records Events for that. */
 public final class PodControl<O extends HasMetadata> {
 
-    private static final int LARGEST_BATCH = 32;
+    private static final int MAX_BATCH_SIZE = 32;
 
     private final Cluster cluster;
     private final ControllerClient controllerClient;
@@ -53,26 +53,26 @@ public final class PodControl<O extends HasMetadata> {
      * Creates pods in slow-start batches of 1, 2, 4 and so on, so that a rejection occurs only once rather than for
      * every pod.
      */
-    public void create(O owner, List<Pod> wanted) {
+    public void create(O owner, List<Pod> desired) {
         int size = 1;
-        for (int done = 0; done < wanted.size(); ) {
-            List<Pod> batch = wanted.subList(done, Math.min(wanted.size(), done + size));
-            together(batch, pod -> create(owner, pod));
+        for (int done = 0; done < desired.size(); ) {
+            List<Pod> batch = desired.subList(done, Math.min(desired.size(), done + size));
+            inParallel(batch, pod -> create(owner, pod));
             done += batch.size();
-            size = Math.min(LARGEST_BATCH, size * 2);
+            size = Math.min(MAX_BATCH_SIZE, size * 2);
         }
     }
 
-    private void create(O owner, Pod wanted) {
+    private void create(O owner, Pod desired) {
         try {
-            Pod pod = pods.recordWrite(owner, controllerClient.create(wanted));
+            Pod pod = pods.recordWrite(owner, controllerClient.create(desired));
             record(
                     owner,
                     Events.Type.NORMAL,
                     "SuccessfulCreate",
                     "Created pod: " + pod.getMetadata().getName());
         } catch (KubernetesClientException e) {
-            if (!ControllerClient.isNamespaceEnding(e)) {
+            if (!ControllerClient.isNamespaceTerminating(e)) {
                 record(owner, Events.Type.WARNING, "FailedCreate", "Error creating: " + e.getMessage());
             }
             throw e;
@@ -80,7 +80,7 @@ public final class PodControl<O extends HasMetadata> {
     }
 
     public void delete(O owner, List<Pod> unwanted) {
-        together(unwanted, pod -> delete(owner, pod));
+        inParallel(unwanted, pod -> delete(owner, pod));
     }
 
     private void delete(O owner, Pod pod) {
@@ -103,7 +103,7 @@ public final class PodControl<O extends HasMetadata> {
     }
 
     /** Applies the action to all pods concurrently, waits for all of them, and throws the first failure. */
-    private static void together(List<Pod> pods, Consumer<Pod> action) {
+    private static void inParallel(List<Pod> pods, Consumer<Pod> action) {
         if (pods.size() <= 1) {
             pods.forEach(action);
             return;

@@ -19,7 +19,7 @@ public final class PodStates {
     }
 
     /** Returns whether the pod is in a terminal phase. */
-    public static boolean hasEnded(Pod pod) {
+    public static boolean isTerminal(Pod pod) {
         return phase(pod).equals("Succeeded") || phase(pod).equals("Failed");
     }
 

@@ -25,7 +25,8 @@ class LegacyTokenCleanerTest {
         "2024-01-01, , 2025-05-01, false, GOES",
         "2024-01-01, , long ago, false, IS_REFUSED",
     })
-    void whatBecomesOfAToken(String created, String lastUsed, String invalidSince, boolean needed, Action action) {
+    void decidesWhetherToKeepInvalidateOrDeleteAToken(
+            String created, String lastUsed, String invalidSince, boolean required, Action action) {
         Map<String, String> labels = new TreeMap<>();
         if (lastUsed != null) {
             labels.put("kubernetes.io/legacy-token-last-used", lastUsed);
@@ -40,7 +41,7 @@ class LegacyTokenCleanerTest {
                 .endMetadata()
                 .build();
 
-        assertThat(LegacyTokenCleaner.fate(secret, LocalDate.parse("2026-06-01"), needed))
+        assertThat(LegacyTokenCleaner.decide(secret, LocalDate.parse("2026-06-01"), required))
                 .isEqualTo(action);
     }
 }

@@ -59,7 +59,7 @@ class CertificatesTest {
         keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
         controllers = ControlPlane.start(
                 running.config("admin"),
-                CsrSigningController.by(
+                CsrSigningController.withSigner(
                         running.signer(),
                         List.of(
                                 new CsrApprovingController(),
@@ -73,12 +73,12 @@ class CertificatesTest {
     }
 
     @Test
-    void whatIsApprovedIsSignedAndLetsIn() throws Exception {
-        CertificateSigningRequest asked =
-                ask(client, "mary", "CN=mary,O=devs", SignerRules.CLIENT, List.of("client auth"));
+    void anApprovedCsrYieldsAWorkingCertificate() throws Exception {
+        CertificateSigningRequest request =
+                createCsr(client, "mary", "CN=mary,O=devs", SignerRules.CLIENT, List.of("client auth"));
         approve("mary");
 
-        String certificate = await(asked, Csrs::isIssued).getStatus().getCertificate();
+        String certificate = await(request, Csrs::isIssued).getStatus().getCertificate();
 
         Config config = new ConfigBuilder(davit.config("admin"))
                 .withOauthToken(null)
@@ -101,7 +101,7 @@ class CertificatesTest {
     }
 
     @Test
-    void onlyWhoMayHasAKubeletsCertificateApproved() throws Exception {
+    void approvesKubeletCsrsOnlyForAuthorizedUsers() throws Exception {
         client.resource(new ClusterRoleBuilder()
                         .withNewMetadata()
                         .withName("ask")
@@ -122,8 +122,9 @@ class CertificatesTest {
                         .build())
                 .create();
         String node = "CN=system:node:one,O=system:nodes";
-        CertificateSigningRequest janes = ask(davit.client("jane"), "janes", node, SignerRules.KUBELET_CLIENT, KUBELET);
-        CertificateSigningRequest admins = ask(client, "admins", node, SignerRules.KUBELET_CLIENT, KUBELET);
+        CertificateSigningRequest janes =
+                createCsr(davit.client("jane"), "janes", node, SignerRules.KUBELET_CLIENT, KUBELET);
+        CertificateSigningRequest admins = createCsr(client, "admins", node, SignerRules.KUBELET_CLIENT, KUBELET);
 
         CertificateSigningRequestCondition approved =
                 Csrs.conditions(await(admins, Csrs::isIssued)).getFirst();
@@ -135,13 +136,13 @@ class CertificatesTest {
     }
 
     @Test
-    void whatASignerMayNotSignFails() throws Exception {
-        CertificateSigningRequest asked =
-                ask(client, "serving", "CN=one", SignerRules.KUBELET_SERVING, List.of("server auth"));
+    void failsACsrThatViolatesSignerRules() throws Exception {
+        CertificateSigningRequest request =
+                createCsr(client, "serving", "CN=one", SignerRules.KUBELET_SERVING, List.of("server auth"));
         approve("serving");
 
         CertificateSigningRequest failed =
-                await(asked, each -> Csrs.condition(each, Csrs.FAILED).isPresent());
+                await(request, each -> Csrs.condition(each, Csrs.FAILED).isPresent());
 
         assertThat(Csrs.condition(failed, Csrs.FAILED)).hasValueSatisfying(condition -> {
             assertThat(condition.getReason()).isEqualTo("SignerValidationFailure");
@@ -150,7 +151,7 @@ class CertificatesTest {
     }
 
     @Test
-    void whoMayChangeTheApprovalMayNotApproveForEverySigner() throws Exception {
+    void approvalRequiresPermissionForTheSigner() throws Exception {
         client.resource(new ClusterRoleBuilder()
                         .withNewMetadata()
                         .withName("approve")
@@ -176,8 +177,8 @@ class CertificatesTest {
                         .addNewSubject("rbac.authorization.k8s.io", "User", "jane", null)
                         .build())
                 .create();
-        ask(client, "ours", "CN=one", "example.com/ours", List.of("client auth"));
-        ask(client, "theirs", "CN=one", SignerRules.CLIENT, List.of("client auth"));
+        createCsr(client, "ours", "CN=one", "example.com/ours", List.of("client auth"));
+        createCsr(client, "theirs", "CN=one", SignerRules.CLIENT, List.of("client auth"));
 
         approve(davit.client("jane"), "ours");
 
@@ -188,25 +189,26 @@ class CertificatesTest {
     }
 
     @Test
-    void requestsGoWhenTheyAreOfNoUseAnyMore() throws Exception {
-        Instant made = Instant.parse("2026-03-01T12:00:00Z");
+    void deletesExpiredCsrs() throws Exception {
+        Instant created = Instant.parse("2026-03-01T12:00:00Z");
         CertificateSigningRequest open = new CertificateSigningRequestBuilder()
                 .withNewMetadata()
-                .withCreationTimestamp(made.toString())
+                .withCreationTimestamp(created.toString())
                 .endMetadata()
                 .build();
 
-        assertThat(CsrCleanerController.end(open)).contains(made.plus(Duration.ofDays(1)));
-        assertThat(CsrCleanerController.end(decided(open, "Denied", ""))).contains(made.plus(Duration.ofHours(3)));
-        assertThat(CsrCleanerController.end(decided(open, "Approved", ""))).isEmpty();
+        assertThat(CsrCleanerController.expiry(open)).contains(created.plus(Duration.ofDays(1)));
+        assertThat(CsrCleanerController.expiry(decided(open, "Denied", "")))
+                .contains(created.plus(Duration.ofHours(3)));
+        assertThat(CsrCleanerController.expiry(decided(open, "Approved", ""))).isEmpty();
         String old = Pem.certificates(List.of(davit.signer()
                 .sign(
                         SigningRequest.fromPem(request("CN=one")),
                         List.of("client auth"),
                         Duration.ofMinutes(10),
-                        made)));
-        assertThat(CsrCleanerController.end(decided(open, "Approved", old)))
-                .contains(made.plus(Duration.ofMinutes(10)));
+                        created)));
+        assertThat(CsrCleanerController.expiry(decided(open, "Approved", old)))
+                .contains(created.plus(Duration.ofMinutes(10)));
     }
 
     private static CertificateSigningRequest decided(CertificateSigningRequest open, String type, String certificate) {
@@ -228,7 +230,7 @@ class CertificatesTest {
                 .build();
     }
 
-    private static CertificateSigningRequest ask(
+    private static CertificateSigningRequest createCsr(
             KubernetesClient who, String name, String subject, String signer, List<String> usages) throws Exception {
         return who.resource(new CertificateSigningRequestBuilder()
                         .withNewMetadata()

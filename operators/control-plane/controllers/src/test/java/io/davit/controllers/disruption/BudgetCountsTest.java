@@ -20,7 +20,7 @@ class BudgetCountsTest {
         ", 25%, 10, 10, 10, 3",
         "0, , 0, 0, 0, 0",
     })
-    void sparesWhatIsNotNeeded(String min, String max, int pods, int replicas, int healthy, int allowed) {
+    void computesAllowedDisruptions(String min, String max, int pods, int replicas, int healthy, int allowed) {
         PodDisruptionBudgetSpec spec = new PodDisruptionBudgetSpec();
         spec.setMinAvailable(amount(min));
         spec.setMaxUnavailable(amount(max));

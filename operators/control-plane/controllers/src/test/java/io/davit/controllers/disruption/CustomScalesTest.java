@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class CustomScalesTest {
 
     @Test
-    void theSizeIsUnknownWhenTheDefinitionIsGone(KubernetesClient client) {
+    void theScaleIsUnknownWhenTheCrdIsDeleted(KubernetesClient client) {
         CustomScales scales = new CustomScales(ClusterClient.of(client, Duration.ofSeconds(10)));
         OwnerReference owner = new OwnerReferenceBuilder()
                 .withApiVersion("example.com/v1")

@@ -59,7 +59,7 @@ class MirroredSlicesTest {
     }
 
     @Test
-    void whatIsNoAddressIsLeftOut() {
+    void skipsInvalidAddresses() {
         MirroredSlices mirror = MirroredSlices.of(endpoints("192.0.2.1", "db.example.com", "192.0.2.256"));
 
         assertThat(mirror.slices().getFirst().getEndpoints()).hasSize(1);
@@ -69,7 +69,7 @@ class MirroredSlicesTest {
     }
 
     @Test
-    void aThousandAddressesAreCopied() {
+    void mirrorsAtMostAThousandAddresses() {
         String[] addresses = IntStream.range(0, 1100)
                 .mapToObj(i -> "10.0.%d.%d".formatted(i / 250, i % 250))
                 .toArray(String[]::new);

@@ -32,7 +32,7 @@ class ServiceEndpointsTest {
         cluster.close();
     }
 
-    private static final String NAMED = "{name: a, port: 80, targetPort: http}";
+    private static final String NAMED_PORTS = "{name: a, port: 80, targetPort: http}";
 
     private HasMetadata service(String ports) {
         return cluster.create(
@@ -65,13 +65,13 @@ class ServiceEndpointsTest {
 
     @Test
     void aPodWithoutTheNamedPortIsNotListed() {
-        assertSubsets(NAMED, "[a] [192.0.2.1]");
+        assertSubsets(NAMED_PORTS, "[a] [192.0.2.1]");
     }
 
     @Test
     void portsWithTheSamePodsShareASubset() {
         assertSubsets(
-                NAMED + ", {name: b, port: 81}, {name: c, port: 82}",
+                NAMED_PORTS + ", {name: b, port: 81}, {name: c, port: 82}",
                 "[a] [192.0.2.1]",
                 "[b, c] [192.0.2.1, 192.0.2.2]");
     }
@@ -83,7 +83,7 @@ class ServiceEndpointsTest {
 
     @Test
     void anOrphanedSliceGetsItsServiceAsOwner() {
-        HasMetadata service = service(NAMED);
+        HasMetadata service = service(NAMED_PORTS);
         cluster.start(new EndpointSliceController());
         cluster.eventually(() -> assertThat(cluster.list(EndpointSlice.class)).isNotEmpty());
 

@@ -53,7 +53,7 @@ class TopologyHintsTest {
 
     @ParameterizedTest
     @CsvSource({"PreferClose, a, -", "PreferSameZone, a, -", "PreferSameNode, a+node-a, -", ", -, -"})
-    void readyEndpointsAreMeantForTheirNeighbours(String distribution, String ready, String other) {
+    void hintsReadyEndpointsForTheirOwnTopology(String distribution, String ready, String other) {
         List<Endpoint> endpoints = List.of(endpoint("a", true), endpoint("b", false));
 
         assertThat(TopologyHints.add(service(distribution, Map.of()), "IPv4", endpoints, () -> HALVES, false))

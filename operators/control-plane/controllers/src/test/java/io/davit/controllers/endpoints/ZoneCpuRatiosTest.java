@@ -40,7 +40,7 @@ class ZoneCpuRatiosTest {
         "a 4 True, b 0 True, '{}'",
         "a 4 True, '\"\" 4 True', '{}'",
     })
-    void readyNodesCountByTheirProcessors(String one, String other, String shares) {
+    void weightsZonesByTheCpuOfReadyNodes(String one, String other, String shares) {
         Stream<Node> nodes = Stream.of(one, other).map(text -> node(text.replace("\"\"", "")));
 
         assertThat(ZoneCpuRatios.of(nodes.toList()).shares()).hasToString(shares);
@@ -48,14 +48,14 @@ class ZoneCpuRatiosTest {
 
     @ParameterizedTest
     @CsvSource({"0.5, aabb, aabb", "0.5, aaaa, bbaa", "0.75, aabb, aaab", "0.5, ab, ab"})
-    void asFewAsPossibleAreMeantForAnotherZone(double ofA, String places, String allotted) throws Exception {
+    void minimizesCrossZoneHints(double ofA, String places, String allotted) throws Exception {
         ZoneCpuRatios shares = new ZoneCpuRatios(Map.of("a", ofA, "b", 1 - ofA));
 
         assertThat(shares.allocate(letters(places))).isEqualTo(letters(allotted));
     }
 
     @Test
-    void saysWhyThereAreNoHints() {
+    void reportsWhyThereAreNoHints() {
         ZoneCpuRatios shares = new ZoneCpuRatios(Map.of("a", 0.5, "b", 0.5));
 
         assertThatThrownBy(() -> shares.allocate(List.of("a")))

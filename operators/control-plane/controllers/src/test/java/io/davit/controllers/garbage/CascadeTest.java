@@ -59,7 +59,7 @@ class CascadeTest {
     /** A Deployment with its ReplicaSet and its pod, as its controllers leave them. */
     private record Family(Deployment deployment, ReplicaSet set, Pod pod) {
 
-        static Family make(String name) {
+        static Family createFamily(String name) {
             Deployment deployment = create(deploymentLike("Deployment", name), null);
             ReplicaSet set = create(deploymentLike("ReplicaSet", name), deployment);
             Pod pod = create("""
@@ -104,7 +104,7 @@ class CascadeTest {
         if (left.getItems().isEmpty()) {
             return;
         }
-        CountDownLatch gone = new CountDownLatch(1);
+        CountDownLatch deleted = new CountDownLatch(1);
         try (var ignored = client.apps()
                 .deployments()
                 .inNamespace("default")
@@ -115,17 +115,17 @@ class CascadeTest {
                                 .withAllowWatchBookmarks(true)
                                 .withTimeoutSeconds(491L)
                                 .build(),
-                        new End(gone))) {
-            assertThat(gone.await(30, TimeUnit.SECONDS)).isTrue();
+                        new End(deleted))) {
+            assertThat(deleted.await(30, TimeUnit.SECONDS)).isTrue();
         }
     }
 
-    private record End(CountDownLatch gone) implements Watcher<Deployment> {
+    private record End(CountDownLatch deleted) implements Watcher<Deployment> {
 
         @Override
         public void eventReceived(Action action, Deployment deployment) {
             if (action == Action.DELETED) {
-                gone.countDown();
+                deleted.countDown();
             }
         }
 
@@ -136,8 +136,8 @@ class CascadeTest {
     }
 
     @Test
-    void inTheForegroundAllGoesBeforeTheOwner() throws Exception {
-        Family family = Family.make("foreground");
+    void foregroundDeletionRemovesDependentsFirst() throws Exception {
+        Family family = Family.createFamily("foreground");
 
         delete("foreground", "Foreground");
 
@@ -146,8 +146,8 @@ class CascadeTest {
     }
 
     @Test
-    void inTheBackgroundAllFollowsTheOwner() throws Exception {
-        Family family = Family.make("background");
+    void backgroundDeletionRemovesTheOwnerFirst() throws Exception {
+        Family family = Family.createFamily("background");
 
         delete("background", "Background");
 
@@ -157,7 +157,7 @@ class CascadeTest {
 
     @Test
     void orphansStayWithTheirOwnDependents() throws Exception {
-        Family family = Family.make("orphan");
+        Family family = Family.createFamily("orphan");
 
         delete("orphan", "Orphan");
 
@@ -168,7 +168,7 @@ class CascadeTest {
     }
 
     @Test
-    void inATerminatingNamespaceItStillFollowsAnOwnerWhenThatTakesLong() {
+    void cascadesInANamespaceThatTerminatesSlowly() {
         List<HasMetadata> all = client.load(new ByteArrayInputStream("""
                 apiVersion: v1
                 kind: Namespace

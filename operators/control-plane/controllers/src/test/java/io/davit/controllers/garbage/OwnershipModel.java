@@ -15,7 +15,7 @@ final class OwnershipModel {
         owners.put(name, new TreeSet<>(ownedBy));
     }
 
-    void own(String owner, String dependent) {
+    void addOwner(String owner, String dependent) {
         owners.computeIfAbsent(dependent, any -> new TreeSet<>()).add(owner);
     }
 

@@ -73,7 +73,7 @@ class OwnershipTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void whatIsLeftIsAsInTheModel(long seed) throws Exception {
+    void remainingObjectsMatchTheModel(long seed) throws Exception {
         Random random = new Random(seed);
         namespace = "graph-" + seed;
         client.resource(new NamespaceBuilder()
@@ -82,12 +82,12 @@ class OwnershipTest {
                         .endMetadata()
                         .build())
                 .create();
-        make(random);
+        createGraph(random);
         agrees("after all were made");
 
         for (int i = 0; i < DELETIONS && !model.left().isEmpty(); i++) {
-            List<String> present = List.copyOf(model.left().keySet());
-            String name = present.get(random.nextInt(present.size()));
+            List<String> existing = List.copyOf(model.left().keySet());
+            String name = existing.get(random.nextInt(existing.size()));
             DeletionPropagation policy = DeletionPropagation.values()[random.nextInt(3)];
             client.configMaps()
                     .inNamespace(namespace)
@@ -100,7 +100,7 @@ class OwnershipTest {
     }
 
     /** Owners are made first; then some references are added that close circles. */
-    private void make(Random random) {
+    private void createGraph(Random random) {
         for (int i = 0; i < OBJECTS; i++) {
             Set<String> owners = new TreeSet<>();
             for (String other : List.copyOf(model.left().keySet())) {
@@ -135,7 +135,7 @@ class OwnershipTest {
             Set<String> owners = model.left().getOrDefault(dependent, Set.of());
             if (!owners.isEmpty() && !owner.equals(dependent) && !owners.contains(owner)) {
                 addOwner(dependent, reference(owner, random.nextBoolean()));
-                model.own(owner, dependent);
+                model.addOwner(owner, dependent);
             }
         }
     }
@@ -175,7 +175,7 @@ class OwnershipTest {
                 .alias(when)
                 .untilAsserted(() -> {
                     int before = idlePolls.getAndSet(0);
-                    assertThat(present()).isEqualTo(model.left());
+                    assertThat(liveGraph()).isEqualTo(model.left());
                     idlePolls.set(controllers.isQuiet() ? before + 1 : 0);
                     assertThat(idlePolls)
                             .as("consecutive polls with idle controllers")
@@ -183,7 +183,7 @@ class OwnershipTest {
                 });
     }
 
-    private Map<String, Set<String>> present() {
+    private Map<String, Set<String>> liveGraph() {
         return client.configMaps().inNamespace(namespace).list().getItems().stream()
                 .collect(Collectors.toMap(
                         map -> map.getMetadata().getName(),
@@ -195,11 +195,11 @@ class OwnershipTest {
     }
 
     @Test
-    void dependentsGoWhenTheDefinitionOfTheirOwnerGoes() throws Exception {
+    void deletesDependentsWhenTheOwnersCrdIsDeleted() throws Exception {
         List<HasMetadata> definition = client.load(OwnershipTest.class.getResourceAsStream("/boats.yaml"))
                 .create();
         client.resource(definition.getFirst()).waitUntilCondition(OwnershipTest::isServed, 30, TimeUnit.SECONDS);
-        letTheCollectorSeeBoats();
+        awaitBoatsDiscovered();
         GenericKubernetesResource owner = client.resource(boat("cutter")).create();
         ConfigMap sail = client.resource(new ConfigMapBuilder()
                         .withNewMetadata()
@@ -222,12 +222,12 @@ class OwnershipTest {
     }
 
     /** One that is deleted in the foreground goes only when the collector has seen it. */
-    private static void letTheCollectorSeeBoats() {
+    private static void awaitBoatsDiscovered() {
         GenericKubernetesResource first = client.resource(boat("first")).create();
         client.resource(first)
                 .withPropagationPolicy(DeletionPropagation.FOREGROUND)
                 .delete();
-        client.resource(first).waitUntilCondition(found -> found == null, 1, TimeUnit.MINUTES);
+        client.resource(first).waitUntilCondition(object -> object == null, 1, TimeUnit.MINUTES);
     }
 
     private static GenericKubernetesResource boat(String name) {

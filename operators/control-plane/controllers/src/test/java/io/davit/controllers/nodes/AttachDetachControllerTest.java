@@ -180,7 +180,7 @@ class AttachDetachControllerTest {
 
     private VolumeAttachment awaitAttachment(String volume) {
         return eventually()
-                .until(() -> attachments(volume), found -> !found.isEmpty())
+                .until(() -> attachments(volume), attachments -> !attachments.isEmpty())
                 .getFirst();
     }
 

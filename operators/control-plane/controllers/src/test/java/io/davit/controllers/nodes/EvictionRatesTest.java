@@ -40,12 +40,12 @@ class EvictionRatesTest {
         "0, 1, 0.1", // all of a zone, while others are well
         "0, 60, 0.1"
     })
-    void theMoreOfAZoneFailsTheSlowerItLosesItsPods(int ready, int bad, double rate) {
-        assertThat(EvictionRates.USUAL.in(new ZoneHealth.Zone(ready, bad))).isEqualTo(rate);
+    void evictionSlowsAsMoreOfAZoneFails(int ready, int bad, double rate) {
+        assertThat(EvictionRates.DEFAULT.in(new ZoneHealth.Zone(ready, bad))).isEqualTo(rate);
     }
 
     @Test
-    void flagsSayWhatIsManyAndHowFast() {
+    void flagsSetThresholdsAndRates() {
         EvictionRates rates = new EvictionRates(2, 1, 0.3, 5);
 
         assertThat(rates.in(new ZoneHealth.Zone(8, 2))).isEqualTo(2);
@@ -58,14 +58,14 @@ class EvictionRatesTest {
         ZoneHealth zoneHealth = ZoneHealth.of(List.of(node("a", "Unknown"), node("b", "True"), node("b", "False")));
 
         assertThat(zoneHealth.isTotal()).isFalse();
-        assertThat(zoneHealth.around(node("b", "True"))).isEqualTo(new ZoneHealth.Zone(1, 1));
+        assertThat(zoneHealth.zoneOf(node("b", "True"))).isEqualTo(new ZoneHealth.Zone(1, 1));
         assertThat(ZoneHealth.of(List.of(node("a", "Unknown"), node("b", "False")))
                         .isTotal())
                 .isTrue();
     }
 
     @Test
-    void nodesOfAZoneTakeTurns() {
+    void rateLimitsEvictionsPerZone() {
         ZoneEvictionLimiter limiter = new ZoneEvictionLimiter();
 
         assertThat(limiter.wait("a", "node1", 0.1, START)).isZero();

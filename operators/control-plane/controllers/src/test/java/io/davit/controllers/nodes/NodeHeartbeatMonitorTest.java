@@ -29,28 +29,28 @@ class NodeHeartbeatMonitorTest {
                 .build());
     }
 
-    private Duration patience(Instant renewed, int seconds) {
+    private Duration timeout(Instant renewed, int seconds) {
         return monitor.remainingGracePeriod(NODE, renewed(renewed), START.plusSeconds(seconds));
     }
 
     @Test
-    void aNodeIsSilentAfterFiftySecondsAndOneMore() {
-        assertThat(patience(START, 0)).isEqualTo(Duration.ofSeconds(50));
-        assertThat(patience(START, 20)).isEqualTo(Duration.ofSeconds(30));
-        assertThat(patience(START, 50)).isEqualTo(Duration.ofSeconds(1));
+    void aNodeIsUnresponsiveAfter51Seconds() {
+        assertThat(timeout(START, 0)).isEqualTo(Duration.ofSeconds(50));
+        assertThat(timeout(START, 20)).isEqualTo(Duration.ofSeconds(30));
+        assertThat(timeout(START, 50)).isEqualTo(Duration.ofSeconds(1));
         passed = Duration.ofSeconds(1);
-        assertThat(patience(START, 51)).isZero();
+        assertThat(timeout(START, 51)).isZero();
     }
 
     @Test
-    void aJumpOfTheClockLeavesTimeToReport() {
-        patience(START, 0);
-        assertThat(patience(START, 3600)).isEqualTo(Duration.ofSeconds(1));
-        assertThat(patience(START.plusSeconds(3600), 3600)).isEqualTo(Duration.ofSeconds(50));
+    void aClockJumpGrantsAGracePeriod() {
+        timeout(START, 0);
+        assertThat(timeout(START, 3600)).isEqualTo(Duration.ofSeconds(1));
+        assertThat(timeout(START.plusSeconds(3600), 3600)).isEqualTo(Duration.ofSeconds(50));
     }
 
     @Test
-    void aLongerLeaseLeavesMoreTime() {
+    void aLongerLeaseExtendsTheGracePeriod() {
         Optional<Lease> lease = renewed(START);
         lease.orElseThrow().getSpec().setLeaseDurationSeconds(40);
         assertThat(monitor.remainingGracePeriod(NODE, lease, START)).isEqualTo(Duration.ofSeconds(50));
@@ -59,7 +59,7 @@ class NodeHeartbeatMonitorTest {
     }
 
     @Test
-    void aNodeThatNeverReportedHasAMinute() {
+    void theStartupGracePeriodIsOneMinute() {
         assertThat(monitor.remainingGracePeriod(NODE, Optional.empty(), START)).isEqualTo(Duration.ofSeconds(60));
     }
 }

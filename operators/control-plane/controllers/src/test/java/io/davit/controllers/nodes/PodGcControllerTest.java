@@ -56,7 +56,8 @@ class PodGcControllerTest {
         "false, n, node.kubernetes.io/out-of-service, false, STAYS",
         "true, n, node.kubernetes.io/out-of-service, true, STAYS",
     })
-    void whatBecomesOfAPod(boolean deleted, String nodeName, @Nullable String taint, boolean ready, Action action) {
+    void decidesWhichPodsToCollect(
+            boolean deleted, String nodeName, @Nullable String taint, boolean ready, Action action) {
         Pod pod = new PodBuilder(pod("p", 0, null))
                 .editMetadata()
                 .withDeletionTimestamp(deleted ? "2026-01-01T00:00:00Z" : null)
@@ -66,12 +67,12 @@ class PodGcControllerTest {
                 .endSpec()
                 .build();
 
-        assertThat(PodGcController.fate(pod, taint == null ? null : node(ready, taint)))
+        assertThat(PodGcController.decide(pod, taint == null ? null : node(ready, taint)))
                 .isEqualTo(action);
     }
 
     @Test
-    void evictedPodsGoFirstThenTheOldest() {
+    void deletesEvictedPodsFirstThenTheOldest() {
         List<Pod> ended =
                 List.of(pod("new", 9, null), pod("old", 1, null), pod("evicted", 5, "Evicted"), pod("b", 2, null));
 

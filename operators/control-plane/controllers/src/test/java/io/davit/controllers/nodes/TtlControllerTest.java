@@ -17,7 +17,7 @@ class TtlControllerTest {
         "1001, 60, 899, 30",
         "2001, 300, 5, 0"
     })
-    void theMoreNodesTheLonger(int many, int seconds, int fewer, int then) {
+    void theTtlGrowsWithClusterSize(int many, int seconds, int fewer, int then) {
         int step = TtlController.next(0, many);
 
         assertThat(TtlController.seconds(step)).isEqualTo(seconds);

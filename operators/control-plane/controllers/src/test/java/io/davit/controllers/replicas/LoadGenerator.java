@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class LoadGenerator {
 
     private static final int NAMES = 40;
-    private static final long PAUSE = 50;
+    private static final long INTERVAL_MILLIS = 50;
 
     private final KubernetesClient client;
     private final Random random = new Random(4);
@@ -51,7 +51,7 @@ final class LoadGenerator {
 
     private static void pause() {
         try {
-            Thread.sleep(PAUSE);
+            Thread.sleep(INTERVAL_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

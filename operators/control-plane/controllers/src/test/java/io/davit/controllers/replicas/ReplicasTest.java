@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("e2e")
 class ReplicasTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final RunningDavit davit;
     private final Map<String, Replica> replicas = new HashMap<>();
@@ -65,7 +65,7 @@ class ReplicasTest {
     }
 
     @Test
-    void oneReplicaActsWhateverHappensToItAndNothingIsMissed() throws Exception {
+    void onlyTheLeaderActsAndFailoverMissesNothing() throws Exception {
         await("a leader", () -> !writeHistory.holder().isEmpty());
         LoadGenerator loadGenerator = new LoadGenerator(davit.client());
         loadGenerator.start();
@@ -86,7 +86,7 @@ class ReplicasTest {
         replica(cutOff).route().mend();
 
         Map<String, String> colours = loadGenerator.stop();
-        Await.atMost(PATIENCE)
+        Await.atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(50))
                 .untilAsserted(() -> assertThat(lights())
                         .as("the lights of all lamps that are left")
@@ -98,10 +98,10 @@ class ReplicasTest {
     private Map<String, String> lights() {
         return davit.client().configMaps().inNamespace("default").list().getItems().stream()
                 .filter(each -> each.getMetadata().getName().startsWith("lamp-"))
-                .collect(Collectors.toMap(each -> each.getMetadata().getName(), ReplicasTest::colour));
+                .collect(Collectors.toMap(each -> each.getMetadata().getName(), ReplicasTest::color));
     }
 
-    private static String colour(ConfigMap light) {
+    private static String color(ConfigMap light) {
         return String.valueOf(light.getData().get("colour"));
     }
 
@@ -133,11 +133,11 @@ class ReplicasTest {
         await("a write by the new leader", () -> writeHistory.lastWriter().equals(writeHistory.holder()));
     }
 
-    private void await(String what, Callable<Boolean> condition) throws Exception {
+    private void await(String description, Callable<Boolean> condition) throws Exception {
         try {
-            Await.atMost(PATIENCE).pollInterval(Duration.ofMillis(50)).until(condition);
+            Await.atMost(TIMEOUT).pollInterval(Duration.ofMillis(50)).until(condition);
         } catch (ConditionTimeoutException e) {
-            throw new AssertionError("timed out waiting for " + what + logs(), e);
+            throw new AssertionError("timed out waiting for " + description + logs(), e);
         }
     }
 

@@ -26,10 +26,10 @@ class ReducedMetadataTest {
         UID + ","
     })
     void keepsTheIdentityExactly(String uid, String version) {
-        PartialObjectMetadata kept = reduced(cart().withUid(uid).withResourceVersion(version));
+        PartialObjectMetadata retained = reduced(cart().withUid(uid).withResourceVersion(version));
 
-        assertThat(ReducedMetadata.namespaceOf(kept)).isEqualTo("shop");
-        assertThat(kept.getMetadata())
+        assertThat(ReducedMetadata.namespaceOf(retained)).isEqualTo("shop");
+        assertThat(retained.getMetadata())
                 .returns("shop", ObjectMeta::getNamespace)
                 .returns("cart", ObjectMeta::getName)
                 .returns(uid, ObjectMeta::getUid)

@@ -8,17 +8,17 @@ import org.junit.jupiter.api.Test;
 
 class ControllerClientTest {
 
-    private static KubernetesClientException refused(String reason) {
+    private static KubernetesClientException rejected(String reason) {
         return new KubernetesClientException(
                 new StatusBuilder().withCode(409).withReason(reason).build());
     }
 
     /** A quota that somebody else has just changed answers 409, too. */
     @Test
-    void tellsATakenNameFromOtherConflicts() {
-        assertThat(ControllerClient.isTaken(refused("AlreadyExists"))).isTrue();
-        assertThat(ControllerClient.isTaken(refused("Conflict"))).isFalse();
-        assertThat(ControllerClient.isTaken(new KubernetesClientException("no answer")))
+    void distinguishesAlreadyExistsFromOtherConflicts() {
+        assertThat(ControllerClient.isAlreadyExists(rejected("AlreadyExists"))).isTrue();
+        assertThat(ControllerClient.isAlreadyExists(rejected("Conflict"))).isFalse();
+        assertThat(ControllerClient.isAlreadyExists(new KubernetesClientException("no answer")))
                 .isFalse();
     }
 }

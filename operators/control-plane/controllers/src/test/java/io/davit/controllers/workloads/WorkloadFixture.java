@@ -77,7 +77,7 @@ public final class WorkloadFixture implements AutoCloseable {
     /** The pods that have neither finished nor been deleted. */
     public List<Pod> activePods() {
         return list(Pod.class).stream()
-                .filter(pod -> !pod.isMarkedForDeletion() && !PodStates.hasEnded(pod))
+                .filter(pod -> !pod.isMarkedForDeletion() && !PodStates.isTerminal(pod))
                 .toList();
     }
 

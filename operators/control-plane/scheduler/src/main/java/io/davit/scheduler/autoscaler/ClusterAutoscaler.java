@@ -36,10 +36,10 @@ public final class ClusterAutoscaler implements Controller {
     private static final String NOT_READY = "node.kubernetes.io/not-ready";
 
     /** The maximum time for a new machine to join. */
-    private static final Duration PROVISION = Duration.ofMinutes(15);
+    private static final Duration MAX_PROVISION_TIME = Duration.ofMinutes(15);
 
     /** The maximum number of empty nodes removed at once. Other nodes are drained one at a time. */
-    private static final int MOST_AT_ONCE = 10;
+    private static final int MAX_AT_ONCE = 10;
 
     private final List<NodeGroup> groups;
     private final CloudProvider machines;
@@ -72,12 +72,12 @@ public final class ClusterAutoscaler implements Controller {
         private final Cluster cluster;
         private final Cache<Node> nodes;
         private final Cache<Pod> pods;
-        private final Listers known;
+        private final Listers listers;
         private final List<FilterPlugin.Named> filters =
-                Profile.usual(Scheduler.DEFAULT).filters();
+                Profile.defaults(Scheduler.DEFAULT).filters();
         private final NodeRemoval drain;
-        private final Map<String, Instant> starting = new HashMap<>();
-        private final Map<String, String> refused = new HashMap<>();
+        private final Map<String, Instant> provisioning = new HashMap<>();
+        private final Map<String, String> rejected = new HashMap<>();
         private Map<String, Instant> idle = Map.of();
         private Instant added = Instant.MIN;
 
@@ -85,51 +85,52 @@ public final class ClusterAutoscaler implements Controller {
             this.cluster = cluster;
             this.nodes = cluster.cache(Node.class);
             this.pods = cluster.cache(Pod.class);
-            this.known = Listers.of(cluster);
+            this.listers = Listers.of(cluster);
             this.drain = new NodeRemoval(cluster, machines);
         }
 
         void run() {
             Instant now = cluster.now();
-            List<Node> present = nodes.all();
+            List<Node> existing = nodes.all();
             List<Pod> all = pods.all();
             Set<String> names =
-                    present.stream().map(node -> node.getMetadata().getName()).collect(toSet());
-            Set<String> ready = present.stream()
+                    existing.stream().map(node -> node.getMetadata().getName()).collect(toSet());
+            Set<String> ready = existing.stream()
                     .filter(ClusterAutoscaler::isReady)
                     .map(node -> node.getMetadata().getName())
                     .collect(toSet());
-            starting.entrySet()
+            provisioning
+                    .entrySet()
                     .removeIf(each -> ready.contains(each.getKey())
-                            || each.getValue().plus(PROVISION).isBefore(now));
-            names.addAll(starting.keySet());
-            List<Node> staying = present.stream()
+                            || each.getValue().plus(MAX_PROVISION_TIME).isBefore(now));
+            names.addAll(provisioning.keySet());
+            List<Node> remaining = existing.stream()
                     .filter(node -> !NodeRemoval.isLeaving(node))
                     .toList();
-            boolean grows = grow(soon(staying), all, names, now);
-            present.stream().filter(NodeRemoval::isLeaving).forEach(node -> drain.proceed(node, all));
+            boolean grows = grow(withUpcomingNodes(remaining), all, names, now);
+            existing.stream().filter(NodeRemoval::isLeaving).forEach(node -> drain.proceed(node, all));
             if (!grows && added.plus(times.delayAfterAdd()).isBefore(now)) {
-                shrink(staying, all, now, staying.size() < present.size());
+                shrink(remaining, all, now, remaining.size() < existing.size());
             }
         }
 
         /** Returns the given nodes plus the upcoming ones, as they will be once ready. */
-        private List<Node> soon(List<Node> staying) {
+        private List<Node> withUpcomingNodes(List<Node> remaining) {
             Map<String, Node> fresh = new HashMap<>();
             groups.forEach(group ->
                     group.nodes().forEach(node -> fresh.put(node.getMetadata().getName(), node)));
-            List<Node> soon = new ArrayList<>();
-            staying.stream()
-                    .filter(node -> !starting.containsKey(node.getMetadata().getName()))
-                    .forEach(soon::add);
-            starting.keySet().forEach(name -> soon.add(fresh.get(name)));
-            return soon;
+            List<Node> upcoming = new ArrayList<>();
+            remaining.stream()
+                    .filter(node -> !provisioning.containsKey(node.getMetadata().getName()))
+                    .forEach(upcoming::add);
+            provisioning.keySet().forEach(name -> upcoming.add(fresh.get(name)));
+            return upcoming;
         }
 
-        private boolean grow(List<Node> soon, List<Pod> all, Set<String> names, Instant now) {
+        private boolean grow(List<Node> upcoming, List<Pod> all, Set<String> names, Instant now) {
             List<Pod> waiting =
-                    all.stream().filter(ClusterAutoscaler::hasNoRoom).toList();
-            refused.keySet()
+                    all.stream().filter(ClusterAutoscaler::isUnschedulable).toList();
+            rejected.keySet()
                     .retainAll(waiting.stream()
                             .map(pod -> pod.getMetadata().getUid())
                             .toList());
@@ -137,55 +138,60 @@ public final class ClusterAutoscaler implements Controller {
                 return false;
             }
             ScaleUp growth =
-                    ScaleUp.of(waiting, names, groups, () -> new SchedulingSimulation(soon, all, known, filters));
+                    ScaleUp.of(waiting, names, groups, () -> new SchedulingSimulation(upcoming, all, listers, filters));
             growth.added().ifPresent(more -> {
                 LOG.info("node group {} grows: {}", more.group().name(), more);
                 added = now;
                 more.nodes().forEach(node -> {
                     String name = node.getMetadata().getName();
-                    starting.put(name, now);
+                    provisioning.put(name, now);
                     machines.start(name);
                 });
-                growth.helped()
-                        .forEach(pod -> tell(pod, "TriggeredScaleUp", "pod triggered scale-up: [{" + more + "}]"));
+                growth.triggeringPods()
+                        .forEach(pod ->
+                                recordEvent(pod, "TriggeredScaleUp", "pod triggered scale-up: [{" + more + "}]"));
             });
-            growth.refused().forEach((pod, reasons) -> {
-                if (!reasons.equals(refused.put(pod.getMetadata().getUid(), reasons))) {
-                    tell(pod, "NotTriggerScaleUp", "pod didn't trigger scale-up: " + reasons);
+            growth.rejected().forEach((pod, reasons) -> {
+                if (!reasons.equals(rejected.put(pod.getMetadata().getUid(), reasons))) {
+                    recordEvent(pod, "NotTriggerScaleUp", "pod didn't trigger scale-up: " + reasons);
                 }
             });
             return growth.added().isPresent();
         }
 
-        private void tell(Pod pod, String reason, String message) {
+        private void recordEvent(Pod pod, String reason, String message) {
             cluster.events().from(COMPONENT).normal(pod, reason, message);
         }
 
-        private void shrink(List<Node> staying, List<Pod> all, Instant now, boolean busy) {
+        private void shrink(List<Node> remaining, List<Pod> all, Instant now, boolean busy) {
             List<Node> ready =
-                    staying.stream().filter(ClusterAutoscaler::isReady).toList();
-            UnneededNodes found = UnneededNodes.of(
-                    ready, all, groups, known.budgets().all(), new SchedulingSimulation(ready, all, known, filters));
-            LOG.debug("idle nodes: {}, others: {}", found.idle().keySet(), found.kept());
+                    remaining.stream().filter(ClusterAutoscaler::isReady).toList();
+            UnneededNodes nodes = UnneededNodes.of(
+                    ready,
+                    all,
+                    groups,
+                    listers.budgets().all(),
+                    new SchedulingSimulation(ready, all, listers, filters));
+            LOG.debug("idle nodes: {}, others: {}", nodes.idle().keySet(), nodes.unremovable());
             Map<String, Instant> since = new HashMap<>();
-            found.idle().keySet().forEach(name -> since.put(name, idle.getOrDefault(name, now)));
+            nodes.idle().keySet().forEach(name -> since.put(name, idle.getOrDefault(name, now)));
             idle = since;
             if (busy) {
                 return;
             }
-            List<Node> ripe = ready.stream()
+            List<Node> removable = ready.stream()
                     .filter(node -> {
                         Instant from = since.get(node.getMetadata().getName());
                         return from != null && !from.plus(times.unneededTime()).isAfter(now);
                     })
                     .toList();
-            List<Node> empty = ripe.stream()
-                    .filter(node -> found.idle()
+            List<Node> empty = removable.stream()
+                    .filter(node -> nodes.idle()
                             .getOrDefault(node.getMetadata().getName(), List.of())
                             .isEmpty())
-                    .limit(MOST_AT_ONCE)
+                    .limit(MAX_AT_ONCE)
                     .toList();
-            (empty.isEmpty() ? ripe.stream().limit(1).toList() : empty).forEach(node -> {
+            (empty.isEmpty() ? removable.stream().limit(1).toList() : empty).forEach(node -> {
                 LOG.info("node {} is unneeded", node.getMetadata().getName());
                 drain.begin(node);
             });
@@ -193,7 +199,7 @@ public final class ClusterAutoscaler implements Controller {
     }
 
     /** Returns whether the pod is unschedulable and is not waiting for preemption. */
-    private static boolean hasNoRoom(Pod pod) {
+    private static boolean isUnschedulable(Pod pod) {
         String node = pod.getSpec().getNodeName();
         return (node == null || node.isEmpty())
                 && pod.getMetadata().getDeletionTimestamp() == null

@@ -24,19 +24,19 @@ final class EvictionRules {
     private static final String MIRROR = "kubernetes.io/config.mirror";
 
     /** Pods below this priority neither block a scale-down nor trigger a scale-up. */
-    private static final int EXPENDABLE = -10;
+    private static final int EXPENDABLE_PRIORITY_CUTOFF = -10;
 
     private EvictionRules() {}
 
     static boolean isExpendable(Pod pod) {
-        return Objects.requireNonNullElse(pod.getSpec().getPriority(), 0) < EXPENDABLE;
+        return Objects.requireNonNullElse(pod.getSpec().getPriority(), 0) < EXPENDABLE_PRIORITY_CUTOFF;
     }
 
     /**
      * Returns whether the pod must be rescheduled when its node is removed. Per-node and terminated pods need not be.
      */
     static boolean isMoved(Pod pod) {
-        return SchedulerCache.takesRoom(pod)
+        return SchedulerCache.consumesResources(pod)
                 && !isOfEachNode(pod)
                 && !isExpendable(pod)
                 && pod.getMetadata().getDeletionTimestamp() == null;
@@ -52,7 +52,7 @@ final class EvictionRules {
      *
      * @param budgeted whether a PodDisruptionBudget selects it
      */
-    static Optional<String> obstacle(Pod pod, boolean budgeted) {
+    static Optional<String> blocker(Pod pod, boolean budgeted) {
         String safe = annotations(pod).getOrDefault(SAFE, "");
         if (safe.equals("true")) {
             return Optional.empty();

@@ -6,16 +6,16 @@ import java.util.List;
 /**
  * A group of nodes that differ only in name.
  *
- * @param least the minimum size
+ * @param minSize the minimum size
  * @param nodes every node that the group can have, as it is right after registration
  */
-public record NodeGroup(String name, int least, List<Node> nodes) {
+public record NodeGroup(String name, int minSize, List<Node> nodes) {
 
     public NodeGroup {
         nodes = List.copyOf(nodes);
     }
 
-    int most() {
+    int maxSize() {
         return nodes.size();
     }
 

@@ -22,7 +22,7 @@ final class NodeRemoval {
     private static final String REASON = "ScaleDown";
 
     /** The timeout for evicting a node's pods. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Cluster cluster;
     private final CloudProvider machines;
@@ -55,7 +55,7 @@ final class NodeRemoval {
                                 .build())
                         .endSpec()
                         .build());
-        tell(node, Type.NORMAL, REASON, "marked the node as toBeDeleted/unschedulable");
+        recordEvent(node, Type.NORMAL, REASON, "marked the node as toBeDeleted/unschedulable");
     }
 
     /** Performs the next step of a node's removal. */
@@ -67,26 +67,26 @@ final class NodeRemoval {
         if (left.isEmpty()) {
             cluster.api().delete(node);
             machines.stop(name);
-            tell(node, Type.NORMAL, REASON, "node removed by cluster autoscaler");
+            recordEvent(node, Type.NORMAL, REASON, "node removed by cluster autoscaler");
             return;
         }
-        List<Pod> staying = left.stream()
+        List<Pod> remaining = left.stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .toList();
-        boolean refused = false;
-        for (Pod pod : staying) {
+        boolean rejected = false;
+        for (Pod pod : remaining) {
             if (cluster.client().pods().resource(pod).evict()) {
-                tell(pod, Type.NORMAL, REASON, "deleting pod for node scale down");
+                recordEvent(pod, Type.NORMAL, REASON, "deleting pod for node scale down");
             } else {
-                refused = true;
+                rejected = true;
             }
         }
-        if (refused && begun(node).plus(PATIENCE).isBefore(cluster.now())) {
-            keep(node);
+        if (rejected && startTime(node).plus(TIMEOUT).isBefore(cluster.now())) {
+            cancel(node);
         }
     }
 
-    private static Instant begun(Node node) {
+    private static Instant startTime(Node node) {
         return taint(node)
                 .map(Taint::getValue)
                 .filter(value -> value.matches("[0-9]{1,12}"))
@@ -94,7 +94,7 @@ final class NodeRemoval {
                 .orElse(Instant.EPOCH);
     }
 
-    private void keep(Node node) {
+    private void cancel(Node node) {
         cluster.client()
                 .nodes()
                 .withName(node.getMetadata().getName())
@@ -103,10 +103,10 @@ final class NodeRemoval {
                         .removeMatchingFromTaints(taint -> TAINT.equals(taint.getKey()))
                         .endSpec()
                         .build());
-        tell(node, Type.WARNING, "ScaleDownFailed", "failed to drain the node, aborting ScaleDown");
+        recordEvent(node, Type.WARNING, "ScaleDownFailed", "failed to drain the node, aborting ScaleDown");
     }
 
-    private void tell(HasMetadata about, Type type, String reason, String message) {
-        cluster.events().from(ClusterAutoscaler.COMPONENT).record(about, type, reason, message);
+    private void recordEvent(HasMetadata object, Type type, String reason, String message) {
+        cluster.events().from(ClusterAutoscaler.COMPONENT).record(object, type, reason, message);
     }
 }

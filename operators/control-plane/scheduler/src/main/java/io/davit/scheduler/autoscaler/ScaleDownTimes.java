@@ -10,5 +10,5 @@ import java.time.Duration;
  */
 public record ScaleDownTimes(Duration unneededTime, Duration delayAfterAdd) {
 
-    public static final ScaleDownTimes USUAL = new ScaleDownTimes(Duration.ofMinutes(10), Duration.ofMinutes(10));
+    public static final ScaleDownTimes DEFAULT = new ScaleDownTimes(Duration.ofMinutes(10), Duration.ofMinutes(10));
 }

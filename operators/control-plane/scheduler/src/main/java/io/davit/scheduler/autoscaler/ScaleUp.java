@@ -23,13 +23,13 @@ import java.util.stream.Collectors;
  * groups, the one with the least waste is chosen.
  *
  * @param added the nodes to add, if any
- * @param helped the pods that triggered the scale-up
- * @param refused the other pods, with the reasons why they fit no group
+ * @param triggeringPods the pods that triggered the scale-up
+ * @param rejected the other pods, with the reasons why they fit no group
  * @see <a
  *     href="https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#how-does-scale-up-work">How
  *     scale-up works</a>
  */
-record ScaleUp(Optional<Added> added, List<Pod> helped, Map<Pod, String> refused) {
+record ScaleUp(Optional<Added> added, List<Pod> triggeringPods, Map<Pod, String> rejected) {
 
     private static final String FULL = "max node group size reached";
 
@@ -41,52 +41,52 @@ record ScaleUp(Optional<Added> added, List<Pod> helped, Map<Pod, String> refused
         /** Returns a summary such as {@code worker 1->3 (max: 5)}. */
         @Override
         public String toString() {
-            return "%s %d->%d (max: %d)".formatted(group.name(), before, before + nodes.size(), group.most());
+            return "%s %d->%d (max: %d)".formatted(group.name(), before, before + nodes.size(), group.maxSize());
         }
     }
 
     /** A candidate expansion of one node group. */
-    private record Option(Added added, List<Pod> helped, double idle) {}
+    private record Option(Added added, List<Pod> triggeringPods, double idle) {}
 
     /**
      * Computes the plan.
      *
      * @param waiting the unschedulable pods
-     * @param present the names of existing and upcoming nodes
+     * @param existing the names of existing and upcoming nodes
      * @param simulation creates a new simulation of these nodes and their pods
      */
     static ScaleUp of(
             Collection<Pod> waiting,
-            Set<String> present,
+            Set<String> existing,
             List<NodeGroup> groups,
             Supplier<SchedulingSimulation> simulation) {
         SchedulingSimulation now = simulation.get();
-        List<Pod> homeless =
-                waiting.stream().filter(pod -> now.place(pod).isEmpty()).toList();
-        Map<Pod, Map<String, Integer>> lacking = new IdentityHashMap<>();
+        List<Pod> unschedulable =
+                waiting.stream().filter(pod -> now.schedule(pod).isEmpty()).toList();
+        Map<Pod, Map<String, Integer>> missing = new IdentityHashMap<>();
         List<Option> options = new ArrayList<>();
         for (NodeGroup group : groups) {
             List<Node> spare = group.nodes().stream()
-                    .filter(node -> !present.contains(node.getMetadata().getName()))
+                    .filter(node -> !existing.contains(node.getMetadata().getName()))
                     .toList();
-            option(group, spare, homeless, simulation.get(), lacking).ifPresent(options::add);
+            option(group, spare, unschedulable, simulation.get(), missing).ifPresent(options::add);
         }
         Optional<Option> best = options.stream()
                 .min(Comparator.comparingDouble(Option::idle)
                         .thenComparing(option -> option.added().group().name()));
-        List<Pod> helped = best.map(Option::helped).orElse(List.of());
-        Set<Pod> coming = options.stream()
-                .flatMap(option -> option.helped().stream())
+        List<Pod> triggeringPods = best.map(Option::triggeringPods).orElse(List.of());
+        Set<Pod> schedulable = options.stream()
+                .flatMap(option -> option.triggeringPods().stream())
                 .collect(Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
-        Map<Pod, String> refused = new LinkedHashMap<>();
-        homeless.stream()
-                .filter(pod -> !coming.contains(pod)) // the others are considered once these nodes have joined
-                .forEach(pod -> refused.put(pod, text(lacking.getOrDefault(pod, Map.of()))));
-        return new ScaleUp(best.map(Option::added), helped, refused);
+        Map<Pod, String> rejected = new LinkedHashMap<>();
+        unschedulable.stream()
+                .filter(pod -> !schedulable.contains(pod)) // the others are considered once these nodes have joined
+                .forEach(pod -> rejected.put(pod, text(missing.getOrDefault(pod, Map.of()))));
+        return new ScaleUp(best.map(Option::added), triggeringPods, rejected);
     }
 
-    private static String text(Map<String, Integer> lacking) {
-        return lacking.entrySet().stream()
+    private static String text(Map<String, Integer> missing) {
+        return missing.entrySet().stream()
                 .map(each -> each.getValue() + " " + each.getKey())
                 .collect(Collectors.joining(", "));
     }
@@ -95,14 +95,14 @@ record ScaleUp(Optional<Added> added, List<Pod> helped, Map<Pod, String> refused
     private static Optional<Option> option(
             NodeGroup group,
             List<Node> spare,
-            List<Pod> homeless,
+            List<Pod> unschedulable,
             SchedulingSimulation simulation,
-            Map<Pod, Map<String, Integer>> lacking) {
+            Map<Pod, Map<String, Integer>> missing) {
         List<Node> added = new ArrayList<>();
-        List<Pod> helped = new ArrayList<>();
-        for (Pod pod : homeless) {
-            if (simulation.place(pod).isPresent()) {
-                helped.add(pod);
+        List<Pod> triggeringPods = new ArrayList<>();
+        for (Pod pod : unschedulable) {
+            if (simulation.schedule(pod).isPresent()) {
+                triggeringPods.add(pod);
                 continue;
             }
             List<String> reasons = List.of(FULL);
@@ -111,14 +111,14 @@ record ScaleUp(Optional<Added> added, List<Pod> helped, Map<Pod, String> refused
                 String name = next.getMetadata().getName();
                 simulation.add(next);
                 reasons = simulation.reasons(pod, name);
-                if (reasons.isEmpty() && simulation.place(pod).isPresent()) {
+                if (reasons.isEmpty() && simulation.schedule(pod).isPresent()) {
                     added.add(next);
-                    helped.add(pod);
+                    triggeringPods.add(pod);
                     continue;
                 }
                 simulation.remove(name);
             }
-            Map<String, Integer> counts = lacking.computeIfAbsent(pod, unused -> new TreeMap<>());
+            Map<String, Integer> counts = missing.computeIfAbsent(pod, unused -> new TreeMap<>());
             reasons.forEach(reason -> counts.merge(reason, 1, Integer::sum));
         }
         if (added.isEmpty()) {
@@ -129,7 +129,7 @@ record ScaleUp(Optional<Added> added, List<Pod> helped, Map<Pod, String> refused
                 .mapToDouble(ScaleUp::idle)
                 .average()
                 .orElse(1);
-        return Optional.of(new Option(new Added(group, group.most() - spare.size(), added), helped, idle));
+        return Optional.of(new Option(new Added(group, group.maxSize() - spare.size(), added), triggeringPods, idle));
     }
 
     private static double idle(NodeInfo node) {

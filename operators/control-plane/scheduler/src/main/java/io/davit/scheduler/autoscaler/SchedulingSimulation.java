@@ -20,15 +20,15 @@ import java.util.Optional;
 final class SchedulingSimulation {
 
     private final SchedulerCache schedulerCache = new SchedulerCache();
-    private final Listers known;
+    private final Listers listers;
     private final List<FilterPlugin.Named> filters;
 
     SchedulingSimulation(
-            Collection<Node> nodes, Collection<Pod> pods, Listers known, List<FilterPlugin.Named> filters) {
-        this.known = known;
+            Collection<Node> nodes, Collection<Pod> pods, Listers listers, List<FilterPlugin.Named> filters) {
+        this.listers = listers;
         this.filters = filters;
         nodes.forEach(schedulerCache::put);
-        pods.stream().filter(SchedulerCache::takesRoom).forEach(schedulerCache::put);
+        pods.stream().filter(SchedulerCache::consumesResources).forEach(schedulerCache::put);
     }
 
     void add(Node node) {
@@ -40,18 +40,18 @@ final class SchedulingSimulation {
     }
 
     /** Places the pod on a node that fits it, if any, and returns the node's name. */
-    Optional<String> place(Pod pod) {
+    Optional<String> schedule(Pod pod) {
         PodInfo demand = demand(pod);
-        ClusterSnapshot cluster = schedulerCache.state(known);
+        ClusterSnapshot cluster = schedulerCache.state(listers);
         FilterRunner filterRunner = FilterRunner.of(demand, cluster, filters);
         if (filterRunner.rejection().isPresent()) {
             return Optional.empty();
         }
         Optional<String> node = cluster.nodes().stream()
-                .filter(filterRunner::isGiven)
+                .filter(filterRunner::isFeasible)
                 .map(NodeInfo::name)
                 .findFirst();
-        node.ifPresent(name -> schedulerCache.place(demand, name));
+        node.ifPresent(name -> schedulerCache.assign(demand, name));
         return node;
     }
 
@@ -67,9 +67,9 @@ final class SchedulingSimulation {
         List<Pod> moved = new ArrayList<>();
         List<String> targets = new ArrayList<>();
         for (Pod pod : pods) {
-            Optional<String> target = place(pod);
+            Optional<String> target = schedule(pod);
             if (target.isEmpty()) {
-                moved.forEach(each -> schedulerCache.place(
+                moved.forEach(each -> schedulerCache.assign(
                         PodInfo.of(each), node.getMetadata().getName()));
                 schedulerCache.put(node);
                 return false;
@@ -83,7 +83,7 @@ final class SchedulingSimulation {
 
     /** Returns why the pod does not fit the node, or an empty list if it does. */
     List<String> reasons(Pod pod, String node) {
-        ClusterSnapshot cluster = schedulerCache.state(known);
+        ClusterSnapshot cluster = schedulerCache.state(listers);
         FilterRunner filterRunner = FilterRunner.of(demand(pod), cluster, filters);
         return filterRunner
                 .rejection()

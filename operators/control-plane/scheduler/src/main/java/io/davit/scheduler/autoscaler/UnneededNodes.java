@@ -25,12 +25,12 @@ import java.util.stream.Collectors;
  * The scale-down candidates: nodes that are less than half requested and whose pods fit on other nodes.
  *
  * @param idle the unneeded nodes, with the pods to reschedule
- * @param kept the groups' other nodes, with the reason to keep each
+ * @param unremovable the groups' other nodes, with the reason to keep each
  * @see <a
  *     href="https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#how-does-scale-down-work">How
  *     scale-down works</a>
  */
-record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> kept) {
+record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> unremovable) {
 
     static final String DISABLED = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
     private static final double BUSY = 0.5;
@@ -45,7 +45,7 @@ record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> kept) {
             Collection<PodDisruptionBudget> budgets,
             SchedulingSimulation simulation) {
         Map<String, List<Pod>> idle = new LinkedHashMap<>();
-        Map<String, String> kept = new LinkedHashMap<>();
+        Map<String, String> unremovable = new LinkedHashMap<>();
         Map<String, Integer> sizes = new HashMap<>();
         nodes.forEach(node -> group(node, groups).ifPresent(group -> sizes.merge(group.name(), 1, Integer::sum)));
         Set<String> targets = new HashSet<>();
@@ -63,19 +63,19 @@ record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> kept) {
                     .or(() -> targets.contains(name)
                             ? Optional.of("is the destination for pods of another node")
                             : Optional.empty())
-                    .or(() -> sizes.getOrDefault(group.name(), 0) <= group.least()
+                    .or(() -> sizes.getOrDefault(group.name(), 0) <= group.minSize()
                             ? Optional.of("its node group is at its minimum size")
                             : Optional.empty())
                     .or(() -> reason(node, simulation.node(name), moved, budgets));
             if (reason.isEmpty() && !simulation.empty(node, moved, targets)) {
                 reason = Optional.of("its pods fit on no other node");
             }
-            reason.ifPresentOrElse(why -> kept.put(name, why), () -> {
+            reason.ifPresentOrElse(explanation -> unremovable.put(name, explanation), () -> {
                 idle.put(name, moved);
                 sizes.merge(group.name(), -1, Integer::sum);
             });
         }
-        return new UnneededNodes(idle, kept);
+        return new UnneededNodes(idle, unremovable);
     }
 
     private static Optional<NodeGroup> group(Node node, List<NodeGroup> groups) {
@@ -98,13 +98,13 @@ record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> kept) {
         }
         List<PodInfo> demands = new ArrayList<>();
         for (Pod pod : moved) {
-            Optional<String> obstacle = EvictionRules.obstacle(pod, isBudgeted(pod, budgets));
-            if (obstacle.isPresent()) {
-                return Optional.of("pod " + Key.of(pod) + " " + obstacle.get());
+            Optional<String> blocker = EvictionRules.blocker(pod, isBudgeted(pod, budgets));
+            if (blocker.isPresent()) {
+                return Optional.of("pod " + Key.of(pod) + " " + blocker.get());
             }
             demands.add(PodInfo.of(pod));
         }
-        return DisruptionBudgets.violated(demands, budgets).stream()
+        return DisruptionBudgets.violatingPods(demands, budgets).stream()
                 .findFirst()
                 .map(pod -> "pod " + Key.of(pod.pod()) + " has a disruption budget that allows no disruption");
     }

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /** A pod's affinity and anti-affinity terms. */
 public record AffinityTerms(
-        List<PodAffinityTerm> near,
-        List<PodAffinityTerm> apart,
+        List<PodAffinityTerm> affinity,
+        List<PodAffinityTerm> antiAffinity,
         List<WeightedPodAffinityTerm> ratherNear,
         List<WeightedPodAffinityTerm> ratherApart) {
 
@@ -24,20 +24,22 @@ public record AffinityTerms(
             return NONE;
         }
         var near = Optional.ofNullable(affinity.getPodAffinity());
-        var apart = Optional.ofNullable(affinity.getPodAntiAffinity());
+        var podAntiAffinity = Optional.ofNullable(affinity.getPodAntiAffinity());
         return new AffinityTerms(
                 near.map(each -> each.getRequiredDuringSchedulingIgnoredDuringExecution())
                         .orElse(List.of()),
-                apart.map(each -> each.getRequiredDuringSchedulingIgnoredDuringExecution())
+                podAntiAffinity
+                        .map(each -> each.getRequiredDuringSchedulingIgnoredDuringExecution())
                         .orElse(List.of()),
                 near.map(each -> each.getPreferredDuringSchedulingIgnoredDuringExecution())
                         .orElse(List.of()),
-                apart.map(each -> each.getPreferredDuringSchedulingIgnoredDuringExecution())
+                podAntiAffinity
+                        .map(each -> each.getPreferredDuringSchedulingIgnoredDuringExecution())
                         .orElse(List.of()));
     }
 
     boolean isEmpty() {
-        return near.isEmpty() && apart.isEmpty() && !prefer();
+        return affinity.isEmpty() && antiAffinity.isEmpty() && !prefer();
     }
 
     public boolean prefer() {
@@ -56,8 +58,8 @@ public record AffinityTerms(
      * namespace.
      */
     public static boolean mean(PodAffinityTerm term, PodInfo pod, PodInfo other, ClusterSnapshot cluster) {
-        boolean own = term.getNamespaces().isEmpty() && term.getNamespaceSelector() == null;
-        boolean within = own
+        boolean sameNamespace = term.getNamespaces().isEmpty() && term.getNamespaceSelector() == null;
+        boolean within = sameNamespace
                 ? other.namespace().equals(pod.namespace())
                 : term.getNamespaces().contains(other.namespace())
                         || LabelSelectors.matches(

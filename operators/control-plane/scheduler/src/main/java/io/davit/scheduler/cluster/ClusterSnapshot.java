@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param nodes sorted by name
  * @param pods the pods on these nodes
  */
-public record ClusterSnapshot(List<NodeInfo> nodes, Topology topology, PodIndex pods, Listers known) {
+public record ClusterSnapshot(List<NodeInfo> nodes, Topology topology, PodIndex pods, Listers listers) {
 
-    public static ClusterSnapshot of(List<NodeInfo> nodes, Listers known) {
-        return new ClusterSnapshot(nodes, new Topology(nodes), PodIndex.of(nodes), known);
+    public static ClusterSnapshot of(List<NodeInfo> nodes, Listers listers) {
+        return new ClusterSnapshot(nodes, new Topology(nodes), PodIndex.of(nodes), listers);
     }
 
     Map<String, String> namespaceLabels(String namespace) {
-        return known.namespaces()
+        return listers.namespaces()
                 .get(new Key(null, namespace))
                 .map(found -> found.getMetadata().getLabels())
                 .orElse(Map.of());
@@ -30,16 +30,16 @@ public record ClusterSnapshot(List<NodeInfo> nodes, Topology topology, PodIndex 
 
     /** Finds a PVC in the pod's namespace. */
     public Optional<PersistentVolumeClaim> claim(PodInfo pod, String name) {
-        return known.claims().get(new Key(pod.namespace(), name));
+        return listers.claims().get(new Key(pod.namespace(), name));
     }
 
     public Optional<PersistentVolume> volume(@Nullable String name) {
-        return name == null ? Optional.empty() : known.volumes().get(new Key(null, name));
+        return name == null ? Optional.empty() : listers.volumes().get(new Key(null, name));
     }
 
     /** Finds the StorageClass of a PVC. */
     public Optional<StorageClass> storageClass(PersistentVolumeClaim claim) {
         String name = claim.getSpec().getStorageClassName();
-        return name == null ? Optional.empty() : known.storageClasses().get(new Key(null, name));
+        return name == null ? Optional.empty() : listers.storageClasses().get(new Key(null, name));
     }
 }

@@ -27,7 +27,7 @@ public final class NodeInfo {
     private final ResourceAmounts weights;
 
     // A decision reads these from hundreds of nodes, where each map lookup would be a CPU cache miss.
-    private long podsLeft;
+    private long freePodSlots;
     private boolean everNominated;
 
     public NodeInfo(Node node, Collection<PodInfo> pods) {
@@ -45,7 +45,7 @@ public final class NodeInfo {
         this.nominated = new LinkedHashMap<>();
         this.requested = new ResourceAmounts();
         this.weights = new ResourceAmounts();
-        this.podsLeft = allocatable.of(ResourceAmounts.PODS);
+        this.freePodSlots = allocatable.of(ResourceAmounts.PODS);
         pods.forEach(this::add);
     }
 
@@ -59,7 +59,7 @@ public final class NodeInfo {
         this.origin = other.origin;
         this.nominated = other.nominated;
         this.pods.putAll(other.pods);
-        this.podsLeft = other.podsLeft;
+        this.freePodSlots = other.freePodSlots;
         this.requested = other.requested.copy();
         this.weights = other.weights.copy();
     }
@@ -117,7 +117,7 @@ public final class NodeInfo {
 
     /** Returns whether the node has reached its pod limit. */
     public boolean isFull() {
-        return podsLeft <= 0;
+        return freePodSlots <= 0;
     }
 
     /** Returns the sizes of the node's images, by image name. */
@@ -146,17 +146,17 @@ public final class NodeInfo {
     public void add(PodInfo pod) {
         remove(pod.uid());
         pods.put(pod.uid(), pod);
-        podsLeft--;
+        freePodSlots--;
         requested.add(pod.requests());
         weights.add(pod.weights());
     }
 
     public void remove(String uid) {
-        PodInfo gone = pods.remove(uid);
-        if (gone != null) {
-            podsLeft++;
-            requested.subtract(gone.requests());
-            weights.subtract(gone.weights());
+        PodInfo removed = pods.remove(uid);
+        if (removed != null) {
+            freePodSlots++;
+            requested.subtract(removed.requests());
+            weights.subtract(removed.weights());
         }
     }
 

@@ -22,12 +22,12 @@ public final class PodIndex {
     /** The index key for selectors that require no specific label value. */
     private static final String ANY = "";
 
-    private final Map<String, Map<String, Located>> labelled = new HashMap<>();
-    private final Map<String, Map<String, Located>> choosy = new HashMap<>();
+    private final Map<String, Map<String, Located>> byLabel = new HashMap<>();
+    private final Map<String, Map<String, Located>> byAffinityLabel = new HashMap<>();
     private final Map<String, Located> all = new HashMap<>();
 
     /** By controller UID, then by node name. */
-    private final Map<String, Map<String, Siblings>> kept = new HashMap<>();
+    private final Map<String, Map<String, Siblings>> byController = new HashMap<>();
 
     /** A pod with its node. */
     public record Located(NodeInfo node, PodInfo pod) {}
@@ -57,8 +57,8 @@ public final class PodIndex {
             count(before, -1);
         }
         count(located, 1);
-        pod.labels().forEach((key, value) -> put(labelled, label(key, value), located));
-        wanted(pod).forEach(label -> put(choosy, label, located));
+        pod.labels().forEach((key, value) -> put(byLabel, label(key, value), located));
+        affinityLabels(pod).forEach(label -> put(byAffinityLabel, label, located));
     }
 
     void remove(PodInfo pod) {
@@ -66,16 +66,16 @@ public final class PodIndex {
         if (before != null) {
             count(before, -1);
         }
-        pod.labels().forEach((key, value) -> take(labelled, label(key, value), pod));
-        wanted(pod).forEach(label -> take(choosy, label, pod));
+        pod.labels().forEach((key, value) -> removeFromIndex(byLabel, label(key, value), pod));
+        affinityLabels(pod).forEach(label -> removeFromIndex(byAffinityLabel, label, pod));
     }
 
     /** Returns the pods that the selector may match. */
-    public Collection<Located> meant(@Nullable LabelSelector selector) {
+    public Collection<Located> candidates(@Nullable LabelSelector selector) {
         String label = label(selector);
         return label.equals(ANY)
                 ? all.values()
-                : labelled.getOrDefault(label, Map.of()).values();
+                : byLabel.getOrDefault(label, Map.of()).values();
     }
 
     private void count(Located located, int difference) {
@@ -83,7 +83,7 @@ public final class PodIndex {
         if (pod.controller().isEmpty() || pod.isLeaving()) {
             return;
         }
-        Map<String, Siblings> nodes = kept.computeIfAbsent(pod.controller(), unused -> new HashMap<>());
+        Map<String, Siblings> nodes = byController.computeIfAbsent(pod.controller(), unused -> new HashMap<>());
         String name = located.node().name();
         Siblings before = nodes.get(name);
         int count = (before == null ? 0 : before.count()) + difference;
@@ -93,44 +93,44 @@ public final class PodIndex {
             nodes.remove(name);
         }
         if (nodes.isEmpty()) {
-            kept.remove(pod.controller());
+            byController.remove(pod.controller());
         }
     }
 
     /** Returns the pod count of a controller on each node. */
     public Collection<Siblings> siblings(String controller) {
-        return kept.getOrDefault(controller, Map.of()).values();
+        return byController.getOrDefault(controller, Map.of()).values();
     }
 
     /** Returns the pods that any of the terms may match. */
-    public Collection<Located> meantByAny(List<PodAffinityTerm> terms) {
+    public Collection<Located> candidatesOfAny(List<PodAffinityTerm> terms) {
         if (terms.size() == 1) {
-            return meant(terms.getFirst().getLabelSelector());
+            return candidates(terms.getFirst().getLabelSelector());
         }
         Map<String, Located> found = new LinkedHashMap<>();
-        terms.forEach(term -> meant(term.getLabelSelector())
+        terms.forEach(term -> candidates(term.getLabelSelector())
                 .forEach(each -> found.put(each.pod().uid(), each)));
         return found.values();
     }
 
     /** Returns the pods whose affinity or anti-affinity terms may match this pod. */
-    public Collection<Located> choosyAbout(PodInfo pod) {
-        if (choosy.isEmpty()) {
+    public Collection<Located> withAffinityFor(PodInfo pod) {
+        if (byAffinityLabel.isEmpty()) {
             return List.of();
         }
-        Map<String, Located> found = new LinkedHashMap<>(choosy.getOrDefault(ANY, Map.of()));
-        pod.labels().forEach((key, value) -> found.putAll(choosy.getOrDefault(label(key, value), Map.of())));
+        Map<String, Located> found = new LinkedHashMap<>(byAffinityLabel.getOrDefault(ANY, Map.of()));
+        pod.labels().forEach((key, value) -> found.putAll(byAffinityLabel.getOrDefault(label(key, value), Map.of())));
         return found.values();
     }
 
     /** Returns an index label for each affinity term of the pod. */
-    private static Set<String> wanted(PodInfo pod) {
+    private static Set<String> affinityLabels(PodInfo pod) {
         AffinityTerms terms = pod.terms();
         if (terms.isEmpty()) {
             return Set.of();
         }
         Set<String> labels = new HashSet<>();
-        Stream.of(terms.near(), terms.apart(), terms.rather())
+        Stream.of(terms.affinity(), terms.antiAffinity(), terms.rather())
                 .flatMap(List::stream)
                 .forEach(term -> labels.add(label(term.getLabelSelector())));
         return labels;
@@ -154,9 +154,9 @@ public final class PodIndex {
                 .put(located.pod().uid(), located);
     }
 
-    private static void take(Map<String, Map<String, Located>> index, String label, PodInfo pod) {
-        Map<String, Located> there = index.get(label);
-        if (there != null && there.remove(pod.uid()) != null && there.isEmpty()) {
+    private static void removeFromIndex(Map<String, Map<String, Located>> index, String label, PodInfo pod) {
+        Map<String, Located> existing = index.get(label);
+        if (existing != null && existing.remove(pod.uid()) != null && existing.isEmpty()) {
             index.remove(label);
         }
     }

@@ -14,14 +14,14 @@ final class ResourceAmounts {
     private long cpu;
     private long memory;
     private long pods;
-    private final Map<String, Long> others = new HashMap<>();
+    private final Map<String, Long> scalars = new HashMap<>();
 
     long of(String resource) {
         return switch (resource) {
             case PodRequests.CPU -> cpu;
             case PodRequests.MEMORY -> memory;
             case PODS -> pods;
-            default -> others.getOrDefault(resource, 0L);
+            default -> scalars.getOrDefault(resource, 0L);
         };
     }
 
@@ -35,7 +35,7 @@ final class ResourceAmounts {
     }
 
     ResourceAmounts copy() {
-        ResourceAmounts copy = new ResourceAmounts().add(others);
+        ResourceAmounts copy = new ResourceAmounts().add(scalars);
         copy.cpu = cpu;
         copy.memory = memory;
         copy.pods = pods;
@@ -47,7 +47,7 @@ final class ResourceAmounts {
             case PodRequests.CPU -> cpu += by;
             case PodRequests.MEMORY -> memory += by;
             case PODS -> pods += by;
-            default -> others.merge(resource, by, Long::sum);
+            default -> scalars.merge(resource, by, Long::sum);
         }
     }
 }

@@ -19,7 +19,7 @@ public final class SchedulerCache {
     private Topology topology = new Topology(sorted);
 
     /** The node of each pod, by pod UID, even if the node is not in the cache. */
-    private final Map<String, Placed> placed = new HashMap<>();
+    private final Map<String, Placed> assigned = new HashMap<>();
 
     /** The nominated node of each preempting pod, by pod UID. */
     private final Map<String, Placed> nominated = new HashMap<>();
@@ -36,8 +36,8 @@ public final class SchedulerCache {
     }
 
     /** Returns a view of the cluster, which is valid until the cache changes. */
-    public ClusterSnapshot state(Listers known) {
-        return new ClusterSnapshot(nodes(), topology, index, known);
+    public ClusterSnapshot state(Listers listers) {
+        return new ClusterSnapshot(nodes(), topology, index, listers);
     }
 
     public void put(Node node) {
@@ -48,14 +48,14 @@ public final class SchedulerCache {
             return;
         }
         NodeInfo before = nodes.get(name);
-        NodeInfo after = new NodeInfo(node, before != null ? List.copyOf(before.pods()) : on(name, placed));
-        (before != null ? before.nominated() : on(name, nominated)).forEach(after::nominate);
+        NodeInfo after = new NodeInfo(node, before != null ? List.copyOf(before.pods()) : podsOn(name, assigned));
+        (before != null ? before.nominated() : podsOn(name, nominated)).forEach(after::nominate);
         nodes.put(name, after);
         index.add(after); // replaces the previous state
         sorted = List.of();
     }
 
-    private static Collection<PodInfo> on(String node, Map<String, Placed> pods) {
+    private static Collection<PodInfo> podsOn(String node, Map<String, Placed> pods) {
         return pods.values().stream()
                 .filter(each -> each.node().equals(node))
                 .map(Placed::pod)
@@ -63,9 +63,9 @@ public final class SchedulerCache {
     }
 
     public void removeNode(String name) {
-        NodeInfo gone = nodes.remove(name);
-        if (gone != null) {
-            gone.pods().forEach(index::remove);
+        NodeInfo removed = nodes.remove(name);
+        if (removed != null) {
+            removed.pods().forEach(index::remove);
         }
         sorted = List.of();
     }
@@ -73,12 +73,12 @@ public final class SchedulerCache {
     /** Adds or updates a pod. */
     public void put(Pod pod) {
         String uid = pod.getMetadata().getUid();
-        if (takesRoom(pod)) {
+        if (consumesResources(pod)) {
             forget(uid);
-            place(PodInfo.of(pod), pod.getSpec().getNodeName());
-        } else if (hasEnded(pod)) {
+            assign(PodInfo.of(pod), pod.getSpec().getNodeName());
+        } else if (isTerminal(pod)) {
             remove(uid);
-        } else if (!placed.containsKey(uid)) { // otherwise it is already assumed on a node
+        } else if (!assigned.containsKey(uid)) { // otherwise it is already assumed on a node
             PodInfo demand = PodInfo.of(pod);
             forget(uid);
             if (!demand.nominatedNode().isEmpty()) {
@@ -88,14 +88,14 @@ public final class SchedulerCache {
     }
 
     /** Returns whether the pod is bound and not terminated. */
-    public static boolean takesRoom(Pod pod) {
+    public static boolean consumesResources(Pod pod) {
         String node = pod.getSpec().getNodeName();
-        return node != null && !node.isEmpty() && !hasEnded(pod);
+        return node != null && !node.isEmpty() && !isTerminal(pod);
     }
 
-    public void place(PodInfo pod, String node) {
-        take(pod.uid());
-        placed.put(pod.uid(), new Placed(node, pod));
+    public void assign(PodInfo pod, String node) {
+        unassign(pod.uid());
+        assigned.put(pod.uid(), new Placed(node, pod));
         @Nullable NodeInfo state = nodes.get(node);
         if (state != null) {
             state.add(pod);
@@ -114,27 +114,27 @@ public final class SchedulerCache {
     }
 
     public void remove(String uid) {
-        take(uid);
+        unassign(uid);
         forget(uid);
     }
 
     /** Removes a pod from its node, but keeps its nomination. */
-    public void take(String uid) {
-        Placed gone = placed.remove(uid);
-        if (gone != null && nodes.containsKey(gone.node())) {
-            nodes.get(gone.node()).remove(uid);
-            index.remove(gone.pod());
+    public void unassign(String uid) {
+        Placed removed = assigned.remove(uid);
+        if (removed != null && nodes.containsKey(removed.node())) {
+            nodes.get(removed.node()).remove(uid);
+            index.remove(removed.pod());
         }
     }
 
     private void forget(String uid) {
-        Placed gone = nominated.remove(uid);
-        if (gone != null && nodes.containsKey(gone.node())) {
-            nodes.get(gone.node()).forget(uid);
+        Placed removed = nominated.remove(uid);
+        if (removed != null && nodes.containsKey(removed.node())) {
+            nodes.get(removed.node()).forget(uid);
         }
     }
 
-    private static boolean hasEnded(Pod pod) {
+    private static boolean isTerminal(Pod pod) {
         String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }

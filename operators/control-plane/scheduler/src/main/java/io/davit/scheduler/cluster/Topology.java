@@ -19,9 +19,9 @@ public final class Topology {
 
     /** Returns the values of a topology key among the nodes that have all the given labels. */
     public Set<String> domains(String key, List<String> labels) {
-        List<String> question = new ArrayList<>(labels);
-        question.addFirst(key);
-        return domains.computeIfAbsent(question, unused -> find(key, labels));
+        List<String> request = new ArrayList<>(labels);
+        request.addFirst(key);
+        return domains.computeIfAbsent(request, unused -> find(key, labels));
     }
 
     private Set<String> find(String key, List<String> labels) {

@@ -19,8 +19,8 @@ record ConfigurationSection(String path, JsonNode node) {
         }
     }
 
-    ConfigurationException problem(String field, String what) {
-        return new ConfigurationException(at(field) + " " + what);
+    ConfigurationException problem(String field, String description) {
+        return new ConfigurationException(at(field) + " " + description);
     }
 
     String at(String field) {
@@ -32,8 +32,8 @@ record ConfigurationSection(String path, JsonNode node) {
     }
 
     /** Rejects all other fields, which are misspelled or unsupported. */
-    ConfigurationSection only(String... known) {
-        Set<String> names = new TreeSet<>(Set.of(known));
+    ConfigurationSection only(String... allowed) {
+        Set<String> names = new TreeSet<>(Set.of(allowed));
         node.fieldNames().forEachRemaining(name -> {
             if (!names.contains(name)) {
                 throw problem(name, "is not supported; supported fields: " + String.join(", ", names));
@@ -58,15 +58,15 @@ record ConfigurationSection(String path, JsonNode node) {
         return parts;
     }
 
-    String text(String field, String usual) {
+    String text(String field, String defaultValue) {
         JsonNode value = node.path(field);
         if (has(field) && !value.isTextual()) {
             throw problem(field, "must be a string, not " + value);
         }
-        return value.asText(usual);
+        return value.asText(defaultValue);
     }
 
-    String needed(String field) {
+    String requiredText(String field) {
         String value = text(field, "");
         if (value.isEmpty()) {
             throw problem(field, "is missing");
@@ -74,16 +74,13 @@ record ConfigurationSection(String path, JsonNode node) {
         return value;
     }
 
-    int number(String field, int usual, int least, int most) {
+    int number(String field, int defaultValue, int min, int max) {
         JsonNode value = node.path(field);
         if (!has(field)) {
-            return usual;
+            return defaultValue;
         }
-        if (!value.canConvertToInt()
-                || !value.isIntegralNumber()
-                || value.intValue() < least
-                || value.intValue() > most) {
-            throw problem(field, "must be an integer from %d to %d, not %s".formatted(least, most, value));
+        if (!value.canConvertToInt() || !value.isIntegralNumber() || value.intValue() < min || value.intValue() > max) {
+            throw problem(field, "must be an integer from %d to %d, not %s".formatted(min, max, value));
         }
         return value.intValue();
     }

@@ -54,15 +54,15 @@ public record ExtenderSettings(
                 timeout(section),
                 section.flag("nodeCacheCapable"),
                 section.flag("ignorable"),
-                managed.stream().map(each -> each.needed("name")).collect(Collectors.toUnmodifiableSet()),
+                managed.stream().map(each -> each.requiredText("name")).collect(Collectors.toUnmodifiableSet()),
                 managed.stream()
                         .filter(each -> each.flag("ignoredByScheduler"))
-                        .map(each -> each.needed("name"))
+                        .map(each -> each.requiredText("name"))
                         .collect(Collectors.toUnmodifiableSet()));
     }
 
     private static URI address(ConfigurationSection section) {
-        String prefix = section.needed("urlPrefix");
+        String prefix = section.requiredText("urlPrefix");
         try {
             URI address = URI.create(prefix.endsWith("/") ? prefix : prefix + "/");
             if (Set.of("http", "https").contains(String.valueOf(address.getScheme())) && address.getHost() != null) {

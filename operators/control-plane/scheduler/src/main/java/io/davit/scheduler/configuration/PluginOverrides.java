@@ -6,13 +6,13 @@ import java.util.Set;
 
 /** A profile's changes to the default plugins. */
 public record PluginOverrides(
-        ExtensionPoint everywhere, ExtensionPoint filter, ExtensionPoint postFilter, ExtensionPoint score) {
+        ExtensionPoint multiPoint, ExtensionPoint filter, ExtensionPoint postFilter, ExtensionPoint score) {
 
     private static final String ALL = "*";
-    private static final int HEAVIEST = 1_000_000;
+    private static final int MAX_WEIGHT = 1_000_000;
 
     /** The implemented plugins that a profile can enable or disable. */
-    private static final Set<String> KNOWN = Set.of(
+    private static final Set<String> KNOWN_PLUGINS = Set.of(
             "DefaultPreemption",
             "ImageLocality",
             "InterPodAffinity",
@@ -43,7 +43,7 @@ public record PluginOverrides(
             return new ExtensionPoint(
                     section.parts("enabled").stream()
                             .map(each -> new Choice(
-                                    name(each.only("name", "weight")), each.number("weight", 0, 0, HEAVIEST)))
+                                    name(each.only("name", "weight")), each.number("weight", 0, 0, MAX_WEIGHT)))
                             .toList(),
                     Set.copyOf(section.parts("disabled").stream()
                             .map(each -> ALL.equals(each.text("name", "")) ? ALL : name(each))
@@ -52,15 +52,16 @@ public record PluginOverrides(
         }
 
         private static String name(ConfigurationSection plugin) {
-            String name = plugin.needed("name");
-            if (!KNOWN.contains(name)) {
+            String name = plugin.requiredText("name");
+            if (!KNOWN_PLUGINS.contains(name)) {
                 throw plugin.problem(
                         "name",
                         "\"%s\" is not a configurable plugin; supported plugins: %s"
                                 .formatted(
                                         name,
                                         String.join(
-                                                ", ", KNOWN.stream().sorted().toList())));
+                                                ", ",
+                                                KNOWN_PLUGINS.stream().sorted().toList())));
             }
             return name;
         }
@@ -92,20 +93,20 @@ public record PluginOverrides(
     }
 
     public boolean filters(String plugin) {
-        return filter.has(plugin, everywhere.has(plugin, true));
+        return filter.has(plugin, multiPoint.has(plugin, true));
     }
 
     public boolean scores(String plugin) {
-        return score.has(plugin, everywhere.has(plugin, true));
+        return score.has(plugin, multiPoint.has(plugin, true));
     }
 
     /** Returns the plugin's score weight. */
-    public int weight(String plugin, int usual) {
-        return score.weight(plugin, everywhere.weight(plugin, usual));
+    public int weight(String plugin, int defaultValue) {
+        return score.weight(plugin, multiPoint.weight(plugin, defaultValue));
     }
 
     public boolean preempt() {
         String plugin = "DefaultPreemption";
-        return postFilter.has(plugin, everywhere.has(plugin, true));
+        return postFilter.has(plugin, multiPoint.has(plugin, true));
     }
 }

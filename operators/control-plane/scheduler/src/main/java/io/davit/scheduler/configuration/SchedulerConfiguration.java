@@ -13,18 +13,21 @@ import java.util.Set;
 /**
  * A {@code KubeSchedulerConfiguration}: the profiles, extenders and backoff.
  *
- * @param firstPause the initial backoff of an unschedulable pod, which doubles with each attempt
+ * @param initialBackoff the initial backoff of an unschedulable pod, which doubles with each attempt
  * @see <a href="https://kubernetes.io/docs/reference/scheduling/config/">Scheduler configuration</a>
  */
 public record SchedulerConfiguration(
-        Duration firstPause, Duration longestPause, List<ProfileSettings> profiles, List<ExtenderSettings> extenders) {
+        Duration initialBackoff,
+        Duration maxBackoff,
+        List<ProfileSettings> profiles,
+        List<ExtenderSettings> extenders) {
 
     private static final String GROUP = "kubescheduler.config.k8s.io/v1";
     private static final String KIND = "KubeSchedulerConfiguration";
     private static final int HOUR = 3600;
 
     /** Returns the default configuration with a single profile. */
-    public static SchedulerConfiguration usual(String schedulerName) {
+    public static SchedulerConfiguration defaults(String schedulerName) {
         ObjectNode file = JsonNodeFactory.instance.objectNode();
         file.put("apiVersion", GROUP).put("kind", KIND);
         file.putArray("profiles").addObject().put("schedulerName", schedulerName);

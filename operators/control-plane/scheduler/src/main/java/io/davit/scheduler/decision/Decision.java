@@ -40,26 +40,26 @@ public sealed interface Decision {
             return new Unschedulable("no nodes available to schedule pods");
         }
         FilterRunner filterRunner = FilterRunner.of(pod, cluster, profile.filters());
-        String refusal = filterRunner.rejection().orElse("");
-        if (!refusal.isEmpty()) {
-            return new Unschedulable(UnschedulableMessage.ofPod(refusal, nodes.size()));
+        String rejection = filterRunner.rejection().orElse("");
+        if (!rejection.isEmpty()) {
+            return new Unschedulable(UnschedulableMessage.ofPod(rejection, nodes.size()));
         }
-        FilterResult found;
+        FilterResult result;
         try {
-            found = FilterResult.of(pod, nodes, filterRunner, profile, schedulerRandom);
+            result = FilterResult.of(pod, nodes, filterRunner, profile, schedulerRandom);
         } catch (SchedulingException e) {
             return new Failed(String.valueOf(e.getMessage()));
         }
-        return switch (found.fitting().size()) {
+        return switch (result.feasible().size()) {
             case 0 ->
-                profile.preempting()
-                        ? new Preemption(pod, cluster, filterRunner).instead(found.rejected(), schedulerRandom)
+                profile.preemptionEnabled()
+                        ? new Preemption(pod, cluster, filterRunner).preempt(result.rejected(), schedulerRandom)
                         : new Unschedulable(
-                                UnschedulableMessage.counted(found.rejected().values()));
-            case 1 -> new Chosen(found.fitting().getFirst().name());
+                                UnschedulableMessage.summarize(result.rejected().values()));
+            case 1 -> new Chosen(result.feasible().getFirst().name());
             default ->
                 new Chosen(schedulerRandom
-                        .oneOf(best(pod, found.fitting(), cluster, profile))
+                        .oneOf(best(pod, result.feasible(), cluster, profile))
                         .name());
         };
     }
@@ -78,14 +78,14 @@ public sealed interface Decision {
                 totals[i] += scores[i];
             }
         }
-        long most = Long.MIN_VALUE;
+        long max = Long.MIN_VALUE;
         List<NodeInfo> best = new ArrayList<>();
         for (int i = 0; i < totals.length; i++) {
-            if (totals[i] > most) {
-                most = totals[i];
+            if (totals[i] > max) {
+                max = totals[i];
                 best.clear();
             }
-            if (totals[i] == most) {
+            if (totals[i] == max) {
                 best.add(nodes.get(i));
             }
         }

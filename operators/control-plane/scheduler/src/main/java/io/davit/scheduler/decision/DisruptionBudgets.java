@@ -21,13 +21,13 @@ public final class DisruptionBudgets {
     private DisruptionBudgets() {}
 
     /** Returns the pods whose eviction would violate a budget if all were evicted in this order. */
-    public static List<PodInfo> violated(List<PodInfo> pods, Collection<PodDisruptionBudget> budgets) {
+    public static List<PodInfo> violatingPods(List<PodInfo> pods, Collection<PodDisruptionBudget> budgets) {
         Map<PodDisruptionBudget, Integer> left = new IdentityHashMap<>();
         List<PodInfo> violated = new ArrayList<>();
         for (PodInfo pod : pods) {
             boolean allowed = true;
             for (PodDisruptionBudget budget : budgets) {
-                if (isAbout(budget, pod)) {
+                if (appliesTo(budget, pod)) {
                     allowed &= left.merge(budget, allowed(budget) - 1, (before, unused) -> before - 1) >= 0;
                 }
             }
@@ -47,7 +47,7 @@ public final class DisruptionBudgets {
      * Returns whether evicting the pod counts against the budget. An already disrupted pod does not, and an empty
      * selector matches no pod.
      */
-    private static boolean isAbout(PodDisruptionBudget budget, PodInfo pod) {
+    private static boolean appliesTo(PodDisruptionBudget budget, PodInfo pod) {
         LabelSelector selector = budget.getSpec().getSelector();
         boolean isEmpty = selector == null
                 || (selector.getMatchExpressions().isEmpty()

@@ -14,10 +14,10 @@ import java.util.Map;
 /**
  * The result of filtering nodes for a pod.
  *
- * @param fitting the feasible nodes, up to the number to score
+ * @param feasible the feasible nodes, up to the number to score
  * @param rejected all nodes with their reasons, if none is feasible
  */
-record FilterResult(List<NodeInfo> fitting, Map<NodeInfo, List<Reason>> rejected) {
+record FilterResult(List<NodeInfo> feasible, Map<NodeInfo, List<Reason>> rejected) {
 
     static FilterResult of(
             PodInfo pod,
@@ -28,29 +28,29 @@ record FilterResult(List<NodeInfo> fitting, Map<NodeInfo, List<Reason>> rejected
         String nominated = pod.nominatedNode();
         if (!nominated.isEmpty()) {
             for (NodeInfo node : nodes) {
-                if (node.name().equals(nominated) && filterRunner.isGiven(node)) {
+                if (node.name().equals(nominated) && filterRunner.isFeasible(node)) {
                     return new FilterResult(List.of(node), Map.of());
                 }
             }
         }
-        List<NodeInfo> fitting = new ArrayList<>();
+        List<NodeInfo> feasible = new ArrayList<>();
         Map<NodeInfo, List<Reason>> rejected = new LinkedHashMap<>();
-        int enough = profile.enough(nodes.size());
+        int nodesToFind = profile.feasibleNodesToFind(nodes.size());
         int start = schedulerRandom.start(nodes.size());
         int seen = 0;
-        while (seen < nodes.size() && fitting.size() < enough) {
+        while (seen < nodes.size() && feasible.size() < nodesToFind) {
             NodeInfo node = nodes.get((start + seen++) % nodes.size());
             List<Reason> reasons = filterRunner.reasons(node);
             if (reasons.isEmpty()) {
-                fitting.add(node);
+                feasible.add(node);
             } else {
                 rejected.put(node, reasons);
             }
         }
-        schedulerRandom.lookedAt(seen);
+        schedulerRandom.recordEvaluated(seen);
         for (Extender extender : profile.extenders()) {
-            fitting = extender.filter(pod, fitting, rejected);
+            feasible = extender.filter(pod, feasible, rejected);
         }
-        return new FilterResult(fitting, rejected);
+        return new FilterResult(feasible, rejected);
     }
 }

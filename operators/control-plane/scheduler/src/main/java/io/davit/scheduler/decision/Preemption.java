@@ -24,11 +24,11 @@ import java.util.stream.Collectors;
  */
 final class Preemption {
 
-    private static final List<Reason> NO_HELP = Reason.lasting("Preemption is not helpful for scheduling");
-    private static final List<Reason> NO_VICTIMS = Reason.lasting("No preemption victims found for incoming pod");
+    private static final List<Reason> NO_HELP = Reason.unresolvable("Preemption is not helpful for scheduling");
+    private static final List<Reason> NO_VICTIMS = Reason.unresolvable("No preemption victims found for incoming pod");
 
     /** The number of candidate nodes to look for, unless 10% of all nodes is more. */
-    private static final int ENOUGH = 100;
+    private static final int MIN_CANDIDATES = 100;
 
     /** Sorts the most important pods first. */
     private static final Comparator<PodInfo> IMPORTANCE =
@@ -50,7 +50,7 @@ final class Preemption {
     Preemption(PodInfo pod, ClusterSnapshot cluster, FilterRunner filterRunner) {
         this.pod = pod;
         this.filterRunner = filterRunner;
-        this.budgets = cluster.known().budgets().all();
+        this.budgets = cluster.listers().budgets().all();
         this.claims = DynamicResourcesFilter.outlook(pod, cluster);
     }
 
@@ -77,7 +77,7 @@ final class Preemption {
     }
 
     /** Attempts preemption for an unschedulable pod. */
-    Decision instead(Map<NodeInfo, List<Reason>> rejected, SchedulerRandom schedulerRandom) {
+    Decision preempt(Map<NodeInfo, List<Reason>> rejected, SchedulerRandom schedulerRandom) {
         if ("Never".equals(pod.pod().getSpec().getPreemptionPolicy())) {
             return new Decision.Unschedulable(text(rejected, "not eligible due to preemptionPolicy=Never."));
         }
@@ -93,11 +93,11 @@ final class Preemption {
                 useless.put(node, NO_HELP);
             }
         });
-        int enough = Math.max(ENOUGH, rejected.size() / 10);
+        int candidatesToFind = Math.max(MIN_CANDIDATES, rejected.size() / 10);
         List<Candidate> candidates = new ArrayList<>();
-        for (NodeInfo node : schedulerRandom.shuffled(helpful)) {
-            if (candidates.size() < enough) {
-                List<Reason> reasons = tryOn(node, candidates);
+        for (NodeInfo node : schedulerRandom.fromRandomOffset(helpful)) {
+            if (candidates.size() < candidatesToFind) {
+                List<Reason> reasons = dryRunOnNode(node, candidates);
                 if (!reasons.isEmpty()) {
                     useless.put(node, reasons);
                 }
@@ -106,9 +106,9 @@ final class Preemption {
         return candidates.stream()
                 .min(CHOICE)
                 .<Decision>map(best -> new Decision.Preempting(
-                        best.node().name(), best.victims(), UnschedulableMessage.counted(rejected.values())))
+                        best.node().name(), best.victims(), UnschedulableMessage.summarize(rejected.values())))
                 .orElseGet(() ->
-                        new Decision.Unschedulable(text(rejected, UnschedulableMessage.counted(useless.values()))));
+                        new Decision.Unschedulable(text(rejected, UnschedulableMessage.summarize(useless.values()))));
     }
 
     /** Returns whether victims are still terminating on the pod's nominated node. */
@@ -121,7 +121,7 @@ final class Preemption {
     }
 
     /** Adds the node to the candidates, or returns why it is not one. */
-    private List<Reason> tryOn(NodeInfo node, List<Candidate> candidates) {
+    private List<Reason> dryRunOnNode(NodeInfo node, List<Candidate> candidates) {
         List<PodInfo> lower = node.pods().stream()
                 .filter(other -> other.priority() < pod.priority())
                 .sorted(IMPORTANCE)
@@ -135,26 +135,26 @@ final class Preemption {
         if (!reasons.isEmpty()) {
             return reasons;
         }
-        Set<String> budgeted = DisruptionBudgets.violated(lower, budgets).stream()
+        Set<String> budgeted = DisruptionBudgets.violatingPods(lower, budgets).stream()
                 .map(PodInfo::uid)
                 .collect(Collectors.toSet());
         List<PodInfo> victims = new ArrayList<>(lower.stream()
                 .filter(other -> budgeted.contains(other.uid()))
-                .filter(other -> !staysOn(trial, other))
+                .filter(other -> !reprieve(trial, other))
                 .toList());
         int violations = victims.size();
         lower.stream()
                 .filter(other -> !budgeted.contains(other.uid()))
-                .filter(other -> !staysOn(trial, other))
+                .filter(other -> !reprieve(trial, other))
                 .forEach(victims::add);
         candidates.add(new Candidate(node, List.copyOf(victims), violations));
         return List.of();
     }
 
     /** Reprieves a victim if both it and the preemptor fit. */
-    private boolean staysOn(NodeInfo trial, PodInfo other) {
+    private boolean reprieve(NodeInfo trial, PodInfo other) {
         trial.add(other);
-        if (filterRunner.isGiven(trial)) {
+        if (filterRunner.isFeasible(trial)) {
             return true;
         }
         trial.remove(other.uid());

@@ -23,7 +23,7 @@ public final class SchedulerRandom {
     }
 
     /** Returns the nodes, starting at a random offset. */
-    List<NodeInfo> shuffled(List<NodeInfo> nodes) {
+    List<NodeInfo> fromRandomOffset(List<NodeInfo> nodes) {
         List<NodeInfo> moved = new ArrayList<>(nodes);
         Collections.rotate(moved, nodes.isEmpty() ? 0 : random.nextInt(nodes.size()));
         return moved;
@@ -34,7 +34,7 @@ public final class SchedulerRandom {
         return start % nodes;
     }
 
-    void lookedAt(int nodes) {
+    void recordEvaluated(int nodes) {
         start = (start + nodes) & Integer.MAX_VALUE;
     }
 }

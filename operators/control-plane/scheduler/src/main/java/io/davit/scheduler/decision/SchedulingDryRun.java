@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class SchedulingDryRun {
 
     private final Profile profile;
-    private final Listers known;
+    private final Listers listers;
     private final SchedulerRandom schedulerRandom;
     private final SchedulerCache schedulerCache = new SchedulerCache();
 
@@ -30,7 +30,7 @@ public final class SchedulingDryRun {
             Collection<? extends HasMetadata> objects,
             long seed) {
         this.profile = Profile.of(configuration).getFirst();
-        this.known = Listers.from(new Listers.Source() {
+        this.listers = Listers.from(new Listers.Source() {
             @Override
             public <T extends HasMetadata> ObjectLister<T> objects(Class<T> kind) {
                 return ObjectLister.of(objects.stream()
@@ -44,16 +44,16 @@ public final class SchedulingDryRun {
     }
 
     /** Schedules the pod and returns its node, or empty if it is unschedulable. Preempted pods are removed. */
-    public Optional<String> place(Pod pod) {
+    public Optional<String> schedule(Pod pod) {
         PodInfo demand = PodInfo.of(pod);
-        return switch (Decision.of(demand, schedulerCache.state(known), profile, schedulerRandom)) {
+        return switch (Decision.of(demand, schedulerCache.state(listers), profile, schedulerRandom)) {
             case Decision.Chosen(String node) -> {
-                schedulerCache.place(demand, node);
+                schedulerCache.assign(demand, node);
                 yield Optional.of(node);
             }
             case Decision.Preempting preempting -> {
                 preempting.victims().forEach(victim -> schedulerCache.remove(victim.uid()));
-                schedulerCache.place(demand, preempting.node());
+                schedulerCache.assign(demand, preempting.node());
                 yield Optional.of(preempting.node());
             }
             case Decision.Unschedulable ignored -> Optional.empty();

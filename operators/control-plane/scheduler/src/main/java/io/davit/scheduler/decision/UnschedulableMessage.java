@@ -19,16 +19,16 @@ final class UnschedulableMessage {
      * @param preemption why preemption does not help
      */
     static String of(Collection<List<Reason>> rejected, String claims, String preemption) {
-        return "%s %s, preemption: %s".formatted(counted(rejected), claims, preemption);
+        return "%s %s, preemption: %s".formatted(summarize(rejected), claims, preemption);
     }
 
     /** Returns the message for a pod that was rejected before any node was checked, with kube-scheduler's suffix. */
-    static String ofPod(String refusal, int nodes) {
-        return "0/%d nodes are available: %s. not found".formatted(nodes, refusal);
+    static String ofPod(String rejection, int nodes) {
+        return "0/%d nodes are available: %s. not found".formatted(nodes, rejection);
     }
 
     /** Counts the reasons, given one list per node. The result is sorted as strings, so 10 comes before 2. */
-    static String counted(Collection<List<Reason>> reasons) {
+    static String summarize(Collection<List<Reason>> reasons) {
         Map<String, Integer> counts = new TreeMap<>();
         reasons.forEach(each -> each.forEach(reason -> counts.merge(reason.text(), 1, Integer::sum)));
         return counts.entrySet().stream()

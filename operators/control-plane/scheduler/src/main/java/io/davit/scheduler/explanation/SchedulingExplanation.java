@@ -72,9 +72,9 @@ public final class SchedulingExplanation {
 
         @Override
         public <T extends HasMetadata> List<T> list(Class<T> kind) {
-            try (InputStream answer = server.read(Kind.of(kind).path(null))) {
+            try (InputStream response = server.read(Kind.of(kind).path(null))) {
                 CollectionType list = JSON.getTypeFactory().constructCollectionType(List.class, kind);
-                return JSON.convertValue(JSON.readTree(answer).path("items"), list);
+                return JSON.convertValue(JSON.readTree(response).path("items"), list);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -138,7 +138,7 @@ public final class SchedulingExplanation {
     private String text() {
         List<NodeInfo> fitting = new ArrayList<>();
         Map<NodeInfo, Map<String, List<Reason>>> rejected = new LinkedHashMap<>();
-        String refusal = filterRunner.rejection().orElse("");
+        String rejection = filterRunner.rejection().orElse("");
         for (NodeInfo node : cluster.nodes()) {
             Map<String, List<Reason>> reasons = filterRunner.all(node);
             if (reasons.isEmpty()) {
@@ -151,21 +151,21 @@ public final class SchedulingExplanation {
         text.append(Key.of(pod)).append(state());
         text.append("It fits %d of %d nodes.%n"
                 .formatted(fitting.size(), cluster.nodes().size()));
-        if (!refusal.isEmpty()) {
+        if (!rejection.isEmpty()) {
             return text.append("It cannot be scheduled on any node: ")
-                    .append(refusal)
+                    .append(rejection)
                     .append(".\n")
                     .toString();
         }
         if (!fitting.isEmpty()) {
             text.append('\n').append(new ScoreTable(demand, fitting, cluster, profile.scores()));
         } else {
-            text.append(wayOut());
+            text.append(describePreemption());
         }
         if (!rejected.isEmpty()) {
             text.append('\n').append(reasons(rejected));
         }
-        return text.append('\n').append(passed(rejected)).toString();
+        return text.append('\n').append(describePassed(rejected)).toString();
     }
 
     /** Describes the pod's current scheduling state. */
@@ -235,7 +235,7 @@ public final class SchedulingExplanation {
     }
 
     /** Describes which pods could be preempted for this pod. */
-    private String wayOut() {
+    private String describePreemption() {
         return Decision.of(demand, cluster, profile, new SchedulerRandom(0)) instanceof Decision.Preempting preempting
                 ? "It would preempt %s on %s.%n"
                         .formatted(
@@ -246,7 +246,7 @@ public final class SchedulingExplanation {
                 : "";
     }
 
-    private String passed(Map<NodeInfo, Map<String, List<Reason>>> rejected) {
+    private String describePassed(Map<NodeInfo, Map<String, List<Reason>>> rejected) {
         Set<String> passed =
                 profile.filters().stream().map(FilterPlugin.Named::plugin).collect(toCollection(LinkedHashSet::new));
         rejected.values().forEach(reasons -> passed.removeAll(reasons.keySet()));

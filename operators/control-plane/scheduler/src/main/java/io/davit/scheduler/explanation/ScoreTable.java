@@ -24,7 +24,7 @@ final class ScoreTable {
 
     private record Column(ScorePlugin.Weighted plugin, long[] scores) {
 
-        boolean tellsApart() {
+        boolean distinguishesNodes() {
             return Arrays.stream(scores).distinct().count() > 1;
         }
     }
@@ -44,10 +44,11 @@ final class ScoreTable {
 
     @Override
     public String toString() {
-        List<Column> telling = columns.stream().filter(Column::tellsApart).toList();
+        List<Column> distinguishing =
+                columns.stream().filter(Column::distinguishesNodes).toList();
         TextTable table = new TextTable();
         List<String> header = new ArrayList<>(List.of("NODE", "TOTAL"));
-        telling.forEach(
+        distinguishing.forEach(
                 each -> header.add(each.plugin().plugin() + " ×" + each.plugin().weight()));
         table.add(header);
         IntStream.range(0, nodes.size())
@@ -55,11 +56,11 @@ final class ScoreTable {
                 .sorted(Comparator.comparing((Integer node) -> total(node)).reversed())
                 .forEach(node -> {
                     List<String> line = new ArrayList<>(List.of(nodes.get(node).name(), String.valueOf(total(node))));
-                    telling.forEach(each -> line.add(String.valueOf(each.scores()[node])));
+                    distinguishing.forEach(each -> line.add(String.valueOf(each.scores()[node])));
                     table.add(line);
                 });
         String same = columns.stream()
-                .filter(each -> !each.tellsApart())
+                .filter(each -> !each.distinguishesNodes())
                 .map(each -> each.plugin().plugin() + " " + each.scores()[0])
                 .collect(joining(", "));
         return table + (same.isEmpty() ? "" : "Same score on all nodes: " + same + ".\n");

@@ -28,7 +28,7 @@ public interface FilterPlugin {
 
         @Override
         public List<Reason> reasons(NodeInfo node) {
-            return Reason.lasting(message);
+            return Reason.unresolvable(message);
         }
     }
 
@@ -44,7 +44,7 @@ public interface FilterPlugin {
             return List.of(new Reason(text, true));
         }
 
-        public static List<Reason> lasting(String text) {
+        public static List<Reason> unresolvable(String text) {
             return List.of(new Reason(text, false));
         }
     }

@@ -16,14 +16,14 @@ public final class FilterRunner {
 
     private final PodInfo pod;
     private final List<Prepared> checks;
-    private final Check[] asked;
+    private final Check[] activeChecks;
 
     private record Prepared(String plugin, Check check) {}
 
     private FilterRunner(PodInfo pod, List<Prepared> checks) {
         this.pod = pod;
         this.checks = checks;
-        this.asked = checks.stream()
+        this.activeChecks = checks.stream()
                 .map(Prepared::check)
                 .filter(check -> check != FilterPlugin.ANY_NODE)
                 .toArray(Check[]::new);
@@ -46,7 +46,7 @@ public final class FilterRunner {
                 .findFirst();
     }
 
-    public boolean isGiven(NodeInfo node) {
+    public boolean isFeasible(NodeInfo node) {
         return reasons(node).isEmpty();
     }
 
@@ -67,10 +67,10 @@ public final class FilterRunner {
         Map<String, List<Reason>> all = new LinkedHashMap<>();
         for (Prepared each : checks) {
             List<Reason> reasons = each.check().reasons(node);
-            List<Reason> later =
+            List<Reason> secondPass =
                     reasons.isEmpty() && full != node ? each.check().reasons(full) : reasons;
-            if (!later.isEmpty()) {
-                all.put(each.plugin(), later);
+            if (!secondPass.isEmpty()) {
+                all.put(each.plugin(), secondPass);
             }
         }
         return all;
@@ -83,7 +83,7 @@ public final class FilterRunner {
     }
 
     private List<Reason> first(NodeInfo node) {
-        for (Check each : asked) {
+        for (Check each : activeChecks) {
             List<Reason> reasons = each.reasons(node);
             if (!reasons.isEmpty()) {
                 return reasons;

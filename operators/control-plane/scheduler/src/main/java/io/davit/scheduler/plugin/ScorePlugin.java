@@ -10,7 +10,7 @@ import java.util.function.ToLongFunction;
 @FunctionalInterface
 public interface ScorePlugin {
 
-    long MOST = 100;
+    long MAX_SCORE = 100;
 
     /**
      * Scores the nodes.
@@ -26,7 +26,7 @@ public interface ScorePlugin {
      */
     record Weighted(String plugin, int weight, ScorePlugin score) {
 
-        public Weighted weighing(int other) {
+        public Weighted withWeight(int other) {
             return new Weighted(plugin, other, score);
         }
     }

@@ -25,7 +25,7 @@ public final class PodRequests {
     public static final String CPU = "cpu";
     public static final String MEMORY = "memory";
 
-    private static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final BigDecimal MAX_AMOUNT = BigDecimal.valueOf(Long.MAX_VALUE);
 
     private PodRequests() {}
 
@@ -33,27 +33,27 @@ public final class PodRequests {
      * @param missing the defaults for containers that do not request a resource
      */
     public static Map<String, Long> of(PodSpec pod, Map<String, Long> missing) {
-        Map<String, Long> wholePod = amounts(pod.getResources());
+        Map<String, Long> podLevel = amounts(pod.getResources());
         Map<String, Long> unnamed = new TreeMap<>(missing);
-        unnamed.keySet().removeAll(wholePod.keySet());
+        unnamed.keySet().removeAll(podLevel.keySet());
         Map<String, Long> running = new TreeMap<>();
         pod.getContainers().forEach(container -> add(running, of(container, unnamed)));
         Map<String, Long> sidecars = new TreeMap<>();
-        Map<String, Long> most = new TreeMap<>();
+        Map<String, Long> max = new TreeMap<>();
         for (Container container : pod.getInitContainers()) {
-            Map<String, Long> own = of(container, unnamed);
+            Map<String, Long> containerRequests = of(container, unnamed);
             if ("Always".equals(container.getRestartPolicy())) {
-                add(sidecars, own);
+                add(sidecars, containerRequests);
             } else {
-                add(own, sidecars);
-                own.forEach((resource, amount) -> most.merge(resource, amount, Math::max));
+                add(containerRequests, sidecars);
+                containerRequests.forEach((resource, amount) -> max.merge(resource, amount, Math::max));
             }
         }
         add(running, sidecars);
-        running.forEach((resource, amount) -> most.merge(resource, amount, Math::max));
-        most.putAll(wholePod);
-        add(most, amounts(pod.getOverhead()));
-        return most;
+        running.forEach((resource, amount) -> max.merge(resource, amount, Math::max));
+        max.putAll(podLevel);
+        add(max, amounts(pod.getOverhead()));
+        return max;
     }
 
     private static Map<String, Long> of(Container container, Map<String, Long> missing) {
@@ -77,8 +77,9 @@ public final class PodRequests {
 
     private static long amount(String resource, Quantity quantity) {
         BigDecimal amount = quantity.getNumericalAmount();
-        BigDecimal whole = (resource.equals(CPU) ? amount.movePointRight(3) : amount).setScale(0, RoundingMode.CEILING);
-        return whole.min(MOST).longValue();
+        BigDecimal rounded =
+                (resource.equals(CPU) ? amount.movePointRight(3) : amount).setScale(0, RoundingMode.CEILING);
+        return rounded.min(MAX_AMOUNT).longValue();
     }
 
     private static void add(Map<String, Long> to, Map<String, Long> more) {

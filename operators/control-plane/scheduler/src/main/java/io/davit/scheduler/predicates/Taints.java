@@ -22,7 +22,8 @@ public final class Taints {
     private Taints() {}
 
     /** The first taint with one of these effects that is not tolerated. */
-    public static Optional<Taint> untolerated(List<Taint> taints, List<Toleration> tolerations, List<String> effects) {
+    public static Optional<Taint> findUntolerated(
+            List<Taint> taints, List<Toleration> tolerations, List<String> effects) {
         return taints.stream()
                 .filter(taint -> effects.contains(taint.getEffect()))
                 .filter(taint -> tolerations.stream().noneMatch(toleration -> tolerates(toleration, taint)))
@@ -37,13 +38,13 @@ public final class Taints {
             return false;
         }
         String operator = isSet(toleration.getOperator()) ? toleration.getOperator() : "Equal";
-        String wanted = Objects.requireNonNullElse(toleration.getValue(), "");
-        String present = Objects.requireNonNullElse(taint.getValue(), "");
+        String desired = Objects.requireNonNullElse(toleration.getValue(), "");
+        String existing = Objects.requireNonNullElse(taint.getValue(), "");
         return switch (operator) {
             case "Exists" -> true;
-            case "Equal" -> wanted.equals(present);
-            case "Gt" -> Numbers.compare(present, wanted, difference -> difference > 0);
-            case "Lt" -> Numbers.compare(present, wanted, difference -> difference < 0);
+            case "Equal" -> desired.equals(existing);
+            case "Gt" -> Numbers.compare(existing, desired, difference -> difference > 0);
+            case "Lt" -> Numbers.compare(existing, desired, difference -> difference < 0);
             default -> false;
         };
     }

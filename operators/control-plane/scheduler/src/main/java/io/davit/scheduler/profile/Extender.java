@@ -35,7 +35,7 @@ public final class Extender {
     private static final ObjectMapper JSON = new KubernetesJson().mapper();
 
     /** Scales extender scores (0 to 10) to plugin scores (0 to 100). */
-    private static final int SCALE = 10;
+    private static final int SCORE_FACTOR = 10;
 
     private final ExtenderSettings settings;
     private final HttpClient client;
@@ -45,7 +45,7 @@ public final class Extender {
         this.client = HttpClient.newBuilder().connectTimeout(settings.timeout()).build();
     }
 
-    private boolean concerns(PodInfo pod) {
+    private boolean isInterested(PodInfo pod) {
         return settings.resources().isEmpty()
                 || pod.requests().keySet().stream()
                         .anyMatch(resource -> settings.resources().contains(resource));
@@ -57,15 +57,15 @@ public final class Extender {
      * @param rejected receives the other nodes
      */
     public List<NodeInfo> filter(PodInfo pod, List<NodeInfo> nodes, Map<NodeInfo, List<Reason>> rejected) {
-        if (settings.filterVerb().isEmpty() || !concerns(pod) || nodes.isEmpty()) {
+        if (settings.filterVerb().isEmpty() || !isInterested(pod) || nodes.isEmpty()) {
             return nodes;
         }
-        JsonNode answer;
+        JsonNode response;
         try {
-            answer = ask(settings.filterVerb(), question(pod, nodes));
-            if (!answer.path("Error").asText("").isEmpty()) {
+            response = send(settings.filterVerb(), extenderArgs(pod, nodes));
+            if (!response.path("Error").asText("").isEmpty()) {
                 throw new SchedulingException(address(settings.filterVerb()) + ": "
-                        + answer.path("Error").asText());
+                        + response.path("Error").asText());
             }
         } catch (SchedulingException e) {
             if (settings.ignorable()) {
@@ -73,15 +73,15 @@ public final class Extender {
             }
             throw e;
         }
-        Set<String> left = names(answer);
+        Set<String> left = names(response);
         List<NodeInfo> fitting = new ArrayList<>();
         for (NodeInfo node : nodes) {
-            JsonNode lasting = answer.path("FailedAndUnresolvableNodes").path(node.name());
-            JsonNode solvable = answer.path("FailedNodes").path(node.name());
+            JsonNode unresolvable = response.path("FailedAndUnresolvableNodes").path(node.name());
+            JsonNode solvable = response.path("FailedNodes").path(node.name());
             if (left.contains(node.name())) {
                 fitting.add(node);
-            } else if (lasting.isTextual()) {
-                rejected.put(node, Reason.lasting(lasting.asText()));
+            } else if (unresolvable.isTextual()) {
+                rejected.put(node, Reason.unresolvable(unresolvable.asText()));
             } else {
                 rejected.put(node, Reason.solvable(solvable.asText("node(s) were rejected by an extender")));
             }
@@ -89,12 +89,12 @@ public final class Extender {
         return fitting;
     }
 
-    private Set<String> names(JsonNode answer) {
+    private Set<String> names(JsonNode response) {
         Set<String> names = new HashSet<>();
         if (settings.namesOnly()) {
-            answer.path("NodeNames").forEach(name -> names.add(name.asText()));
+            response.path("NodeNames").forEach(name -> names.add(name.asText()));
         } else {
-            answer.path("Nodes")
+            response.path("Nodes")
                     .path("items")
                     .forEach(
                             node -> names.add(node.path("metadata").path("name").asText()));
@@ -104,68 +104,67 @@ public final class Extender {
 
     /** Returns the extender's weighted scores. A failed call does not affect the ranking. */
     public long[] scores(PodInfo pod, List<NodeInfo> nodes) {
-        if (settings.prioritizeVerb().isEmpty() || !concerns(pod)) {
+        if (settings.prioritizeVerb().isEmpty() || !isInterested(pod)) {
             return new long[nodes.size()];
         }
         Map<String, Long> scores = new HashMap<>();
         try {
-            ask(settings.prioritizeVerb(), question(pod, nodes))
+            send(settings.prioritizeVerb(), extenderArgs(pod, nodes))
                     .forEach(each -> scores.put(
                             each.path("Host").asText(), each.path("Score").asLong()));
         } catch (SchedulingException e) {
             return new long[nodes.size()];
         }
-        return ScorePlugin.each(nodes, node -> scores.getOrDefault(node.name(), 0L) * SCALE * settings.weight());
+        return ScorePlugin.each(nodes, node -> scores.getOrDefault(node.name(), 0L) * SCORE_FACTOR * settings.weight());
     }
 
     public boolean binds(PodInfo pod) {
-        return !settings.bindVerb().isEmpty() && concerns(pod);
+        return !settings.bindVerb().isEmpty() && isInterested(pod);
     }
 
     /** Delegates the binding to the extender. */
     public void bind(Pod pod, String node) {
         ObjectMeta meta = pod.getMetadata();
-        JsonNode answer = ask(
+        JsonNode response = send(
                 settings.bindVerb(),
                 JSON.createObjectNode()
                         .put("PodName", meta.getName())
                         .put("PodNamespace", meta.getNamespace())
                         .put("PodUID", meta.getUid())
                         .put("Node", node));
-        if (!answer.path("Error").asText("").isEmpty()) {
+        if (!response.path("Error").asText("").isEmpty()) {
             throw new SchedulingException(
-                    address(settings.bindVerb()) + ": " + answer.path("Error").asText());
+                    address(settings.bindVerb()) + ": " + response.path("Error").asText());
         }
     }
 
-    private ObjectNode question(PodInfo pod, List<NodeInfo> nodes) {
-        ObjectNode question = JSON.createObjectNode();
-        question.set("Pod", JSON.valueToTree(pod.pod()));
+    private ObjectNode extenderArgs(PodInfo pod, List<NodeInfo> nodes) {
+        ObjectNode request = JSON.createObjectNode();
+        request.set("Pod", JSON.valueToTree(pod.pod()));
         if (settings.namesOnly()) {
-            question.putNull("Nodes");
-            ArrayNode names = question.putArray("NodeNames");
+            request.putNull("Nodes");
+            ArrayNode names = request.putArray("NodeNames");
             nodes.forEach(node -> names.add(node.name()));
         } else {
-            ObjectNode list =
-                    question.putObject("Nodes").put("apiVersion", "v1").put("kind", "NodeList");
+            ObjectNode list = request.putObject("Nodes").put("apiVersion", "v1").put("kind", "NodeList");
             list.putObject("metadata");
             ArrayNode items = list.putArray("items");
             nodes.forEach(node -> items.add(JSON.<JsonNode>valueToTree(node.node())));
-            question.putNull("NodeNames");
+            request.putNull("NodeNames");
         }
-        return question;
+        return request;
     }
 
     private String address(String verb) {
         return "extender " + settings.address().resolve(verb);
     }
 
-    private JsonNode ask(String verb, ObjectNode question) {
+    private JsonNode send(String verb, ObjectNode query) {
         try {
             HttpRequest request = HttpRequest.newBuilder(settings.address().resolve(verb))
                     .timeout(settings.timeout())
                     .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(question)))
+                    .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(query)))
                     .build();
             HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
             if (response.statusCode() != 200) {

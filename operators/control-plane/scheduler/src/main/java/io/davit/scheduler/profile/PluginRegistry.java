@@ -1,6 +1,6 @@
 package io.davit.scheduler.profile;
 
-import io.davit.scheduler.configuration.ProfileSettings.Packing;
+import io.davit.scheduler.configuration.ProfileSettings.ScoringStrategy;
 import io.davit.scheduler.plugin.FilterPlugin;
 import io.davit.scheduler.plugin.ScorePlugin;
 import io.davit.scheduler.plugin.devices.DynamicResourcesFilter;
@@ -28,8 +28,8 @@ final class PluginRegistry {
     static List<FilterPlugin.Named> filters(Set<String> ignored) {
         return List.of(
                 new FilterPlugin.Named("NodeUnschedulable", (pod, cluster) -> NodeFilters.schedulable(pod)),
-                new FilterPlugin.Named("NodeName", (pod, cluster) -> NodeFilters.named(pod)),
-                new FilterPlugin.Named("TaintToleration", (pod, cluster) -> NodeFilters.tainted(pod)),
+                new FilterPlugin.Named("NodeName", (pod, cluster) -> NodeFilters.nodeName(pod)),
+                new FilterPlugin.Named("TaintToleration", (pod, cluster) -> NodeFilters.taintToleration(pod)),
                 new FilterPlugin.Named("NodeAffinity", (pod, cluster) -> NodeFilters.selected(pod)),
                 new FilterPlugin.Named("NodePorts", (pod, cluster) -> NodeFilters.ports(pod)),
                 new FilterPlugin.Named("NodeResourcesFit", (pod, cluster) -> NodeFilters.resources(pod, ignored)),
@@ -44,13 +44,13 @@ final class PluginRegistry {
     }
 
     /** Returns all score plugins with their weights. */
-    static List<ScorePlugin.Weighted> scores(Packing packing) {
+    static List<ScorePlugin.Weighted> scores(ScoringStrategy packing) {
         return List.of(
                 new ScorePlugin.Weighted("TaintToleration", 3, NodeScores::taints),
                 new ScorePlugin.Weighted("NodeAffinity", 2, NodeScores::affinity),
                 new ScorePlugin.Weighted(
-                        "NodeResourcesFit", 1, (pod, nodes, cluster) -> NodeScores.packed(pod, nodes, packing)),
-                new ScorePlugin.Weighted("NodeResourcesBalancedAllocation", 1, NodeScores::balanced),
+                        "NodeResourcesFit", 1, (pod, nodes, cluster) -> NodeScores.resourcesFit(pod, nodes, packing)),
+                new ScorePlugin.Weighted("NodeResourcesBalancedAllocation", 1, NodeScores::balancedAllocation),
                 new ScorePlugin.Weighted("PodTopologySpread", 2, TopologyScores::spread),
                 new ScorePlugin.Weighted("InterPodAffinity", 2, TopologyScores::nearness),
                 new ScorePlugin.Weighted("ImageLocality", 1, NodeScores::images));

@@ -1,7 +1,7 @@
 package io.davit.scheduler.profile;
 
 import io.davit.scheduler.configuration.ProfileSettings;
-import io.davit.scheduler.configuration.ProfileSettings.Packing;
+import io.davit.scheduler.configuration.ProfileSettings.ScoringStrategy;
 import io.davit.scheduler.configuration.SchedulerConfiguration;
 import io.davit.scheduler.plugin.FilterPlugin;
 import io.davit.scheduler.plugin.ScorePlugin;
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * The scheduling profile for one {@code schedulerName}.
  *
  * @param percentage {@code percentageOfNodesToScore}; 0 for a default that decreases with cluster size
- * @param preempting whether preemption is enabled
+ * @param preemptionEnabled whether preemption is enabled
  * @param extenders called for the nodes that pass the filters
  */
 public record Profile(
@@ -21,17 +21,17 @@ public record Profile(
         List<FilterPlugin.Named> filters,
         List<ScorePlugin.Weighted> scores,
         int percentage,
-        boolean preempting,
+        boolean preemptionEnabled,
         List<Extender> extenders) {
 
     /** The minimum number of feasible nodes to look for. */
-    private static final int FEW = 100;
+    private static final int MIN_FEASIBLE_NODES = 100;
 
-    public static Profile usual(String schedulerName) {
+    public static Profile defaults(String schedulerName) {
         return new Profile(
                 schedulerName,
                 PluginRegistry.filters(Set.of()),
-                PluginRegistry.scores(Packing.USUAL),
+                PluginRegistry.scores(ScoringStrategy.DEFAULT),
                 0,
                 true,
                 List.of());
@@ -54,9 +54,9 @@ public record Profile(
                 PluginRegistry.filters(ignored).stream()
                         .filter(each -> settings.plugins().filters(each.plugin()))
                         .toList(),
-                PluginRegistry.scores(settings.packing()).stream()
+                PluginRegistry.scores(settings.scoringStrategy()).stream()
                         .filter(each -> settings.plugins().scores(each.plugin()))
-                        .map(each -> each.weighing(settings.plugins().weight(each.plugin(), each.weight())))
+                        .map(each -> each.withWeight(settings.plugins().weight(each.plugin(), each.weight())))
                         .toList(),
                 settings.percentage(),
                 settings.plugins().preempt(),
@@ -64,8 +64,10 @@ public record Profile(
     }
 
     /** Returns the number of feasible nodes after which the search stops. */
-    public int enough(int nodes) {
+    public int feasibleNodesToFind(int nodes) {
         int share = percentage > 0 ? percentage : Math.max(5, 50 - nodes / 125);
-        return nodes < FEW || !extenders.isEmpty() ? nodes : Math.max(FEW, (int) ((long) nodes * share / 100));
+        return nodes < MIN_FEASIBLE_NODES || !extenders.isEmpty()
+                ? nodes
+                : Math.max(MIN_FEASIBLE_NODES, (int) ((long) nodes * share / 100));
     }
 }

@@ -30,15 +30,15 @@ final class NodeGroupFixture {
     final List<Node> nodes = new ArrayList<>();
     final List<Pod> pods = new ArrayList<>();
     final List<PodDisruptionBudget> budgets = new ArrayList<>();
-    private int made;
+    private int count;
 
     /**
      * Adds a group.
      *
      * @param described such as {@code worker 1-5 cpu 4}: from one to five nodes with four cores each
-     * @param present how many there are
+     * @param existing how many there are
      */
-    NodeGroupFixture group(String described, int present) {
+    NodeGroupFixture group(String described, int existing) {
         String[] parts = described.split("[ -]");
         List<Node> all = IntStream.rangeClosed(1, Integer.parseInt(parts[2]))
                 .mapToObj(number -> YAML.unmarshal("""
@@ -50,7 +50,7 @@ final class NodeGroupFixture {
                         """.formatted(parts[0], number, parts[4]), Node.class))
                 .toList();
         groups.add(new NodeGroup(parts[0], Integer.parseInt(parts[1]), all));
-        nodes.addAll(all.subList(0, present));
+        nodes.addAll(all.subList(0, existing));
         return this;
     }
 
@@ -70,8 +70,8 @@ final class NodeGroupFixture {
 
     /** A pod without a node. */
     Pod waiting(String cpu, String more) {
-        String name = "p" + ++made;
-        Pod usual = YAML.unmarshal("""
+        String name = "p" + ++count;
+        Pod defaultValue = YAML.unmarshal("""
                 apiVersion: v1
                 kind: Pod
                 metadata:
@@ -79,15 +79,16 @@ final class NodeGroupFixture {
                   ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: r, controller: true}]
                 spec: {containers: [{name: c, image: i, resources: {requests: {cpu: "%s"}}}]}
                 """.formatted(cpu), Pod.class);
-        Pod wanted =
-                more.isEmpty() ? usual : YAML.unmarshal("--- {apiVersion: v1, kind: Pod, " + more + "}", Pod.class);
-        ObjectMeta metadata = wanted.getMetadata() == null ? usual.getMetadata() : wanted.getMetadata();
-        PodSpec spec = wanted.getSpec() == null ? usual.getSpec() : wanted.getSpec();
-        spec.setContainers(usual.getSpec().getContainers());
+        Pod desired = more.isEmpty()
+                ? defaultValue
+                : YAML.unmarshal("--- {apiVersion: v1, kind: Pod, " + more + "}", Pod.class);
+        ObjectMeta metadata = desired.getMetadata() == null ? defaultValue.getMetadata() : desired.getMetadata();
+        PodSpec spec = desired.getSpec() == null ? defaultValue.getSpec() : desired.getSpec();
+        spec.setContainers(defaultValue.getSpec().getContainers());
         metadata.setName(name);
         metadata.setUid(name);
         metadata.setNamespace(Objects.requireNonNullElse(metadata.getNamespace(), "default"));
-        return new PodBuilder(wanted).withMetadata(metadata).withSpec(spec).build();
+        return new PodBuilder(desired).withMetadata(metadata).withSpec(spec).build();
     }
 
     NodeGroupFixture annotate(String node, String key, String value) {
@@ -112,7 +113,7 @@ final class NodeGroupFixture {
         return this;
     }
 
-    SchedulingSimulation room() {
+    SchedulingSimulation simulation() {
         return new SchedulingSimulation(
                 nodes,
                 pods,
@@ -122,19 +123,19 @@ final class NodeGroupFixture {
                         return ObjectLister.of(List.of());
                     }
                 }),
-                Profile.usual(Scheduler.DEFAULT).filters());
+                Profile.defaults(Scheduler.DEFAULT).filters());
     }
 
     ScaleUp grow(List<Pod> waiting) {
-        Set<String> present =
+        Set<String> existing =
                 nodes.stream().map(node -> node.getMetadata().getName()).collect(Collectors.toSet());
-        return ScaleUp.of(waiting, present, groups, this::room);
+        return ScaleUp.of(waiting, existing, groups, this::simulation);
     }
 
     /** What is idle, or why a node is kept. */
     String idle(String node) {
-        UnneededNodes found = UnneededNodes.of(nodes, pods, groups, budgets, room());
-        return Optional.ofNullable(found.kept().get(node))
-                .orElse(found.idle().containsKey(node) ? "idle" : "of no group");
+        UnneededNodes unneededNodes = UnneededNodes.of(nodes, pods, groups, budgets, simulation());
+        return Optional.ofNullable(unneededNodes.unremovable().get(node))
+                .orElse(unneededNodes.idle().containsKey(node) ? "idle" : "of no group");
     }
 }

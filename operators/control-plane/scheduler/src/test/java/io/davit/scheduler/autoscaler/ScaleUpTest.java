@@ -17,8 +17,8 @@ class ScaleUpTest {
         return new NodeGroupFixture().group("worker 1-4 cpu 4", 1).pod("worker1", "3", "");
     }
 
-    private static List<Pod> waiting(NodeGroupFixture town, String cpus) {
-        return Stream.of(cpus.split(" ")).map(cpu -> town.waiting(cpu, "")).toList();
+    private static List<Pod> waiting(NodeGroupFixture fixture, String cpus) {
+        return Stream.of(cpus.split(" ")).map(cpu -> fixture.waiting(cpu, "")).toList();
     }
 
     @ParameterizedTest
@@ -35,9 +35,12 @@ class ScaleUpTest {
             5 2               | worker 1->2 (max: 4)
             """)
     void addsAsManyNodesAsPodsNeed(String cpus, String added) {
-        NodeGroupFixture town = town();
+        NodeGroupFixture fixture = town();
 
-        assertThat(town.grow(waiting(town, cpus)).added().map(Object::toString).orElse(null))
+        assertThat(fixture.grow(waiting(fixture, cpus))
+                        .added()
+                        .map(Object::toString)
+                        .orElse(null))
                 .isEqualTo(added);
     }
 
@@ -46,45 +49,46 @@ class ScaleUpTest {
             5          |                                          | 1 Insufficient cpu
             2          | spec: {nodeSelector: {group: other}}     | 1 node(s) didn't match Pod's node affinity/selector
             """)
-    void saysWhyNodesWouldNotHelp(String cpu, String more, String reasons) {
-        NodeGroupFixture town = town();
-        Pod pod = town.waiting(cpu, more == null ? "" : more);
+    void reportsWhyNodesWouldNotHelp(String cpu, String more, String reasons) {
+        NodeGroupFixture fixture = town();
+        Pod pod = fixture.waiting(cpu, more == null ? "" : more);
 
-        assertThat(town.grow(List.of(pod)).refused()).containsExactly(Map.entry(pod, reasons));
+        assertThat(fixture.grow(List.of(pod)).rejected()).containsExactly(Map.entry(pod, reasons));
     }
 
     @Test
-    void saysThatAGroupIsFull() {
-        NodeGroupFixture town = new NodeGroupFixture()
+    void reportsThatAGroupIsFull() {
+        NodeGroupFixture fixture = new NodeGroupFixture()
                 .group("worker 1-1 cpu 4", 1)
                 .group("large 0-0 cpu 8", 0)
                 .pod("worker1", "4", "");
 
-        assertThat(town.grow(waiting(town, "1")).refused().values()).containsExactly("2 max node group size reached");
+        assertThat(fixture.grow(waiting(fixture, "1")).rejected().values())
+                .containsExactly("2 max node group size reached");
     }
 
     @Test
-    void takesTheGroupThatLeavesLeastIdle() {
-        NodeGroupFixture town =
+    void selectsTheGroupWithTheLeastWaste() {
+        NodeGroupFixture fixture =
                 new NodeGroupFixture().group("large 0-3 cpu 16", 0).group("small 0-3 cpu 4", 0);
 
-        assertThat(town.grow(waiting(town, "3")).added()).hasToString("Optional[small 0->1 (max: 3)]");
-        assertThat(town.grow(waiting(town, "5 5 5")).added()).hasToString("Optional[large 0->1 (max: 3)]");
-        assertThat(town.grow(List.of(town.waiting("1", "spec: {nodeSelector: {group: large}}")))
+        assertThat(fixture.grow(waiting(fixture, "3")).added()).hasToString("Optional[small 0->1 (max: 3)]");
+        assertThat(fixture.grow(waiting(fixture, "5 5 5")).added()).hasToString("Optional[large 0->1 (max: 3)]");
+        assertThat(fixture.grow(List.of(fixture.waiting("1", "spec: {nodeSelector: {group: large}}")))
                         .added())
                 .hasToString("Optional[large 0->1 (max: 3)]");
     }
 
     @Test
-    void helpsTheOthersNextTime() {
-        NodeGroupFixture town =
+    void handlesRemainingPodsInTheNextRound() {
+        NodeGroupFixture fixture =
                 new NodeGroupFixture().group("large 0-3 cpu 16", 0).group("small 0-3 cpu 4", 0);
-        Pod large = town.waiting("10", "");
-        Pod small = town.waiting("1", "spec: {nodeSelector: {group: small}}");
+        Pod large = fixture.waiting("10", "");
+        Pod small = fixture.waiting("1", "spec: {nodeSelector: {group: small}}");
 
-        ScaleUp growth = town.grow(List.of(large, small));
+        ScaleUp growth = fixture.grow(List.of(large, small));
 
-        assertThat(growth.helped()).containsExactly(large);
-        assertThat(growth.refused()).isEmpty();
+        assertThat(growth.triggeringPods()).containsExactly(large);
+        assertThat(growth.rejected()).isEmpty();
     }
 }

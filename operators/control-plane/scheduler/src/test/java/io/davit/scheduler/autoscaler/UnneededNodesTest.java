@@ -27,61 +27,62 @@ class UnneededNodesTest {
             1 | status: {phase: Succeeded}, metadata: {}                              | idle
             1 | metadata: {ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: d, uid: d, controller: true}]} | idle
             """)
-    void isIdleIfItsPodsMayMove(String cpu, String pod, String expected) {
+    void aNodeIsUnneededIfItsPodsCanMove(String cpu, String pod, String expected) {
         String more = pod == null
                 ? ""
                 : pod.replace("SAFE", SAFE)
                         .replace(
                                 "OWNED",
                                 "ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: w, uid: w, controller: true}]");
-        NodeGroupFixture town = new NodeGroupFixture()
+        NodeGroupFixture fixture = new NodeGroupFixture()
                 .group("worker 1-2 cpu 4", 2)
                 .pod("worker2", "2", "")
                 .pod("worker1", cpu, more);
 
-        assertThat(town.idle("worker1")).isEqualTo(expected.replace("SAFE", SAFE));
+        assertThat(fixture.idle("worker1")).isEqualTo(expected.replace("SAFE", SAFE));
     }
 
     @Test
-    void isKeptByDisruptionBudgets() {
-        NodeGroupFixture town = new NodeGroupFixture()
+    void disruptionBudgetsBlockScaleDown() {
+        NodeGroupFixture fixture = new NodeGroupFixture()
                 .group("worker 1-2 cpu 4", 2)
                 .pod("worker2", "2", "")
                 .pod("worker1", "1", "")
                 .budget(0);
-        assertThat(town.idle("worker1")).isEqualTo("pod default/p2 has a disruption budget that allows no disruption");
+        assertThat(fixture.idle("worker1"))
+                .isEqualTo("pod default/p2 has a disruption budget that allows no disruption");
 
-        town.budgets.clear();
-        assertThat(town.budget(1).idle("worker1")).isEqualTo("idle");
+        fixture.budgets.clear();
+        assertThat(fixture.budget(1).idle("worker1")).isEqualTo("idle");
     }
 
     @Test
-    void leavesEachGroupItsLeastSize() {
-        NodeGroupFixture town =
+    void respectsEachGroupsMinimumSize() {
+        NodeGroupFixture fixture =
                 new NodeGroupFixture().group("worker 1-3 cpu 4", 3).group("spare 1-3 cpu 4", 1);
 
-        assertThat(town.idle("worker1")).isEqualTo("idle");
-        assertThat(town.idle("worker2")).isEqualTo("idle");
-        assertThat(town.idle("worker3")).isEqualTo("its node group is at its minimum size");
-        assertThat(town.idle("spare1")).isEqualTo("its node group is at its minimum size");
+        assertThat(fixture.idle("worker1")).isEqualTo("idle");
+        assertThat(fixture.idle("worker2")).isEqualTo("idle");
+        assertThat(fixture.idle("worker3")).isEqualTo("its node group is at its minimum size");
+        assertThat(fixture.idle("spare1")).isEqualTo("its node group is at its minimum size");
     }
 
     @Test
-    void isKeptForThePodsOfAnother() {
-        NodeGroupFixture town = new NodeGroupFixture()
+    void keepsANodeNeededForAnotherNodesPods() {
+        NodeGroupFixture fixture = new NodeGroupFixture()
                 .group("worker 0-2 cpu 4", 2)
                 .pod("worker1", "1", "")
                 .pod("worker2", "1", "");
 
-        assertThat(town.idle("worker1")).isEqualTo("idle");
-        assertThat(town.idle("worker2")).isEqualTo("is the destination for pods of another node");
+        assertThat(fixture.idle("worker1")).isEqualTo("idle");
+        assertThat(fixture.idle("worker2")).isEqualTo("is the destination for pods of another node");
     }
 
     @Test
-    void isKeptOnRequest() {
-        NodeGroupFixture town =
+    void keepsANodeWithScaleDownDisabled() {
+        NodeGroupFixture fixture =
                 new NodeGroupFixture().group("worker 0-1 cpu 4", 1).annotate("worker1", UnneededNodes.DISABLED, "true");
 
-        assertThat(town.idle("worker1")).isEqualTo("has the annotation " + UnneededNodes.DISABLED);
+        assertThat(fixture.idle("worker1")).isEqualTo("has the annotation " + UnneededNodes.DISABLED);
     }
 }

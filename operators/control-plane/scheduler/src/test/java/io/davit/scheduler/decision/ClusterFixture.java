@@ -92,6 +92,6 @@ public final class ClusterFixture {
     }
 
     public Decision decide(PodInfo pod) {
-        return Decision.of(pod, state(), Profile.usual(Scheduler.DEFAULT), new SchedulerRandom(1));
+        return Decision.of(pod, state(), Profile.defaults(Scheduler.DEFAULT), new SchedulerRandom(1));
     }
 }

@@ -30,7 +30,7 @@ class DecisionTest {
         return clusterFixture.decide(pod);
     }
 
-    private void assertNowhere(PodInfo pod, String reasons, String preemption) {
+    private void assertUnschedulable(PodInfo pod, String reasons, String preemption) {
         assertThat(decide(pod))
                 .isEqualTo(new Decision.Unschedulable(
                         "0/%1$d nodes are available: %2$s. no new claims to deallocate, preemption: 0/%1$d nodes are available: %3$s."
@@ -38,29 +38,29 @@ class DecisionTest {
     }
 
     @Test
-    void saysWhatIsWrongWithEachNode() {
+    void reportsWhyEachNodeIsInfeasible() {
         node("a", "taints: [{key: dedicated, value: db, effect: NoSchedule}]", "");
         node("b").add(pod("", cpu("3")));
         node("c").add(pod("", cpu("3")));
 
-        assertNowhere(
+        assertUnschedulable(
                 pod("", cpu("2")),
                 "1 node(s) had untolerated taint(s), 2 Insufficient cpu",
                 "1 Preemption is not helpful for scheduling, 2 No preemption victims found for incoming pod");
     }
 
     @Test
-    void knowsThatNoNodeIsLargeEnough() {
+    void reportsThatNoNodeIsLargeEnough() {
         node("a");
 
-        assertNowhere(pod("", cpu("5")), "1 Insufficient cpu", "1 Preemption is not helpful for scheduling");
+        assertUnschedulable(pod("", cpu("5")), "1 Insufficient cpu", "1 Preemption is not helpful for scheduling");
     }
 
     @Test
-    void aPodThatNeedsANewFeatureGoesWhereItIsDeclared() {
+    void requiresNodeDeclaredFeatures() {
         node("old");
         PodInfo pod = pod("", "hostNetwork: true\nhostUsers: false");
-        assertNowhere(
+        assertUnschedulable(
                 pod,
                 "1 node declared features check failed - unsatisfied requirements: UserNamespacesHostNetworkSupport",
                 "1 Preemption is not helpful for scheduling");
@@ -70,12 +70,12 @@ class DecisionTest {
     }
 
     @Test
-    void saysThatThereAreNoNodes() {
+    void reportsThatThereAreNoNodes() {
         assertThat(decide(pod("", ""))).isEqualTo(new Decision.Unschedulable("no nodes available to schedule pods"));
     }
 
     @Test
-    void toleratesWhatThePodTolerates() {
+    void honorsTolerations() {
         node("a", "taints: [{key: dedicated, value: db, effect: NoSchedule}]", "");
 
         assertThat(decide(pod("", "tolerations: [{key: dedicated, operator: Equal, value: db, effect: NoSchedule}]")))
@@ -83,7 +83,7 @@ class DecisionTest {
     }
 
     @Test
-    void choosesTheNodeWithMostRoom() {
+    void prefersTheLeastAllocatedNode() {
         node("a").add(pod("", cpu("2")));
         node("b").add(pod("", cpu("1")));
         node("c").add(pod("", cpu("3")));
@@ -104,14 +104,14 @@ class DecisionTest {
                       nodeSelectorTerms:
                       - matchExpressions: [{key: size, operator: Lt, values: ["5"]}]
                 """))).isEqualTo(new Decision.Chosen("a"));
-        assertNowhere(
+        assertUnschedulable(
                 pod("", "nodeSelector: {disk: tape}"),
                 "2 node(s) didn't match Pod's node affinity/selector",
                 "2 Preemption is not helpful for scheduling");
     }
 
     @Test
-    void keepsPodsApartThatWantToBe() {
+    void honorsPodAntiAffinity() {
         String apart = """
                 affinity:
                   podAntiAffinity:
@@ -120,11 +120,11 @@ class DecisionTest {
                 """;
         node("a").add(pod("app: web", apart));
 
-        assertNowhere(
+        assertUnschedulable(
                 pod("app: web", apart),
                 "1 node(s) didn't match pod anti-affinity rules",
                 "1 No preemption victims found for incoming pod");
-        assertNowhere(
+        assertUnschedulable(
                 pod("app: web", ""),
                 "1 node(s) didn't satisfy existing pods anti-affinity rules",
                 "1 No preemption victims found for incoming pod");
@@ -133,7 +133,7 @@ class DecisionTest {
     }
 
     @Test
-    void putsPodsTogetherThatWantToBe() {
+    void honorsPodAffinity() {
         String near = """
                 affinity:
                   podAffinity:
@@ -143,7 +143,7 @@ class DecisionTest {
         node("a");
         node("b");
 
-        assertNowhere(
+        assertUnschedulable(
                 pod("app: web", near),
                 "2 node(s) didn't match pod affinity rules",
                 "2 Preemption is not helpful for scheduling");
@@ -166,7 +166,7 @@ class DecisionTest {
         nodes.remove(1);
         nodes.get(0).add(pod("app: web", ""));
         node("d", "unschedulable: true", ", zone: two");
-        assertNowhere(
+        assertUnschedulable(
                 pod("app: web", spread),
                 "1 node(s) didn't match pod topology spread constraints, 1 node(s) didn't match pod topology spread"
                         + " constraints (missing required label), 1 node(s) were unschedulable",
@@ -174,7 +174,7 @@ class DecisionTest {
     }
 
     @Test
-    void keepsPodsOfOneControllerApart() {
+    void spreadsPodsOfOneController() {
         node("a");
         node("b");
         PodInfo first = owned(pod("", cpu("100m")));
@@ -197,11 +197,11 @@ class DecisionTest {
     }
 
     @Test
-    void givesEachHostPortOnce() {
+    void avoidsHostPortConflicts() {
         String port = "containers: [{name: c, image: i, ports: [{containerPort: 80, hostPort: 80}]}]";
         node("a").add(pod("", port));
 
-        assertNowhere(
+        assertUnschedulable(
                 pod("", port),
                 "1 node(s) didn't have free ports for the requested pod ports",
                 "1 No preemption victims found for incoming pod");

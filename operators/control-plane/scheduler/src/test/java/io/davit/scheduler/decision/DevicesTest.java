@@ -81,7 +81,7 @@ class DevicesTest {
         return clusterFixture.pod("", "resourceClaims: [{name: mine, resourceClaimName: mine}]");
     }
 
-    private void assertNowhere(String text) {
+    private void assertUnschedulable(String text) {
         assertThat(clusterFixture.decide(pod()))
                 .isInstanceOfSatisfying(
                         Decision.Unschedulable.class,
@@ -89,7 +89,7 @@ class DevicesTest {
                                 assertThat(unschedulable.message()).startsWith("0/2 nodes are available: " + text));
     }
 
-    private AllocationResult given(NodeInfo node) {
+    private AllocationResult allocationOn(NodeInfo node) {
         return DevicePlan.of(pod(), node, clusterFixture.state())
                 .getFirst()
                 .getStatus()
@@ -97,13 +97,13 @@ class DevicesTest {
     }
 
     private List<String> names(NodeInfo node) {
-        return given(node).getDevices().getResults().stream()
+        return allocationOn(node).getDevices().getResults().stream()
                 .map(DeviceRequestAllocationResult::getDevice)
                 .toList();
     }
 
     @Test
-    void aPodGoesWhereTheDevicesAre() {
+    void schedulesOntoANodeWithTheDevices() {
         slice("a", 1, SMALL);
         slice("b", 1, SMALL, LARGE);
         claim(
@@ -113,18 +113,22 @@ class DevicesTest {
 
         assertThat(clusterFixture.decide(pod())).isEqualTo(new Decision.Chosen("b"));
         assertThat(names(b)).containsExactly("large");
-        assertThat(given(b).getNodeSelector().getNodeSelectorTerms().getFirst().getMatchFields())
+        assertThat(allocationOn(b)
+                        .getNodeSelector()
+                        .getNodeSelectorTerms()
+                        .getFirst()
+                        .getMatchFields())
                 .singleElement()
                 .satisfies(field -> assertThat(field.getValues()).containsExactly("b"));
     }
 
     @Test
-    void aDeviceIsGivenAwayOnce() {
+    void allocatesADeviceOnlyOnce() {
         slice("a", 1, SMALL);
         claim("theirs", gpus(""), has("a", "small", ", reservedFor: [{resource: pods, name: x, uid: x}]"));
         claim("mine", gpus(""), "");
 
-        assertNowhere("2 cannot allocate all claims. still not schedulable, preemption: 0/2 nodes are available:"
+        assertUnschedulable("2 cannot allocate all claims. still not schedulable, preemption: 0/2 nodes are available:"
                 + " 2 Preemption is not helpful for scheduling.");
     }
 
@@ -138,15 +142,15 @@ class DevicesTest {
     }
 
     @Test
-    void allDevicesOfAPoolThatIsBeingChangedAreUnknown() {
+    void cannotAllocateAllDevicesOfAnIncompletePool() {
         slice("a", 2, SMALL);
         claim("mine", gpus(", allocationMode: All"), "");
 
-        assertNowhere("2 cannot allocate all claims.");
+        assertUnschedulable("2 cannot allocate all claims.");
     }
 
     @Test
-    void constraintsHoldForAllDevicesTogether() {
+    void constraintsApplyAcrossDevices() {
         slice("a", 1, SMALL, OTHER, LARGE);
         claim(
                 "mine",
@@ -158,7 +162,7 @@ class DevicesTest {
     }
 
     @Test
-    void theFirstAlternativeThatIsThereIsTaken() {
+    void selectsTheFirstAvailableAlternative() {
         slice("a", 1, SMALL);
         claim(
                 "mine",
@@ -166,7 +170,7 @@ class DevicesTest {
                         + " {name: one, deviceClassName: gpu, count: 1}]}]",
                 "");
 
-        assertThat(given(a).getDevices().getResults())
+        assertThat(allocationOn(a).getDevices().getResults())
                 .singleElement()
                 .satisfies(result -> assertThat(result.getRequest()).isEqualTo("gpu/one"));
     }
@@ -175,11 +179,11 @@ class DevicesTest {
     void taintedDevicesNeedAToleration() {
         slice("a", 1, "{name: broken, taints: [{key: broken, effect: NoSchedule}]}");
         claim("mine", gpus(""), "");
-        assertNowhere("2 cannot allocate all claims.");
+        assertUnschedulable("2 cannot allocate all claims.");
     }
 
     @Test
-    void partsOfACardShareWhatItHas() {
+    void partitionsShareTheirDevicesCounters() {
         String needs = ", consumesCounters: [{counterSet: card, counters: {memory: {value: 6Gi}}}]}";
         slice("a", 2, "{name: left" + needs, "{name: right" + needs);
         clusterFixture.add(ResourceSlice.class, """
@@ -196,11 +200,11 @@ class DevicesTest {
         assertThat(clusterFixture.decide(pod())).isEqualTo(new Decision.Chosen("a"));
 
         claim("theirs", gpus(""), has("a", "left", ""));
-        assertNowhere("2 cannot allocate all claims.");
+        assertUnschedulable("2 cannot allocate all claims.");
     }
 
     @Test
-    void aPodFollowsTheDevicesThatItsClaimHas() {
+    void schedulesOntoTheNodeOfAnAllocatedClaim() {
         slice("a", 1, SMALL);
         claim("mine", gpus(""), has("a", "small", ", reservedFor: [{resource: pods, name: x, uid: x}]"));
 
@@ -212,22 +216,23 @@ class DevicesTest {
     }
 
     @Test
-    void devicesWhereThePodDoesNotFitAreGivenBack() {
+    void deallocatesDevicesOnAnInfeasibleNode() {
         slice("a", 1, SMALL);
         claim("mine", gpus(""), has("c", "gone", ""));
 
-        assertNowhere(
+        assertUnschedulable(
                 "2 resourceclaim not available on the node. deallocation of ResourceClaim completed, preemption:");
     }
 
     @Test
-    void somePodsWaitUntilTheirDevicesArePrepared() {
+    void waitsForBindingConditions() {
         slice(
                 "a",
                 1,
                 "{name: far, bindsToNode: true, bindingConditions: [attached], bindingFailureConditions: [broken]}");
         claim("mine", gpus(""), "");
-        DeviceRequestAllocationResult far = given(a).getDevices().getResults().getFirst();
+        DeviceRequestAllocationResult far =
+                allocationOn(a).getDevices().getResults().getFirst();
         assertThat(far.getBindingConditions()).containsExactly("attached");
         assertThat(far.getBindingFailureConditions()).containsExactly("broken");
 
@@ -241,22 +246,22 @@ class DevicesTest {
 
     /** The time that is left after some minutes, when the driver has set this condition. */
     private Optional<Duration> left(String condition, int minutes) {
-        Instant begin = Instant.parse("2026-01-01T00:00:00Z");
+        Instant start = Instant.parse("2026-01-01T00:00:00Z");
         claim("mine", gpus(""), """
                 devices: [{driver: gpu.example.com, pool: a, device: far, conditions: [%s]}],
                 allocation: {allocationTimestamp: "%s", devices: {results: [{request: gpu, driver: gpu.example.com, pool: a,
-                device: far, bindingConditions: [attached], bindingFailureConditions: [broken]}]}}""".formatted(condition, begin).replace('\n', ' '));
+                device: far, bindingConditions: [attached], bindingFailureConditions: [broken]}]}}""".formatted(condition, start).replace('\n', ' '));
         return BindingConditions.left(
-                List.of(clusterFixture.all(ResourceClaim.class).getLast()), begin.plus(Duration.ofMinutes(minutes)));
+                List.of(clusterFixture.all(ResourceClaim.class).getLast()), start.plus(Duration.ofMinutes(minutes)));
     }
 
     @Test
-    void saysWhatIsWrongWithAClaim() {
-        assertNowhere("resourceclaim.resource.k8s.io \"mine\" not found.");
+    void reportsAnInvalidClaim() {
+        assertUnschedulable("resourceclaim.resource.k8s.io \"mine\" not found.");
 
         slice("a", 1, SMALL);
         claim("mine", "requests: [{name: gpu, exactly: {deviceClassName: tpu}}]", "");
-        assertNowhere("request gpu: device class tpu does not exist.");
+        assertUnschedulable("request gpu: device class tpu does not exist.");
     }
 
     @Test
@@ -273,7 +278,7 @@ class DevicesTest {
     }
 
     @Test
-    void waitsForTheClaimThatIsMadeFromATemplate() {
+    void waitsForTheClaimThatIsCreatedFromATemplate() {
         PodInfo pod = clusterFixture.pod("", "resourceClaims: [{name: mine, resourceClaimTemplateName: gpus}]");
         assertThat(clusterFixture.decide(pod))
                 .isEqualTo(new Decision.Unschedulable(

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 class ExtenderTest {
 
-    private final Map<String, JsonNode> questions = new ConcurrentHashMap<>();
+    private final Map<String, JsonNode> requests = new ConcurrentHashMap<>();
     private final ClusterFixture clusterFixture = new ClusterFixture();
     private HttpServer server;
 
@@ -41,9 +41,9 @@ class ExtenderTest {
         server.stop(0);
     }
 
-    private void answer(String path, int code, String body) {
+    private void stub(String path, int code, String body) {
         server.createContext(path, exchange -> {
-            questions.put(path, new ObjectMapper().readTree(exchange.getRequestBody()));
+            requests.put(path, new ObjectMapper().readTree(exchange.getRequestBody()));
             exchange.sendResponseHeaders(code, body.length());
             try (exchange) {
                 exchange.getResponseBody().write(body.getBytes(java.nio.charset.StandardCharsets.UTF_8));
@@ -51,8 +51,8 @@ class ExtenderTest {
         });
     }
 
-    private JsonNode question(String path) {
-        return Objects.requireNonNull(questions.get(path), path);
+    private JsonNode requestTo(String path) {
+        return Objects.requireNonNull(requests.get(path), path);
     }
 
     private Profile profile(String settings) {
@@ -71,29 +71,29 @@ class ExtenderTest {
     }
 
     @Test
-    void chooseAmongNodesByName() {
-        answer("/x/filter", 200, """
+    void filtersNodesByName() {
+        stub("/x/filter", 200, """
                 {"NodeNames": ["b", "c"], "FailedNodes": {"a": "too warm"}}""");
-        answer("/x/score", 200, """
+        stub("/x/score", 200, """
                 [{"Host": "b", "Score": 1}, {"Host": "c", "Score": 9}]""");
 
         assertThat(decide(
                         clusterFixture.pod("", ""),
                         "filterVerb: filter, prioritizeVerb: score, nodeCacheCapable: true"))
                 .isEqualTo(new Decision.Chosen("c"));
-        assertThat(question("/x/filter").path("NodeNames")).hasSize(3);
-        assertThat(question("/x/filter")
+        assertThat(requestTo("/x/filter").path("NodeNames")).hasSize(3);
+        assertThat(requestTo("/x/filter")
                         .path("Pod")
                         .path("metadata")
                         .path("name")
                         .asText())
                 .isEqualTo("p1");
-        assertThat(question("/x/score").path("NodeNames")).hasSize(2);
+        assertThat(requestTo("/x/score").path("NodeNames")).hasSize(2);
     }
 
     @Test
-    void getWholeNodesIfTheyKnowNone() {
-        answer("/x/filter", 200, """
+    void sendsFullNodesUnlessNodeCacheCapable() {
+        stub("/x/filter", 200, """
                 {"Nodes": {"items": []}, "FailedNodes": {"a": "too warm", "b": "too warm"},
                  "FailedAndUnresolvableNodes": {"c": "no power"}}""");
 
@@ -102,7 +102,7 @@ class ExtenderTest {
                         "0/3 nodes are available: 1 no power, 2 too warm. no new claims to deallocate, preemption:"
                                 + " 0/3 nodes are available: 1 Preemption is not helpful for scheduling, 2 No"
                                 + " preemption victims found for incoming pod."));
-        assertThat(question("/x/filter")
+        assertThat(requestTo("/x/filter")
                         .path("Nodes")
                         .path("items")
                         .path(0)
@@ -113,23 +113,23 @@ class ExtenderTest {
     }
 
     @Test
-    void holdPodsUpOnlyIfTheyMatter() {
-        answer("/x/filter", 500, "");
+    void onlyNonIgnorableFailuresBlockPods() {
+        stub("/x/filter", 500, "");
 
         assertThat(decide(clusterFixture.pod("", ""), "filterVerb: filter"))
                 .isInstanceOfSatisfying(
                         Decision.Failed.class,
-                        made -> assertThat(made.message()).endsWith("/x/filter answered 500"));
+                        created -> assertThat(created.message()).endsWith("/x/filter answered 500"));
         assertThat(decide(clusterFixture.pod("", ""), "filterVerb: filter, ignorable: true"))
                 .isInstanceOf(Decision.Chosen.class);
     }
 
     @Test
-    void areAskedOnlyAboutTheirResources() {
+    void isCalledOnlyForManagedResources() {
         String settings = "filterVerb: filter, managedResources: [{name: example.com/lamp, ignoredByScheduler: true}]";
 
         assertThat(decide(clusterFixture.pod("", ""), settings)).isInstanceOf(Decision.Chosen.class);
-        answer("/x/filter", 200, """
+        stub("/x/filter", 200, """
                 {"Nodes": {"items": [{"metadata": {"name": "b"}}]}}""");
         assertThat(decide(
                         clusterFixture.pod(
@@ -139,18 +139,18 @@ class ExtenderTest {
     }
 
     @Test
-    void bindPods() {
-        answer("/x/bind", 200, "{}");
-        answer("/x/refuse", 200, """
+    void bindsPods() {
+        stub("/x/bind", 200, "{}");
+        stub("/x/refuse", 200, """
                 {"Error": "no"}""");
         PodInfo pod = clusterFixture.pod("", "");
         Extender binder = profile("bindVerb: bind").extenders().getFirst();
 
         assertThat(binder.binds(pod)).isTrue();
         assertThatCode(() -> binder.bind(pod.pod(), "a")).doesNotThrowAnyException();
-        assertThat(question("/x/bind").toString()).isEqualTo("""
+        assertThat(requestTo("/x/bind").toString()).isEqualTo("""
                         {"PodName":"p1","PodNamespace":"default","PodUID":"u1","Node":"a"}""");
-        Extender refusing = profile("bindVerb: refuse").extenders().getFirst();
-        assertThatThrownBy(() -> refusing.bind(pod.pod(), "a")).hasMessageEndingWith("/x/refuse: no");
+        Extender rejecting = profile("bindVerb: refuse").extenders().getFirst();
+        assertThatThrownBy(() -> rejecting.bind(pod.pod(), "a")).hasMessageEndingWith("/x/refuse: no");
     }
 }

@@ -83,25 +83,26 @@ class PreemptionTest {
                 .as(title)
                 .isInstanceOfSatisfying(
                         Decision.Preempting.class,
-                        made -> assertThat(made.node() + ": "
-                                        + made.victims().stream()
+                        created -> assertThat(created.node() + ": "
+                                        + created.victims().stream()
                                                 .map(PodInfo::name)
                                                 .collect(Collectors.joining(" ")))
                                 .isEqualTo(expected));
     }
 
     @Test
-    void saysNothingOfPreemptionWhenItHelps() {
+    void omitsThePreemptionMessageOnSuccess() {
         fill("a: x/3/1/1; b: y/3/100/1");
 
         assertThat(clusterFixture.decide(important("")))
                 .isInstanceOfSatisfying(
                         Decision.Preempting.class,
-                        made -> assertThat(made.message()).isEqualTo("0/2 nodes are available: 2 Insufficient cpu."));
+                        created -> assertThat(created.message())
+                                .isEqualTo("0/2 nodes are available: 2 Insufficient cpu."));
     }
 
     @Test
-    void repeatsWhatIsStillInTheWay() {
+    void reportsWhyPreemptionDoesNotHelp() {
         fill("a: x/1/1/1 y/3/100/1");
 
         assertThat(clusterFixture.decide(important("")))
@@ -111,7 +112,7 @@ class PreemptionTest {
     }
 
     @Test
-    void obeysThePolicyOfThePod() {
+    void honorsThePreemptionPolicy() {
         fill("a: x/3/1/1");
 
         assertThat(clusterFixture.decide(important("preemptionPolicy: Never")))
@@ -121,7 +122,7 @@ class PreemptionTest {
     }
 
     @Test
-    void waitsForVictimsThatAreStopping() {
+    void waitsForTerminatingVictims() {
         fill("a: x/3/1/1");
         PodInfo stopping = PodInfo.of(new PodBuilder(
                         clusterFixture.nodes.getFirst().pods().iterator().next().pod())
@@ -150,7 +151,7 @@ class PreemptionTest {
     }
 
     @Test
-    void keepsRoomForThoseItWasMadeFor() {
+    void reservesCapacityForNominatedPods() {
         NodeInfo node = clusterFixture.node("a");
         node.nominate(important(""));
 
@@ -160,7 +161,7 @@ class PreemptionTest {
     }
 
     @Test
-    void makesRoomForAPodThatOthersDoNotWantNearThem() {
+    void preemptsPodsWithConflictingAntiAffinity() {
         String apart = """
                 affinity:
                   podAntiAffinity:

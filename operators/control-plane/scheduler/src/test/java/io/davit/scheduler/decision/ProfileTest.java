@@ -35,25 +35,26 @@ class ProfileTest {
     }
 
     @Test
-    void areAsUsualWhereAFileSaysNothing() {
-        Profile usual = Profile.usual("mine");
+    void usesDefaultsForUnsetFields() {
+        Profile defaultValue = Profile.defaults("mine");
         Profile read = profile("plugins: {}");
 
         assertThat(read.filters().stream().map(FilterPlugin.Named::plugin))
-                .containsExactlyElementsOf(
-                        usual.filters().stream().map(FilterPlugin.Named::plugin).toList());
+                .containsExactlyElementsOf(defaultValue.filters().stream()
+                        .map(FilterPlugin.Named::plugin)
+                        .toList());
         assertThat(read.scores().stream().map(each -> each.plugin() + each.weight()))
-                .containsExactlyElementsOf(usual.scores().stream()
+                .containsExactlyElementsOf(defaultValue.scores().stream()
                         .map(each -> each.plugin() + each.weight())
                         .toList());
-        assertThat(read.preempting()).isTrue();
+        assertThat(read.preemptionEnabled()).isTrue();
         assertThat(read("profiles: [{}]").profiles().getFirst().schedulerName()).isEqualTo(Scheduler.DEFAULT);
-        assertThat(read("profiles: [{}]").firstPause()).isEqualTo(Duration.ofSeconds(1));
-        assertThat(read("profiles: [{}]").longestPause()).isEqualTo(Duration.ofSeconds(10));
+        assertThat(read("profiles: [{}]").initialBackoff()).isEqualTo(Duration.ofSeconds(1));
+        assertThat(read("profiles: [{}]").maxBackoff()).isEqualTo(Duration.ofSeconds(10));
     }
 
     @Test
-    void changeWeightsAndSwitchPluginsOff() {
+    void overridesWeightsAndDisablesPlugins() {
         Profile profile = profile("""
                 percentageOfNodesToScore: 100, plugins: {
                   multiPoint: {disabled: [{name: DefaultPreemption}], enabled: [{name: NodeAffinity, weight: 7}]},
@@ -66,12 +67,12 @@ class ProfileTest {
         assertThat(profile.filters().stream().map(FilterPlugin.Named::plugin))
                 .doesNotContain("TaintToleration")
                 .contains("NodeName");
-        assertThat(profile.preempting()).isFalse();
-        assertThat(profile.enough(5_000)).isEqualTo(5_000);
+        assertThat(profile.preemptionEnabled()).isFalse();
+        assertThat(profile.feasibleNodesToFind(5_000)).isEqualTo(5_000);
     }
 
     @Test
-    void canFillNodesUp() {
+    void supportsMostAllocatedScoring() {
         clusterFixture.node("a").add(clusterFixture.pod("", cpu("2")));
         clusterFixture.node("b").add(clusterFixture.pod("", cpu("1")));
 
@@ -83,7 +84,7 @@ class ProfileTest {
     }
 
     @Test
-    void takeNothingAwayIfTheyMayNot() {
+    void canDisablePreemption() {
         clusterFixture.node("a").add(clusterFixture.pod("", cpu("3")));
 
         assertThat(decide(
@@ -107,7 +108,7 @@ class ProfileTest {
             {profiles: [{}], extenders: [{urlPrefix: here}]}            | extenders[0].urlPrefix must be a URL such as http://
             {profiles: [{}], extenders: [{urlPrefix: "http://e", preemptVerb: p}]} | extenders[0].preemptVerb is not supported
             """)
-    void sayWhatIsWrongWithAFile(String text, String problem) {
+    void reportsAnInvalidFile(String text, String problem) {
         String fields =
                 text.startsWith("{") ? text.substring(1, text.length() - 1).replace("], ext", "]\next") : text;
 
@@ -117,7 +118,7 @@ class ProfileTest {
     }
 
     @Test
-    void areReadFromAFileOfTheirKind() {
+    void requiresAKubeSchedulerConfiguration() {
         assertThatThrownBy(() -> SchedulerConfiguration.read("kind: Pod"))
                 .hasMessageStartingWith("the file must begin with apiVersion: kubescheduler.config.k8s.io/v1");
         assertThatThrownBy(() -> SchedulerConfiguration.read("a: ["))

@@ -19,20 +19,20 @@ class SchedulingDryRunTest {
                 .mapToObj(number -> clusterFixture.node("n" + number).node())
                 .toList();
         SchedulingDryRun schedulingDryRun =
-                new SchedulingDryRun(SchedulerConfiguration.usual(Scheduler.DEFAULT), nodes, List.of(), seed);
+                new SchedulingDryRun(SchedulerConfiguration.defaults(Scheduler.DEFAULT), nodes, List.of(), seed);
         return IntStream.range(0, pods)
-                .mapToObj(unused -> schedulingDryRun.place(
+                .mapToObj(unused -> schedulingDryRun.schedule(
                         clusterFixture.pod("", ClusterFixture.cpu("3")).pod()))
                 .toList();
     }
 
     @Test
-    void goesTheSameWayEachTime() {
+    void isDeterministic() {
         assertThat(placed(20, 1)).isEqualTo(placed(20, 1)).isNotEqualTo(placed(20, 2));
     }
 
     @Test
-    void looksAtOtherNodesNextTime() {
+    void rotatesTheEvaluatedNodes() {
         List<Optional<String>> placed = placed(151, 1);
 
         assertThat(new HashSet<>(placed))

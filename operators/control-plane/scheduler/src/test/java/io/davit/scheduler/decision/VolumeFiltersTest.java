@@ -58,29 +58,29 @@ class VolumeFiltersTest {
                 + " operator: In, values: [" + name + "]}]}]}}";
     }
 
-    private void assertNowhere(String text) {
+    private void assertUnschedulable(String text) {
         assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM)))
                 .isInstanceOfSatisfying(
                         Decision.Unschedulable.class,
-                        made -> assertThat(made.message())
+                        created -> assertThat(created.message())
                                 .startsWith("0/" + clusterFixture.nodes.size() + " nodes are available: " + text));
     }
 
     @Test
     void waitsForClaims() {
         clusterFixture.node("a");
-        assertNowhere("persistentvolumeclaim \"data\" not found. not found");
+        assertUnschedulable("persistentvolumeclaim \"data\" not found. not found");
 
         claim("", "");
-        assertNowhere("pod has unbound immediate PersistentVolumeClaims. not found");
+        assertUnschedulable("pod has unbound immediate PersistentVolumeClaims. not found");
     }
 
     @Test
-    void saysThatAClaimIsBeingDeleted() {
+    void reportsThatAClaimIsBeingDeleted() {
         clusterFixture.node("a");
         claim(", deletionTimestamp: \"2026-01-01T00:00:00Z\"", "");
 
-        assertNowhere("persistentvolumeclaim \"data\" is being deleted. not found");
+        assertUnschedulable("persistentvolumeclaim \"data\" is being deleted. not found");
     }
 
     @Test
@@ -96,42 +96,42 @@ class VolumeFiltersTest {
     }
 
     @Test
-    void followsVolumesToTheirNode() {
+    void honorsVolumeNodeAffinity() {
         clusterFixture.node("a");
         bound();
-        assertNowhere("1 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s).");
+        assertUnschedulable("1 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s).");
 
         volume("", onNode("b"));
-        assertNowhere("1 node(s) didn't match PersistentVolume's node affinity.");
+        assertUnschedulable("1 node(s) didn't match PersistentVolume's node affinity.");
         clusterFixture.node("b");
         assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
     }
 
     @Test
-    void staysInTheZoneOfVolumes() {
+    void honorsVolumeZones() {
         clusterFixture.node("a", "", ", topology.kubernetes.io/zone: one");
         bound();
         volume("topology.kubernetes.io/zone: two", "");
 
-        assertNowhere("1 node(s) had no available volume zone.");
+        assertUnschedulable("1 node(s) had no available volume zone.");
         clusterFixture.node("b", "", ", topology.kubernetes.io/zone: two");
         assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
     }
 
     @Test
-    void goesWhereVolumesCanBeHad() {
+    void selectsNodesWhereVolumesCanBind() {
         clusterFixture.node("a");
         clusterFixture.node("b");
         claim("", ", storageClassName: late");
         storageClass("kubernetes.io/no-provisioner");
-        assertNowhere("2 node(s) didn't find available persistent volumes to bind.");
+        assertUnschedulable("2 node(s) didn't find available persistent volumes to bind.");
 
         volume("", ", storageClassName: late" + onNode("b"));
         assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
     }
 
     @Test
-    void countsFreeStorage() {
+    void honorsStorageCapacity() {
         clusterFixture.node("a");
         claim("", ", storageClassName: late");
         storageClass("disks.example.com");
@@ -151,11 +151,11 @@ class VolumeFiltersTest {
                 nodeTopology: {}
                 capacity: 100Mi
                 """);
-        assertNowhere("1 node(s) did not have enough free storage.");
+        assertUnschedulable("1 node(s) did not have enough free storage.");
     }
 
     @Test
-    void staysWithTheNodeThatAVolumeIsBeingMadeFor() {
+    void keepsTheSelectedNodeDuringProvisioning() {
         clusterFixture.node("a");
         clusterFixture.node("b");
         claim(", annotations: {volume.kubernetes.io/selected-node: b}", ", storageClassName: late");
@@ -165,7 +165,7 @@ class VolumeFiltersTest {
     }
 
     @Test
-    void attachesOnlySoManyVolumes() {
+    void honorsAttachLimits() {
         clusterFixture.node("a").add(clusterFixture.pod("", WITH_CLAIM.replace("claimName: data", "claimName: other")));
         bound();
         volume("", ", csi: {driver: disks.example.com, volumeHandle: one}");
@@ -189,27 +189,27 @@ class VolumeFiltersTest {
                 metadata: {name: a}
                 spec: {drivers: [{name: disks.example.com, nodeID: a, allocatable: {count: 1}}]}
                 """);
-        assertNowhere("1 node(s) exceed max volume count.");
+        assertUnschedulable("1 node(s) exceed max volume count.");
     }
 
     @Test
-    void sharesNoExclusiveClaims() {
+    void doesNotShareReadWriteOncePodClaims() {
         claim("ReadWriteOncePod", ", annotations: {pv.kubernetes.io/bind-completed: \"yes\"}", ", volumeName: disk");
         volume("", "");
         clusterFixture.node("a").add(clusterFixture.pod("", WITH_CLAIM));
         clusterFixture.node("b");
 
-        assertNowhere("2 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode"
+        assertUnschedulable("2 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode"
                 + " already in-use by another pod.");
         assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM + "\npriority: 1")))
                 .as("taking the other one away helps, on its node alone")
                 .isInstanceOfSatisfying(
                         Decision.Preempting.class,
-                        made -> assertThat(made.node()).isEqualTo("a"));
+                        created -> assertThat(created.node()).isEqualTo("a"));
     }
 
     @Test
-    void sharesNoDisksThatAreWritten() {
+    void doesNotShareWritableDisks() {
         String disk = "volumes: [{name: d, gcePersistentDisk: {pdName: one, readOnly: %s}}]";
         clusterFixture.node("a").add(clusterFixture.pod("", disk.formatted(true)));
 
@@ -218,7 +218,7 @@ class VolumeFiltersTest {
         assertThat(clusterFixture.decide(clusterFixture.pod("", disk.formatted(false))))
                 .isInstanceOfSatisfying(
                         Decision.Unschedulable.class,
-                        made -> assertThat(made.message())
+                        created -> assertThat(created.message())
                                 .startsWith("0/1 nodes are available: 1 node(s) had no available disk."));
     }
 }

@@ -22,11 +22,11 @@ class SchedulingExplanationTest {
     private String explain(Pod pod) {
         clusterFixture.nodes.forEach(node -> clusterFixture.add(node.node()));
         clusterFixture.add(pod);
-        return SchedulingExplanation.of(pod, SchedulerConfiguration.usual(Scheduler.DEFAULT), clusterFixture::all);
+        return SchedulingExplanation.of(pod, SchedulerConfiguration.defaults(Scheduler.DEFAULT), clusterFixture::all);
     }
 
     @Test
-    void showsWhatEachNodeSaysAndHowWellItFits() {
+    void showsFilterResultsAndScoresPerNode() {
         clusterFixture.node("busy");
         clusterFixture.node("free");
         clusterFixture.node("old", "taints: [{key: old, effect: NoSchedule}]", "");
@@ -66,7 +66,7 @@ class SchedulingExplanationTest {
     }
 
     @Test
-    void forgetsWhereThePodIs() {
+    void ignoresThePodsCurrentNode() {
         clusterFixture.node("a");
         clusterFixture.node("b");
 
@@ -75,7 +75,7 @@ class SchedulingExplanationTest {
     }
 
     @Test
-    void saysWhoWouldHaveToLeave() {
+    void listsPreemptionVictims() {
         clusterFixture.node("a");
         clusterFixture.add(on("a", clusterFixture.pod("", cpu("3"))));
 
@@ -84,7 +84,7 @@ class SchedulingExplanationTest {
     }
 
     @Test
-    void saysWhatIsWrongWithThePodItself() {
+    void reportsPodLevelProblems() {
         clusterFixture.node("a");
 
         assertThat(explain(clusterFixture

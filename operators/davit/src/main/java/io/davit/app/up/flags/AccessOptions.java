@@ -47,7 +47,7 @@ public final class AccessOptions {
             paramLabel = "HOST",
             split = ",",
             description = "Extra host names and IP addresses for the serving certificate, such as a load balancer's.")
-    private List<String> others = List.of();
+    private List<String> alternativeNames = List.of();
 
     @OptionGroup(Heading.SERVING)
     @Option(
@@ -110,13 +110,13 @@ public final class AccessOptions {
     }
 
     public ServerAddresses reach() {
-        ServerAddresses addresses = ServerAddresses.of(bind, advertised).behind(others);
+        ServerAddresses addresses = ServerAddresses.of(bind, advertised).behind(alternativeNames);
         return endpoint == null ? addresses : addresses.withEndpoint(endpoint);
     }
 
     /** Returns the server settings. Files are read here, so that errors are reported before anything is opened. */
     public UnaryOperator<DavitServerOptions> settings() {
-        List<StaticToken> known = tokens == null ? List.of() : TokenFile.read(tokens);
+        List<StaticToken> staticTokens = tokens == null ? List.of() : TokenFile.read(tokens);
         TrustedProxies proxies = proxy.proxies();
         List<Authenticator> others = new ArrayList<>();
         ReloadingJwtAuthenticator users = configuredUsers();
@@ -128,7 +128,7 @@ public final class AccessOptions {
         Authorization authorizers = authorization.read();
         return options -> {
             List<StaticToken> all = new ArrayList<>(options.tokens());
-            all.addAll(known);
+            all.addAll(staticTokens);
             DavitServerOptions with =
                     options.withTokens(all).withAuthenticators(others).withAuthorization(authorizers);
             with = bootstrapTokens ? with.withBootstrapTokens() : with;
@@ -148,14 +148,14 @@ public final class AccessOptions {
 
     private @Nullable ReloadingJwtAuthenticator configuredUsers() {
         if (configuration == null) {
-            return oidc.areGiven() ? follow("the --oidc options", oidc::configuration) : null;
+            return oidc.areSet() ? watchFile("the --oidc options", oidc::configuration) : null;
         }
-        if (oidc.areGiven()) {
+        if (oidc.areSet()) {
             throw new CommandException(
                     "--authentication-config and --oidc-issuer-url are mutually exclusive: configure the issuer in the file");
         }
         Path file = configuration;
-        ReloadingJwtAuthenticator users = follow(
+        ReloadingJwtAuthenticator users = watchFile(
                 "the authentication configuration " + file,
                 () -> TextFiles.read("the authentication configuration", file));
         if (anonymous != null && users.configuresAnonymous()) {
@@ -165,11 +165,11 @@ public final class AccessOptions {
         return users;
     }
 
-    private static ReloadingJwtAuthenticator follow(String what, Supplier<String> text) {
+    private static ReloadingJwtAuthenticator watchFile(String description, Supplier<String> text) {
         try {
-            return ReloadingJwtAuthenticator.follow(text, Clock.systemUTC());
+            return ReloadingJwtAuthenticator.watch(text, Clock.systemUTC());
         } catch (ConfigurationException e) {
-            throw new CommandException(what + " cannot be used: " + e.getMessage(), e);
+            throw new CommandException(description + " cannot be used: " + e.getMessage(), e);
         }
     }
 }

@@ -48,8 +48,8 @@ public final class AdmissionFlags {
 
     /** Returns the server settings. Files are read here, so that errors are reported before anything is opened. */
     public UnaryOperator<DavitServerOptions> settings() {
-        List<String> on = named(enabled);
-        AdmissionSettings set = configured();
+        List<String> on = pluginNames(enabled);
+        AdmissionSettings set = readConfiguration();
         if (set.images() == null && on.contains(IMAGES)) {
             throw new CommandException("the admission plugin " + IMAGES
                     + " requires --admission-control-config-file to configure its webhook");
@@ -58,46 +58,47 @@ public final class AdmissionFlags {
             throw new CommandException("the admission plugin " + EVENTS
                     + " requires --admission-control-config-file to configure its limits");
         }
-        return options -> options.withAdmissionPlugins(on, named(disabled)).withAdmissionSettings(set);
+        return options ->
+                options.withAdmissionPlugins(on, pluginNames(disabled)).withAdmissionSettings(set);
     }
 
-    private AdmissionSettings configured() {
+    private AdmissionSettings readConfiguration() {
         Path file = configuration;
         if (file == null) {
             return AdmissionSettings.NONE;
         }
         String name = "the admission configuration";
         try {
-            return AdmissionConfiguration.parse(TextFiles.read(name, file), new FilesBeside(file));
+            return AdmissionConfiguration.parse(TextFiles.read(name, file), new RelativeFiles(file));
         } catch (ConfigurationException e) {
             throw new CommandException(name + " " + file + " cannot be used: " + e.getMessage(), e);
         }
     }
 
     /** Resolves referenced files relative to the admission configuration file. */
-    private record FilesBeside(Path file) implements AdmissionFiles {
+    private record RelativeFiles(Path file) implements AdmissionFiles {
 
         @Override
         public String text(String path) {
-            return TextFiles.read("the file", beside(Path.of(path)));
+            return TextFiles.read("the file", resolve(Path.of(path)));
         }
 
         @Override
         public WebhookTarget target(Path kubeconfig) {
-            return WebhookFile.read(beside(kubeconfig));
+            return WebhookFile.read(resolve(kubeconfig));
         }
 
         @Override
         public WebhookUsers users(Path kubeconfig) {
-            return new WebhookUsers(Kubeconfigs.webhookUsers(beside(kubeconfig)));
+            return new WebhookUsers(Kubeconfigs.webhookUsers(resolve(kubeconfig)));
         }
 
-        private Path beside(Path other) {
+        private Path resolve(Path other) {
             return file.toAbsolutePath().resolveSibling(other);
         }
     }
 
-    private static List<String> named(List<String> plugins) {
+    private static List<String> pluginNames(List<String> plugins) {
         return plugins.stream()
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 @OptionGroup(Heading.AUTHORIZATION)
 final class AuthorizationFlags {
 
-    private static final String WEBHOOK = AuthorizerType.WEBHOOK.word();
+    private static final String WEBHOOK = AuthorizerType.WEBHOOK.value();
 
     @Option(
             names = "--authorization-mode",
@@ -65,37 +65,37 @@ final class AuthorizationFlags {
             names = "--authorization-webhook-cache-unauthorized-ttl",
             paramLabel = "TIME",
             description = "How long to cache the webhook's 'unauthorized' responses (default: 30s).")
-    private @Nullable String refused;
+    private @Nullable String rejected;
 
     /** Reads the referenced files, so that errors are reported before anything is opened. */
     Authorization read() {
         Path file = configuration;
         if (file != null) {
-            if (!modes.isEmpty() || webhook != null || version != null || allowed != null || refused != null) {
+            if (!modes.isEmpty() || webhook != null || version != null || allowed != null || rejected != null) {
                 throw new CommandException("--authorization-config can not be specified when --authorization-mode or"
                         + " --authorization-webhook-* flags are defined: configure everything in the file");
             }
             String name = "the authorization configuration";
-            return follow(name + " " + file, () -> TextFiles.read(name, file));
+            return watchFile(name + " " + file, () -> TextFiles.read(name, file));
         }
         check();
         if (modes.isEmpty()) {
             return Authorization.USUAL;
         }
         String text = Json.text(asConfiguration());
-        return follow("--authorization-mode", () -> text);
+        return watchFile("--authorization-mode", () -> text);
     }
 
-    private static Authorization follow(String what, Supplier<String> text) {
+    private static Authorization watchFile(String description, Supplier<String> text) {
         try {
             return Authorization.follow(text, WebhookFile::read, Clock.systemUTC());
         } catch (ConfigurationException e) {
-            throw new CommandException(what + " cannot be used: " + e.getMessage(), e);
+            throw new CommandException(description + " cannot be used: " + e.getMessage(), e);
         }
     }
 
     private void check() {
-        Set<String> known = new HashSet<>();
+        Set<String> seen = new HashSet<>();
         for (String mode : modes) {
             if (AuthorizerType.of(mode) == null) {
                 throw new CommandException(
@@ -103,10 +103,10 @@ final class AuthorizationFlags {
                                 + String.join(
                                         ", ",
                                         Arrays.stream(AuthorizerType.values())
-                                                .map(AuthorizerType::word)
+                                                .map(AuthorizerType::value)
                                                 .toList()));
             }
-            if (!known.add(mode)) {
+            if (!seen.add(mode)) {
                 throw new CommandException("--authorization-mode lists " + mode + " twice");
             }
         }
@@ -136,8 +136,8 @@ final class AuthorizationFlags {
                         .put("timeout", "30s")
                         .put("failurePolicy", "NoOpinion")
                         .put("subjectAccessReviewVersion", version == null ? "v1beta1" : version);
-                remember(settings, "authorizedTTL", "cacheAuthorizedRequests", allowed);
-                remember(settings, "unauthorizedTTL", "cacheUnauthorizedRequests", refused);
+                setCacheTtl(settings, "authorizedTTL", "cacheAuthorizedRequests", allowed);
+                setCacheTtl(settings, "unauthorizedTTL", "cacheUnauthorizedRequests", rejected);
                 settings.putObject("connectionInfo")
                         .put("type", "KubeConfigFile")
                         .put("kubeConfigFile", file.toAbsolutePath().toString());
@@ -150,11 +150,11 @@ final class AuthorizationFlags {
      * Sets a cache TTL. A flag value of zero disables caching, which the configuration file expresses with a separate
      * field.
      */
-    private static void remember(ObjectNode settings, String time, String whether, @Nullable String given) {
-        if (given == null) {
+    private static void setCacheTtl(ObjectNode settings, String time, String enabledField, @Nullable String value) {
+        if (value == null) {
             return;
         }
-        Duration duration = DurationFlag.read("--authorization-webhook-cache-…", given);
-        settings.put(time, given).put(whether, !duration.isZero());
+        Duration duration = DurationFlag.read("--authorization-webhook-cache-…", value);
+        settings.put(time, value).put(enabledField, !duration.isZero());
     }
 }

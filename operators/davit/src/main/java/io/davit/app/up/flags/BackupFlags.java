@@ -20,10 +20,10 @@ public final class BackupFlags {
     private static final String KEY_FILE = "backup.key";
 
     /** The default key file of {@code davit up}, relative to the working directory. */
-    public static final Path USUAL_KEY = DefaultPaths.DATA.resolve(KEY_FILE);
+    public static final Path DEFAULT_KEY = DefaultPaths.DATA.resolve(KEY_FILE);
 
-    public static final Path USUAL_PLACE =
-            home(DefaultPaths.DATA.resolve(FOLDER), DefaultPaths.DATA).own();
+    public static final Path DEFAULT_PLACE = defaultLocation(DefaultPaths.DATA.resolve(FOLDER), DefaultPaths.DATA)
+            .defaultDirectory();
 
     @Option(
             names = "--backup-dir",
@@ -37,15 +37,15 @@ public final class BackupFlags {
      *
      * @param data the data directory, which also holds the key; without one, the key is stored next to the backups
      */
-    public @Nullable DefaultLocation home(@Nullable Path data) {
+    public @Nullable DefaultLocation defaultLocation(@Nullable Path data) {
         if (NONE.equals(directory)) {
             return null;
         }
-        Path place = directory != null ? Path.of(directory) : (data == null ? temporary() : data).resolve(FOLDER);
-        return home(place, data == null ? place : data);
+        Path path = directory != null ? Path.of(directory) : (data == null ? temporary() : data).resolve(FOLDER);
+        return defaultLocation(path, data == null ? path : data);
     }
 
-    private static DefaultLocation home(Path backups, Path keys) {
+    private static DefaultLocation defaultLocation(Path backups, Path keys) {
         return new DefaultLocation(backups, keys.resolve(KEY_FILE));
     }
 

@@ -30,7 +30,7 @@ public final class ClusterFlags {
             description =
                     "Creates a cluster that other machines can join: starts etcd and prints the join command to run"
                             + " there.")
-    private boolean begin;
+    private boolean init;
 
     @Option(
             names = "--join",
@@ -45,7 +45,7 @@ public final class ClusterFlags {
             names = "--discovery-token-ca-cert-hash",
             paramLabel = "HASH",
             description = "With --join: the hash of the cluster's CA, used to verify the server.")
-    private String authority = "";
+    private String caHash = "";
 
     @Option(
             names = "--certificate-key",
@@ -59,12 +59,12 @@ public final class ClusterFlags {
             names = "--replace",
             paramLabel = "NAME",
             description = "With --join: replaces this permanently lost member.")
-    private String replaced = "";
+    private String replacedMember = "";
 
     @Option(
             names = "--force-new-cluster",
             description = "Recovers from permanent quorum loss by starting a new cluster from this member's data.")
-    private boolean alone;
+    private boolean forceNewCluster;
 
     @Option(
             names = "--etcd-program",
@@ -74,33 +74,33 @@ public final class ClusterFlags {
 
     private boolean restarted;
 
-    boolean isAsked() {
-        return begin || alone || join != null;
+    boolean isRequested() {
+        return init || forceNewCluster || join != null;
     }
 
     /** Returns the member's settings, or null if the server is not a cluster member. */
     @Nullable
     MemberSettings read(Path data, ServerAddresses serverAddresses) {
-        boolean known = MemberDirectory.isOne(data);
-        restarted = known;
-        if (join == null && Stream.of(token, authority, key, replaced).anyMatch(each -> !each.isEmpty())) {
+        boolean isMember = MemberDirectory.isMemberDirectory(data);
+        restarted = isMember;
+        if (join == null && Stream.of(token, caHash, key, replacedMember).anyMatch(each -> !each.isEmpty())) {
             throw new CommandException("--token, --certificate-key and --replace require --join");
         }
-        if (begin && join != null) {
+        if (init && join != null) {
             throw new CommandException("--cluster and --join are mutually exclusive");
         }
-        if (alone && !known) {
+        if (forceNewCluster && !isMember) {
             throw new CommandException(
                     "--force-new-cluster requires a cluster member, but " + data + " is not a member's data directory");
         }
-        if (!known && !isAsked()) {
+        if (!isMember && !isRequested()) {
             return null;
         }
-        if (known) {
+        if (isMember) {
             requireReachable(new MemberDirectory(data).address(), serverAddresses);
         }
         JoinCredentials joinCredentials =
-                join == null || known ? null : JoinCredentials.of(join, token, authority, key());
+                join == null || isMember ? null : JoinCredentials.of(join, token, caHash, key());
         String address = serverAddresses.advertised().isEmpty() ? serverAddresses.bind() : serverAddresses.advertised();
         return new MemberSettings(
                 Executables.etcd(program),
@@ -108,8 +108,8 @@ public final class ClusterFlags {
                 RunningServer.hosts(serverAddresses),
                 address,
                 joinCredentials,
-                replaced,
-                alone);
+                replacedMember,
+                forceNewCluster);
     }
 
     private String key() {
@@ -127,11 +127,11 @@ public final class ClusterFlags {
     }
 
     /** The join command grants full access, so it is created only at the first start, and never for the journal. */
-    void tellHowToJoin(PrintWriter out, Path data, Path kubeconfig) {
-        if (begin && (restarted || isJournal(Path.of("/proc/self/fd/1"), System.getenv("JOURNAL_STREAM")))) {
+    void printJoinCommand(PrintWriter out, Path data, Path kubeconfig) {
+        if (init && (restarted || isJournal(Path.of("/proc/self/fd/1"), System.getenv("JOURNAL_STREAM")))) {
             out.println("To join another server, run: ./davit member add --data " + data);
             out.flush();
-        } else if (begin) {
+        } else if (init) {
             out.println();
             try {
                 out.println(lines(new MemberDirectory(data).invite(kubeconfig)));

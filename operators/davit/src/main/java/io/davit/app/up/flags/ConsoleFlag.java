@@ -33,14 +33,14 @@ import tools.jackson.databind.JsonNode;
 public final class ConsoleFlag {
 
     @Option(names = "--no-console", description = "Disables the web console.")
-    private boolean off;
+    private boolean disabled;
 
     @Mixin
     private ConsoleLoginFlags login = new ConsoleLoginFlags();
 
-    private volatile @Nullable Served served;
+    private volatile @Nullable Backend backend;
 
-    private record Served(DavitServer server, @Nullable Path schedulers) {}
+    private record Backend(DavitServer server, @Nullable Path schedulers) {}
 
     /**
      * Returns the server settings. Files are read here, so that errors are reported before anything is opened.
@@ -48,14 +48,14 @@ public final class ConsoleFlag {
      * @param issuers supplies the issuers whose tokens the server accepts
      */
     public UnaryOperator<DavitServerOptions> settings(Supplier<List<TrustedIssuer>> issuers) {
-        if (!login.areGiven()) {
-            return options -> off ? options : Console.addTo(options, this::answer);
+        if (!login.areSet()) {
+            return options -> disabled ? options : Console.addTo(options, this::handle);
         }
-        if (off) {
+        if (disabled) {
             throw new CommandException("--no-console and the --console-oidc options are mutually exclusive");
         }
         OidcSettings client = login.read(issuers.get());
-        return options -> Console.addTo(options, this::answer, new OidcProvider(client, issuers, options.clock()));
+        return options -> Console.addTo(options, this::handle, new OidcProvider(client, issuers, options.clock()));
     }
 
     /**
@@ -65,12 +65,12 @@ public final class ConsoleFlag {
      * @return the output line with the console's URL
      */
     public Optional<String> serve(DavitServer server, URI address, @Nullable Path schedulers) {
-        served = new Served(server, schedulers);
-        return off ? Optional.empty() : Optional.of("The console is at " + address + Console.PATH);
+        backend = new Backend(server, schedulers);
+        return disabled ? Optional.empty() : Optional.of("The console is at " + address + Console.PATH);
     }
 
-    private JsonNode answer(String topic, Query query, Visitor visitor) {
-        Served now = served;
+    private JsonNode handle(String topic, Query query, Visitor visitor) {
+        Backend now = backend;
         if (now == null) {
             throw new ApiException(Reason.SERVICE_UNAVAILABLE, "the server is still starting");
         }
@@ -79,7 +79,7 @@ public final class ConsoleFlag {
             case "revisions" -> new Timeline(server.registry()).revisions(query);
             case "namespaces" -> UserNamespaces.of(visitor.caller(), server.registry());
             case "changes" -> new Timeline(server.registry()).changes(query, visitor.caller());
-            default -> new ConsoleExplanations(accessAs(visitor, server), now.schedulers()).answer(topic, query);
+            default -> new ConsoleExplanations(accessAs(visitor, server), now.schedulers()).handle(topic, query);
         };
     }
 

@@ -47,7 +47,7 @@ final class ConsoleLoginFlags {
             description = "Also ends the user's session at the issuer when the user signs out of the console.")
     private boolean logout;
 
-    boolean areGiven() {
+    boolean areSet() {
         return !client.isEmpty() || secret != null || !issuer.isEmpty() || !scopes.isEmpty() || logout;
     }
 

@@ -32,24 +32,24 @@ public final class ControllerNames {
     private ControllerNames() {}
 
     /** Returns all selectable controllers, which here include the scheduler. */
-    public static List<Controller> known() {
-        List<Controller> known = new ArrayList<>(ControlPlane.controllers());
-        known.addAll(ControlPlane.workloads());
-        known.add(new HpaController(HpaSettings.USUAL));
-        known.add(new Scheduler(Scheduler.DEFAULT));
-        return known;
+    public static List<Controller> available() {
+        List<Controller> controllers = new ArrayList<>(ControlPlane.controllers());
+        controllers.addAll(ControlPlane.workloads());
+        controllers.add(new HpaController(HpaSettings.DEFAULT));
+        controllers.add(new Scheduler(Scheduler.DEFAULT));
+        return controllers;
     }
 
     /** Applies the scheduler configuration, if the scheduler is selected. */
-    public static List<Controller> withSchedulers(List<Controller> chosen, SchedulerConfiguration configuration) {
-        return chosen.stream()
+    public static List<Controller> withSchedulers(List<Controller> selected, SchedulerConfiguration configuration) {
+        return selected.stream()
                 .map(each -> each instanceof Scheduler ? new Scheduler(configuration) : each)
                 .toList();
     }
 
     /** Adds the controllers for simulated nodes, including their volumes and metrics. */
-    public static List<Controller> withNodes(List<Controller> chosen, List<Node> nodes, ScaleDownTimes times) {
-        List<Controller> all = new ArrayList<>(chosen);
+    public static List<Controller> withNodes(List<Controller> selected, List<Node> nodes, ScaleDownTimes times) {
+        List<Controller> all = new ArrayList<>(selected);
         if (!nodes.isEmpty()) {
             KubeletController simulated = KubeletController.withTokens(nodes, new SimulatedRuntime());
             all.add(simulated);
@@ -64,7 +64,7 @@ public final class ControllerNames {
 
     private static List<NodeGroup> groups(KubeletController controller) {
         return controller.pools().stream()
-                .map(pool -> new NodeGroup(pool.name(), pool.least(), pool.nodes()))
+                .map(pool -> new NodeGroup(pool.name(), pool.min(), pool.nodes()))
                 .toList();
     }
 
@@ -84,21 +84,26 @@ public final class ControllerNames {
 
     /** Returns the controllers selected by the names. */
     public static List<Controller> choose(List<String> names) {
-        List<Controller> known = known();
-        Set<String> valid = known.stream().map(Controller::name).collect(Collectors.toSet());
+        List<Controller> controllers = available();
+        Set<String> valid = controllers.stream().map(Controller::name).collect(Collectors.toSet());
         for (String name : names) {
             String plain = name.startsWith("-") ? name.substring(1) : name;
             if (!name.isEmpty() && !name.equals(ALL) && !valid.contains(plain)) {
                 throw new CommandException("--controllers: \"%s\" is not in the list of known controllers: %s"
                         .formatted(
                                 plain,
-                                known.stream().map(Controller::name).sorted().collect(Collectors.joining(", "))));
+                                controllers.stream()
+                                        .map(Controller::name)
+                                        .sorted()
+                                        .collect(Collectors.joining(", "))));
             }
         }
-        return known.stream().filter(each -> isChosen(each.name(), names)).toList();
+        return controllers.stream()
+                .filter(each -> isEnabled(each.name(), names))
+                .toList();
     }
 
-    private static boolean isChosen(String name, List<String> names) {
+    private static boolean isEnabled(String name, List<String> names) {
         return names.contains(name) || (!names.contains("-" + name) && names.contains(ALL));
     }
 }

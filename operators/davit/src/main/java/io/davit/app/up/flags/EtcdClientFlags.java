@@ -20,7 +20,7 @@ public final class EtcdClientFlags {
             names = "--etcd-cafile",
             paramLabel = "FILE",
             description = "The CA certificate for verifying etcd (default: the JVM's trust store).")
-    private @Nullable Path authorities;
+    private @Nullable Path caFile;
 
     @Option(names = "--etcd-certfile", paramLabel = "FILE", description = "The client certificate for etcd.")
     private @Nullable Path certificate;
@@ -35,8 +35,8 @@ public final class EtcdClientFlags {
     private @Nullable String prefix;
 
     /** Returns whether any of these options is set. */
-    boolean isGiven() {
-        return Stream.of(authorities, certificate, key, prefix).anyMatch(each -> each != null);
+    boolean isSet() {
+        return Stream.of(caFile, certificate, key, prefix).anyMatch(each -> each != null);
     }
 
     /**
@@ -49,7 +49,7 @@ public final class EtcdClientFlags {
     EtcdOptions to(List<String> servers) {
         return new EtcdOptions(
                 servers.stream().map(EtcdClientFlags::url).toList(),
-                authorities,
+                caFile,
                 certificate,
                 key,
                 prefix == null ? EtcdOptions.DEFAULT_PREFIX : prefix);

@@ -26,6 +26,6 @@ final class EtcdFlags {
     /** Returns the etcd options, or null if etcd is not used. */
     @Nullable
     EtcdOptions read() {
-        return servers.isEmpty() && !access.isGiven() ? null : access.to(servers);
+        return servers.isEmpty() && !access.isSet() ? null : access.to(servers);
     }
 }

@@ -23,36 +23,36 @@ public final class EvictionFlags {
             names = "--node-eviction-rate",
             paramLabel = "NUMBER",
             description = "Failed nodes per second whose pods are evicted, per zone (default: 0.1).")
-    private double usual = EvictionRates.USUAL.usual();
+    private double primary = EvictionRates.DEFAULT.primary();
 
     @Option(
             names = "--secondary-node-eviction-rate",
             paramLabel = "NUMBER",
             description =
                     "The eviction rate while a zone is unhealthy; small zones stop evicting instead (default: 0.01).")
-    private double secondary = EvictionRates.USUAL.secondary();
+    private double secondary = EvictionRates.DEFAULT.secondary();
 
     @Option(
             names = "--unhealthy-zone-threshold",
             paramLabel = "SHARE",
             description = "The fraction of failed nodes (at least 3) at which a zone is unhealthy (default: 0.55).")
-    private double unhealthy = EvictionRates.USUAL.unhealthy();
+    private double unhealthy = EvictionRates.DEFAULT.unhealthy();
 
     @Option(
             names = "--large-cluster-size-threshold",
             paramLabel = "NUMBER",
             description = "The node count up to which a zone is considered small (default: 50).")
-    private int large = EvictionRates.USUAL.large();
+    private int large = EvictionRates.DEFAULT.large();
 
     @Option(
             names = "--terminated-pod-gc-threshold",
             paramLabel = "NUMBER",
             description =
                     "The number of terminated pods to keep before garbage collection; 0 keeps all (default: 12500).")
-    private int ended = PodGcController.USUAL_THRESHOLD;
+    private int terminatedPodThreshold = PodGcController.DEFAULT_THRESHOLD;
 
     public List<Controller> in(List<Controller> controllers) {
-        check("--node-eviction-rate", usual >= 0 && Double.isFinite(usual), "a non-negative number", usual);
+        check("--node-eviction-rate", primary >= 0 && Double.isFinite(primary), "a non-negative number", primary);
         check(
                 "--secondary-node-eviction-rate",
                 secondary >= 0 && Double.isFinite(secondary),
@@ -60,19 +60,19 @@ public final class EvictionFlags {
                 secondary);
         check("--unhealthy-zone-threshold", unhealthy >= 0 && unhealthy <= 1, "between 0 and 1", unhealthy);
         check("--large-cluster-size-threshold", large >= 0, "a non-negative number", large);
-        EvictionRates rates = new EvictionRates(usual, secondary, unhealthy, large);
+        EvictionRates rates = new EvictionRates(primary, secondary, unhealthy, large);
         return controllers.stream()
                 .map(each -> switch (each) {
                     case NodeLifecycleController _ -> new NodeLifecycleController(rates);
-                    case PodGcController _ -> new PodGcController(ended);
+                    case PodGcController _ -> new PodGcController(terminatedPodThreshold);
                     default -> each;
                 })
                 .toList();
     }
 
-    private void check(String option, boolean valid, String wanted, Number given) {
+    private void check(String option, boolean valid, String desired, Number number) {
         if (!valid) {
-            throw new ParameterException(spec.commandLine(), option + " must be " + wanted + ", not " + given);
+            throw new ParameterException(spec.commandLine(), option + " must be " + desired + ", not " + number);
         }
     }
 }

@@ -35,8 +35,8 @@ public final class FlowControlFlags {
     /** Returns the server settings. */
     public UnaryOperator<DavitServerOptions> settings() {
         int seats = seats();
-        Duration longest = DurationFlag.positive("--request-timeout", timeout);
-        return options -> options.withSeats(seats).withRequestTimeout(longest);
+        Duration requestTimeout = DurationFlag.positive("--request-timeout", timeout);
+        return options -> options.withSeats(seats).withRequestTimeout(requestTimeout);
     }
 
     /** Returns the total concurrency limit. */

@@ -62,6 +62,6 @@ final class LeaderElectionFlags {
     }
 
     LeaderLeases leases(LeaseTimes times) {
-        return elect ? LeaderLeases.among(times) : LeaderLeases.ALONE;
+        return elect ? LeaderLeases.enabled(times) : LeaderLeases.DISABLED;
     }
 }

@@ -20,15 +20,15 @@ public final class LoadBalancerFlag {
             names = "--load-balancer-range",
             paramLabel = "CIDR",
             description = "The loopback address range for LoadBalancer Services and Ingresses; none assigns no"
-                    + " addresses and disables node ports (default: " + LoopbackRange.USUAL + ").")
-    private String range = LoopbackRange.USUAL;
+                    + " addresses and disables node ports (default: " + LoopbackRange.DEFAULT + ").")
+    private String range = LoopbackRange.DEFAULT;
 
-    public boolean isOff() {
+    public boolean isDisabled() {
         return range.equals(NONE);
     }
 
     public List<Controller> controllers() {
-        if (isOff()) {
+        if (isDisabled()) {
             return List.of();
         }
         try {

@@ -33,7 +33,7 @@ final class NetworkFlags {
                     + ClusterRanges.DEFAULT_PODS + ").")
     private @Nullable String pods;
 
-    private volatile @Nullable ClusterRanges chosen;
+    private volatile @Nullable ClusterRanges selected;
 
     /** Validates the flags, and returns the settings that choose the ranges once the store is open. */
     UnaryOperator<DavitServerOptions> settings(boolean realNodes) {
@@ -49,12 +49,12 @@ final class NetworkFlags {
             if (realNodes) {
                 ranges.check(stored, host).forEach(LoggerFactory.getLogger(NetworkFlags.class)::warn);
             }
-            chosen = ranges;
+            selected = ranges;
             return options.withServiceClusterIpRange(ranges.services());
         };
     }
 
     ClusterRanges ranges() {
-        return Objects.requireNonNull(chosen, "the store is not open yet");
+        return Objects.requireNonNull(selected, "the store is not open yet");
     }
 }

@@ -28,12 +28,12 @@ public final class NodesFlag {
     public List<Node> read() {
         if (nodes.matches("-?[0-9]{1,9}")) {
             int count = Integer.parseInt(nodes);
-            if (count < 0 || count > KubeletController.MOST) {
+            if (count < 0 || count > KubeletController.MAX_NODES) {
                 throw new ParameterException(
                         spec.commandLine(),
-                        "--nodes must be between 0 and " + KubeletController.MOST + ", not " + nodes);
+                        "--nodes must be between 0 and " + KubeletController.MAX_NODES + ", not " + nodes);
             }
-            return KubeletController.alike(count);
+            return KubeletController.defaultNodes(count);
         }
         Path file = Path.of(nodes);
         if (!Files.exists(file)) {

@@ -33,7 +33,7 @@ final class OidcOptions {
             names = "--oidc-ca-file",
             paramLabel = "FILE",
             description = "The CA certificate for verifying the issuer (default: the system trust store).")
-    private @Nullable Path authority;
+    private @Nullable Path caFile;
 
     @Option(
             names = "--oidc-username-claim",
@@ -63,7 +63,7 @@ final class OidcOptions {
             description = "A claim and value that tokens must contain; repeatable.")
     private Map<String, String> required = new LinkedHashMap<>();
 
-    boolean areGiven() {
+    boolean areSet() {
         return !issuer.isEmpty() || !client.isEmpty();
     }
 
@@ -78,8 +78,8 @@ final class OidcOptions {
         ObjectNode entry = root.putArray("jwt").addObject();
         ObjectNode described = entry.putObject("issuer").put("url", issuer);
         described.putArray("audiences").add(client);
-        if (authority != null) {
-            described.put("certificateAuthority", TextFiles.read("--oidc-ca-file", authority));
+        if (caFile != null) {
+            described.put("certificateAuthority", TextFiles.read("--oidc-ca-file", caFile));
         }
         ObjectNode mappings = entry.putObject("claimMappings");
         mappings.putObject("username").put("claim", userClaim).put("prefix", userPrefix());

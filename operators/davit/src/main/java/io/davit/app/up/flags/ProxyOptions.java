@@ -22,7 +22,7 @@ final class ProxyOptions {
             paramLabel = "FILE",
             description =
                     "The CA certificate for verifying authenticating proxies, which pass the user in request headers.")
-    private @Nullable Path authority;
+    private @Nullable Path caFile;
 
     @Option(
             names = "--requestheader-allowed-names",
@@ -61,10 +61,10 @@ final class ProxyOptions {
 
     @Nullable
     TrustedProxies proxies() {
-        if (authority == null) {
+        if (caFile == null) {
             return null;
         }
-        String text = TextFiles.read("--requestheader-client-ca-file", authority);
+        String text = TextFiles.read("--requestheader-client-ca-file", caFile);
         try {
             return new TrustedProxies(
                     Pem.certificates(text.getBytes(StandardCharsets.US_ASCII)),
@@ -74,8 +74,7 @@ final class ProxyOptions {
                     groupHeaders,
                     extraPrefixes);
         } catch (GeneralSecurityException e) {
-            throw new CommandException(
-                    "--requestheader-client-ca-file " + authority + " contains no PEM certificate", e);
+            throw new CommandException("--requestheader-client-ca-file " + caFile + " contains no PEM certificate", e);
         }
     }
 }

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
 /** The {@code davit up} options that select simulated or real nodes. */
 public final class RuntimeFlags {
 
-    private static final int SSH = 22;
+    private static final int SSH_PORT = 22;
 
     enum Choice {
         SIMULATED,
@@ -81,13 +81,13 @@ public final class RuntimeFlags {
      * @param balancing whether LoadBalancer Services and Ingresses are served
      */
     public List<Controller> controllers(Path data, ServerAddresses serverAddresses, int port, boolean balancing) {
-        refuse(isReal(), "--nodes", "is for --runtime simulated");
+        reject(isReal(), "--nodes", "is for --runtime simulated");
         List.of(ClusterRanges.PODS_FLAG, "--addons", "--image-repository")
-                .forEach(option -> refuse(!isReal(), option, "needs --runtime containerd or none"));
+                .forEach(option -> reject(!isReal(), option, "needs --runtime containerd or none"));
         CommandSpec.forAnnotatedObject(new AgentFlags())
                 .options()
                 .forEach(option ->
-                        refuse(choice != Choice.CONTAINERD, option.longestName(), "needs --runtime containerd"));
+                        reject(choice != Choice.CONTAINERD, option.longestName(), "needs --runtime containerd"));
         if (!isReal()) {
             return List.of();
         }
@@ -100,7 +100,7 @@ public final class RuntimeFlags {
             node = agent.read(data, serverAddresses.advertised(), serverAddresses.isLocal());
         }
         if (balancing) {
-            all.add(new NodeLoadBalancerController(Set.copyOf(List.of(SSH, port, AgentFlags.KUBELET_PORT))));
+            all.add(new NodeLoadBalancerController(Set.copyOf(List.of(SSH_PORT, port, AgentFlags.KUBELET_PORT))));
         }
         if (balancing && node != null) {
             all.add(IngressController.onNode(node.address()));
@@ -142,7 +142,7 @@ public final class RuntimeFlags {
             new NodeAgent(
                             settings,
                             identity,
-                            () -> NodeCommand.sayReady(out, settings),
+                            () -> NodeCommand.printReady(out, settings),
                             server.server()::advertiseRelay)
                     .run(identity.joinLocally(
                             ClientConfig.read(server.kubeconfig()),
@@ -155,9 +155,9 @@ public final class RuntimeFlags {
         return new KubeadmManifests(network::ranges, addons.imageRepository());
     }
 
-    private void refuse(boolean wrong, String option, String why) {
-        if (wrong && spec.commandLine().getParseResult().hasMatchedOption(option)) {
-            throw new ParameterException(spec.commandLine(), option + " " + why);
+    private void reject(boolean invalid, String option, String reason) {
+        if (invalid && spec.commandLine().getParseResult().hasMatchedOption(option)) {
+            throw new ParameterException(spec.commandLine(), option + " " + reason);
         }
     }
 }

@@ -14,7 +14,7 @@ public final class ScalingFlags {
             names = "--scale-down-unneeded-time",
             paramLabel = "TIME",
             description = "How long a node in a node group must be unneeded before it is removed (default: 10m).")
-    private String unneeded = "10m";
+    private String unneededTime = "10m";
 
     @Option(
             names = "--scale-down-delay-after-add",
@@ -24,7 +24,7 @@ public final class ScalingFlags {
 
     public ScaleDownTimes read() {
         return new ScaleDownTimes(
-                DurationFlag.read("--scale-down-unneeded-time", unneeded),
+                DurationFlag.read("--scale-down-unneeded-time", unneededTime),
                 DurationFlag.read("--scale-down-delay-after-add", delay));
     }
 }

@@ -28,23 +28,25 @@ public final class SharedStoreFlags {
      * @return null for a standalone server
      */
     public @Nullable SharedStoreSettings read(@Nullable Path data, ServerAddresses serverAddresses) {
-        EtcdOptions named = etcd.read();
-        if (named != null && cluster.isAsked()) {
+        EtcdOptions external = etcd.read();
+        if (external != null && cluster.isRequested()) {
             throw new CommandException("--cluster and --join start their own etcd: omit --etcd-servers");
         }
-        if (data == null && named != null) {
+        if (data == null && external != null) {
             throw new CommandException("--in-memory and --etcd-servers are mutually exclusive");
         }
-        if (data == null && cluster.isAsked()) {
+        if (data == null && cluster.isRequested()) {
             throw new CommandException("a cluster member needs persistent storage: omit --in-memory");
         }
         LeaseTimes times = leaders.times();
-        MemberSettings member = data == null || named != null ? null : cluster.read(data, serverAddresses);
-        return named == null && member == null ? null : new SharedStoreSettings(named, member, leaders.leases(times));
+        MemberSettings member = data == null || external != null ? null : cluster.read(data, serverAddresses);
+        return external == null && member == null
+                ? null
+                : new SharedStoreSettings(external, member, leaders.leases(times));
     }
 
     /** Prints the join command, if a new cluster was just created. */
-    public void tellHowToJoin(PrintWriter out, Path data, Path kubeconfig) {
-        cluster.tellHowToJoin(out, data, kubeconfig);
+    public void printJoinCommand(PrintWriter out, Path data, Path kubeconfig) {
+        cluster.printJoinCommand(out, data, kubeconfig);
     }
 }

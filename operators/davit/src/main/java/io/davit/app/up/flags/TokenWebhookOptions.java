@@ -29,7 +29,7 @@ final class TokenWebhookOptions {
             names = "--authentication-token-webhook-cache-ttl",
             paramLabel = "TIME",
             description = "How long to cache the webhook's responses (default: 2m).")
-    private String remembered = "2m";
+    private String cacheTtl = "2m";
 
     @Option(
             names = "--authentication-token-webhook-version",
@@ -50,7 +50,7 @@ final class TokenWebhookOptions {
                     "the server in " + file + " would receive tokens in plain text: its URL must use https");
         }
         WebhookTokenAuthenticator webhook = new WebhookTokenAuthenticator(target, version);
-        Duration time = DurationFlag.read("--authentication-token-webhook-cache-ttl", remembered);
+        Duration time = DurationFlag.read("--authentication-token-webhook-cache-ttl", cacheTtl);
         return List.of(new CachingTokenAuthenticator(webhook, time, time, Clock.systemUTC()));
     }
 }

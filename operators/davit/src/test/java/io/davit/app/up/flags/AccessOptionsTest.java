@@ -61,22 +61,22 @@ class AccessOptionsTest {
     }
 
     @Test
-    void modesOfAuthorizationAreTakenInTheirOrder() throws Exception {
+    void keepsTheOrderOfAuthorizationModes() throws Exception {
         Path webhook = Files.writeString(temp.resolve("webhook.yaml"), """
                 current-context: it
                 contexts: [{name: it, context: {cluster: it}}]
                 clusters: [{name: it, cluster: {server: 'https://127.0.0.1:1'}}]
                 """);
         assertThat(with().authorization()).isSameAs(Authorization.USUAL);
-        try (Authorization chosen = with(
+        try (Authorization selected = with(
                         "--authorization-mode",
                         "RBAC,Webhook",
                         "--authorization-webhook-config-file",
                         webhook.toString(),
                         "--authorization-webhook-cache-authorized-ttl=0s")
                 .authorization()) {
-            assertThat(chosen.asksOthers()).isTrue();
-            assertThat(chosen.allowsEverything()).isFalse();
+            assertThat(selected.asksOthers()).isTrue();
+            assertThat(selected.allowsEverything()).isFalse();
         }
         try (Authorization open = with("--authorization-mode=AlwaysAllow").authorization()) {
             assertThat(open.allowsEverything()).isTrue();
@@ -84,7 +84,7 @@ class AccessOptionsTest {
     }
 
     @Test
-    void anonymousUsersAreLetInUnlessToldOtherwise() {
+    void allowsAnonymousRequestsByDefault() {
         assertThat(with().anonymousPaths().test("/api")).isTrue();
         assertThat(with("--anonymous-auth=false").anonymousPaths().test("/livez"))
                 .isFalse();
@@ -111,7 +111,7 @@ class AccessOptionsTest {
                 "--authorization-config FILE | the authorization configuration FILE cannot be used: kind: Unsupported value: \"AuthenticationConfiguration\"",
                 "--authentication-token-webhook-config-file none | --authentication-token-webhook-config-file none does not exist",
             })
-    void mistakesAreToldWithTheirOption(String line, String problem) throws IOException {
+    void errorsAreReportedWithTheirOption(String line, String problem) throws IOException {
         Path file = Files.writeString(temp.resolve("login.yaml"), LOGIN);
         Path wrong = Files.writeString(temp.resolve("wrong.yaml"), LOGIN.replace("https", "http"));
 

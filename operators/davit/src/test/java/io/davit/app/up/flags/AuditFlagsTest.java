@@ -19,7 +19,7 @@ class AuditFlagsTest {
     Path directory;
 
     @Test
-    void saysWhereEventsGo() throws IOException {
+    void configuresAuditBackends() throws IOException {
         String policy = file(
                 "policy.yaml", "\uFEFFapiVersion: audit.k8s.io/v1\r\nkind: Policy\r\nrules: [{level: Metadata}]\r\n");
 
@@ -34,7 +34,7 @@ class AuditFlagsTest {
     }
 
     @Test
-    void tellsWhatIsMissing() throws IOException {
+    void reportsMissingFlags() throws IOException {
         String policy = file("policy.yaml", "kind: Policy");
 
         assertThatThrownBy(() -> read("--audit-log-path=x")).hasMessage("audit logging requires --audit-policy-file");
@@ -49,7 +49,7 @@ class AuditFlagsTest {
     }
 
     @Test
-    void tellsWhatIsWrongWithTheWebhook() throws IOException {
+    void reportsAnInvalidWebhook() throws IOException {
         String policy = file("policy.yaml", "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}");
         String head =
                 "{current-context: a, contexts: [{name: a, context: {cluster: c}}], clusters: [{name: c, cluster: ";

@@ -27,7 +27,7 @@ class ClusterFlagsTest {
     }
 
     @Test
-    void startsAMemberOnlyWhereTheOthersReachIt() throws Exception {
+    void aMemberRequiresAReachableAddress() throws Exception {
         Files.writeString(Files.createDirectory(data.resolve("etcd")).resolve("member.json"), """
                 {"name": "a", "peer": "https://10.0.0.1:2380", "client": "https://10.0.0.1:2379", "others": []}
                 """);

@@ -63,7 +63,7 @@ class ConsoleLoginFlagsTest {
                 "--console-oidc-client-id=console;--console-oidc-client-secret-file=none | none does not exist",
                 "--console-oidc-client-id=console;--console-oidc-client-secret-file=EMPTY | is empty",
             })
-    void reportsMistakesWithTheirOption(String line, String problem) throws IOException {
+    void reportsErrorsWithTheirOption(String line, String problem) throws IOException {
         Path empty = Files.writeString(temp.resolve("empty"), "\n");
         ConsoleFlag flags = CommandLine.populateCommand(
                 new ConsoleFlag(), line.replace("EMPTY", empty.toString()).split(";"));
@@ -84,7 +84,7 @@ class ConsoleLoginFlagsTest {
     }
 
     private static List<TrustedIssuer> issuers() {
-        try (ReloadingJwtAuthenticator users = ReloadingJwtAuthenticator.follow(() -> ISSUERS, Clock.systemUTC())) {
+        try (ReloadingJwtAuthenticator users = ReloadingJwtAuthenticator.watch(() -> ISSUERS, Clock.systemUTC())) {
             return users.issuers();
         }
     }

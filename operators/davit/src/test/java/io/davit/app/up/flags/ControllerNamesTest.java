@@ -11,36 +11,36 @@ import org.junit.jupiter.api.Test;
 class ControllerNamesTest {
 
     private static final List<String> ALL =
-            ControllerNames.known().stream().map(Controller::name).toList();
+            ControllerNames.available().stream().map(Controller::name).toList();
 
     @Test
-    void aStarIsAll() {
-        assertThat(chosen("*")).isEqualTo(ALL);
+    void aStarEnablesAllControllers() {
+        assertThat(selected("*")).isEqualTo(ALL);
     }
 
     @Test
-    void aMinusLeavesOneOut() {
-        assertThat(chosen("*", "-garbage-collector-controller"))
+    void aMinusDisablesAController() {
+        assertThat(selected("*", "-garbage-collector-controller"))
                 .hasSize(ALL.size() - 1)
                 .doesNotContain("garbage-collector-controller");
     }
 
     @Test
-    void namesAloneAreJustThose() {
-        assertThat(chosen("namespace-controller")).containsExactly("namespace-controller");
-        assertThat(chosen("-namespace-controller")).isEmpty();
-        assertThat(chosen("")).isEmpty();
+    void plainNamesEnableOnlyThoseControllers() {
+        assertThat(selected("namespace-controller")).containsExactly("namespace-controller");
+        assertThat(selected("-namespace-controller")).isEmpty();
+        assertThat(selected("")).isEmpty();
     }
 
     @Test
-    void anUnknownNameIsRefusedWithTheKnownOnes() {
-        assertThatThrownBy(() -> chosen("*", "-garbage"))
+    void anUnknownNameIsRejectedWithTheKnownOnes() {
+        assertThatThrownBy(() -> selected("*", "-garbage"))
                 .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith("--controllers: \"garbage\" is not in the list of known controllers: ")
                 .hasMessageContaining("garbage-collector-controller");
     }
 
-    private static List<String> chosen(String... names) {
+    private static List<String> selected(String... names) {
         return ControllerNames.choose(List.of(names)).stream()
                 .map(Controller::name)
                 .toList();

@@ -31,7 +31,7 @@ class DnsFlagTest {
     Path temp;
 
     @Test
-    void namesFollowTheCluster() throws Exception {
+    void recordsTrackClusterChanges() throws Exception {
         try (EmbeddedStore store = EmbeddedStore.open(temp.resolve("store"))) {
             store.compareAndSet("/registry/services/shop/db", 0, """
                     {"apiVersion":"v1","kind":"Service","metadata":{"name":"db","namespace":"shop","uid":"1"},\
@@ -51,20 +51,20 @@ class DnsFlagTest {
                         UnaryOperator.identity(),
                         null))) {
             assertThat(runningServer.address()).isNotNull();
-            assertThat(answer(dns).getSection(Section.ANSWER))
+            assertThat(query(dns).getSection(Section.ANSWER))
                     .extracting(Record::rdataToString)
                     .containsExactly("10.0.0.7");
         }
     }
 
     /** Asks until the server knows the cluster. */
-    private static Message answer(ClusterDns dns) throws IOException, InterruptedException {
+    private static Message query(ClusterDns dns) throws IOException, InterruptedException {
         SimpleResolver client = new SimpleResolver(dns.address());
         client.setTimeout(Duration.ofSeconds(20));
         Message query =
                 Message.newQuery(Record.newRecord(Name.fromString("db.shop.svc.cluster.local."), Type.A, DClass.IN));
         return Await.atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(50))
-                .until(() -> client.send(query), answer -> answer.getRcode() != Rcode.SERVFAIL);
+                .until(() -> client.send(query), response -> response.getRcode() != Rcode.SERVFAIL);
     }
 }

@@ -33,7 +33,7 @@ class NodeFlagsTest {
             node reset --data=target/absent | no node has run in target/absent
             image load target/absent.tar | target/absent.tar does not exist
             """)
-    void mistakesAreToldInOneLine(String line, String told) {
+    void errorsAreReportedInOneLine(String line, String told) {
         String[] arguments = line.split(" ");
         StringWriter err = new StringWriter();
 

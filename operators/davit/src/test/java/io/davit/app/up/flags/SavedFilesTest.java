@@ -41,7 +41,7 @@ class SavedFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE"})
-    void inAnyUnicodeEncoding(String encoding) throws IOException {
+    void readsAnyUnicodeEncoding(String encoding) throws IOException {
         assertThat(SchedulerFile.read(save("schedulers.yaml", SCHEDULERS, encoding)))
                 .isEqualTo(SchedulerFile.read(Files.writeString(temp.resolve("plain.yaml"), SCHEDULERS)));
 
@@ -49,12 +49,12 @@ class SavedFilesTest {
         save("token", "secret\n", encoding);
         ClientConfig clientConfig = ClientConfig.read(save("kubeconfig", KUBECONFIG, encoding));
         assertThat(clientConfig.token()).isEqualTo("secret");
-        assertThat(clientConfig.authorities()).hasSize(1);
+        assertThat(clientConfig.caCertificates()).hasSize(1);
     }
 
     /** Windows' own encodings don't say which they are. */
     @Test
-    void inAnotherEncodingTheyAreRefusedWithTheRemedy() throws IOException {
+    void rejectsOtherEncodingsWithARemedy() throws IOException {
         byte[] old = "# Zoë\n".getBytes(StandardCharsets.ISO_8859_1);
         Path file = Files.write(temp.resolve("old"), old);
         String remedy = file + " is not in UTF-8: save it again with this encoding";
@@ -65,7 +65,7 @@ class SavedFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "# later\n"})
-    void anEmptyOneIsNamed(String text) throws IOException {
+    void reportsAnEmptyFile(String text) throws IOException {
         Path file = save("schedulers.yaml", text, "UTF-8");
         assertThatThrownBy(() -> SchedulerFile.read(file)).hasMessageContaining(file + ": the file is empty");
     }

@@ -31,7 +31,7 @@ class SharedStoreFlagsTest {
             --leader-elect-lease-duration 5s                    | must be less than
             --leader-elect-retry-period soon                    | --leader-elect-retry-period must be a duration such as 30s
             """)
-    void tellsWhatDoesNotGoTogether(String flags, String said) {
+    void rejectsConflictingFlags(String flags, String said) {
         StringWriter err = new StringWriter();
         CommandLine davit = Davit.commandLine();
         String[] line = Stream.concat(

@@ -34,9 +34,9 @@ enum BenchmarkedOperator {
                     new Settings(
                             Set.of(namespace),
                             WORKERS,
-                            PATIENCE,
-                            PATIENCE,
-                            PATIENCE,
+                            TIMEOUT,
+                            TIMEOUT,
+                            TIMEOUT,
                             new Settings.Retry(Duration.ofSeconds(1), Duration.ofMinutes(1), 2),
                             Optional.empty(),
                             ControllerTokens.SHARED),
@@ -62,7 +62,7 @@ enum BenchmarkedOperator {
     };
 
     private static final int WORKERS = 50;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** Starts reconciling the resources in the namespace. */
     abstract AutoCloseable start(Config config, String namespace);

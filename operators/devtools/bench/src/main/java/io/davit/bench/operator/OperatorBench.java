@@ -17,7 +17,7 @@ public final class OperatorBench {
     private static final int WARM_UP = 300;
 
     /** With fewer objects, their heap usage is lost in the noise. */
-    private static final int ENOUGH_TO_WEIGH = 5_000;
+    private static final int MIN_FOR_HEAP_MEASUREMENT = 5_000;
 
     private OperatorBench() {}
 
@@ -44,7 +44,7 @@ public final class OperatorBench {
         return String.format(Locale.ROOT, "%-38s %10s %18s %7s%n", "", "annotated", "java-operator-sdk", "ratio")
                 + line(resources + " resources reconciled, per s", annotated.perSecond(), plain.perSecond())
                 + line("change propagation to the dependent, ms", annotated.reaction(), plain.reaction())
-                + (resources < ENOUGH_TO_WEIGH
+                + (resources < MIN_FOR_HEAP_MEASUREMENT
                         ? ""
                         : line(
                                 "live heap per watched object, bytes",
@@ -71,10 +71,10 @@ public final class OperatorBench {
     }
 
     private static boolean isServed(HasMetadata definition) {
-        return definition instanceof CustomResourceDefinition present
-                && present.getStatus() != null
-                && present.getStatus().getConditions() != null
-                && present.getStatus().getConditions().stream()
+        return definition instanceof CustomResourceDefinition existing
+                && existing.getStatus() != null
+                && existing.getStatus().getConditions() != null
+                && existing.getStatus().getConditions().stream()
                         .anyMatch(each -> each.getType().equals("Established")
                                 && each.getStatus().equals("True"));
     }

@@ -40,7 +40,7 @@ final class PlainParcels implements Reconciler<Parcel> {
     public UpdateControl<Parcel> reconcile(Parcel parcel, Context<Parcel> context) {
         Map<String, String> data = Map.of("address", parcel.getSpec().address());
         boolean matches = context.getSecondaryResource(ConfigMap.class)
-                .filter(present -> data.equals(present.getData()))
+                .filter(existing -> data.equals(existing.getData()))
                 .isPresent();
         if (!matches) {
             ConfigMap label = new ConfigMapBuilder()

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 final class Round {
 
     private static final int CHANGES = 50;
-    private static final long PATIENCE = 10;
+    private static final long TIMEOUT = 10;
 
     private final Config config;
     private final String namespace;
@@ -50,13 +50,13 @@ final class Round {
                     all.countDown();
                 }
             }))) {
-                long began = System.nanoTime();
+                long startTime = System.nanoTime();
                 try (AutoCloseable _ = operator.start(config, namespace)) {
-                    if (!all.await(PATIENCE, TimeUnit.MINUTES)) {
+                    if (!all.await(TIMEOUT, TimeUnit.MINUTES)) {
                         throw new IllegalStateException("%s: only %d of %d are ready after %d minutes"
-                                .formatted(operator, ready.size(), resources, PATIENCE));
+                                .formatted(operator, ready.size(), resources, TIMEOUT));
                     }
-                    double seconds = (System.nanoTime() - began) / 1e9;
+                    double seconds = (System.nanoTime() - startTime) / 1e9;
                     double reaction = reaction(client);
                     double bytes = (liveHeap() - before) / (2.0 * resources);
                     return new Result(resources / seconds, reaction, bytes);
@@ -79,12 +79,12 @@ final class Round {
                             seen.countDown();
                         }
                     }))) {
-                long began = System.nanoTime();
+                long startTime = System.nanoTime();
                 client.resource(changed).update();
-                if (!seen.await(PATIENCE, TimeUnit.MINUTES)) {
+                if (!seen.await(TIMEOUT, TimeUnit.MINUTES)) {
                     throw new IllegalStateException("a change was not reconciled");
                 }
-                millis[i] = (System.nanoTime() - began) / 1e6;
+                millis[i] = (System.nanoTime() - startTime) / 1e6;
             }
         }
         Arrays.sort(millis);
@@ -102,13 +102,13 @@ final class Round {
     @SuppressWarnings("CallToSystemGC") // measures the live heap
     private static long liveHeap() throws InterruptedException {
         Runtime runtime = Runtime.getRuntime();
-        long least = Long.MAX_VALUE;
+        long min = Long.MAX_VALUE;
         for (int i = 0; i < 3; i++) {
             System.gc();
             Thread.sleep(50);
-            least = Math.min(least, runtime.totalMemory() - runtime.freeMemory());
+            min = Math.min(min, runtime.totalMemory() - runtime.freeMemory());
         }
-        return least;
+        return min;
     }
 
     private record On<T>(java.util.function.Consumer<T> change) implements Watcher<T> {

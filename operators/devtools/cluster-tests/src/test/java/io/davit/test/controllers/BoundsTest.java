@@ -32,8 +32,8 @@ import org.springframework.context.annotation.Configuration;
 class BoundsTest {
 
     private static final int REPLICAS = 10;
-    private static final int TOGETHER = 2;
-    private static final int CASES = Integer.getInteger("davit.bounds", TOGETHER);
+    private static final int CONCURRENCY = 2;
+    private static final int CASES = Integer.getInteger("davit.bounds", CONCURRENCY);
     private static final long SEED = Long.getLong("davit.seed", System.nanoTime());
 
     @Configuration(proxyBeanMethods = false)
@@ -75,8 +75,8 @@ class BoundsTest {
     @Test
     void aRolloutNeverHasTooManyOrTooFewPods(TestCluster cluster, KubernetesClient client) throws Exception {
         List<Bounds> pairs = pairs();
-        for (int i = 0; i < pairs.size(); i += TOGETHER) {
-            List<Bounds> some = pairs.subList(i, Math.min(pairs.size(), i + TOGETHER));
+        for (int i = 0; i < pairs.size(); i += CONCURRENCY) {
+            List<Bounds> some = pairs.subList(i, Math.min(pairs.size(), i + CONCURRENCY));
             List<Deployment> all = some.stream()
                     .map(each -> cluster.<Deployment>apply(each.deployment("web:1")))
                     .toList();
@@ -90,27 +90,27 @@ class BoundsTest {
                                 && it.getStatus().getReplicas() == REPLICAS
                                 && it.getStatus().getAvailableReplicas() == REPLICAS));
                 workloadHistory.end();
-                some.forEach(each -> judge(workloadHistory, each));
+                some.forEach(each -> verify(workloadHistory, each));
             }
             all.forEach(cluster::delete);
         }
     }
 
-    private static void judge(WorkloadHistory workloadHistory, Bounds bounds) {
+    private static void verify(WorkloadHistory workloadHistory, Bounds bounds) {
         workloadHistory.replay(now -> {
             String state = "%s with seed %d at revision %d".formatted(bounds, SEED, now.revision());
-            int wanted = now.all(ReplicaSet.class, bounds.name()).stream()
+            int desired = now.all(ReplicaSet.class, bounds.name()).stream()
                     .mapToInt(set -> set.getSpec().getReplicas())
                     .sum();
-            assertThat(wanted).as(state).isLessThanOrEqualTo(REPLICAS + bounds.surge());
+            assertThat(desired).as(state).isLessThanOrEqualTo(REPLICAS + bounds.surge());
             assertThat(now.available(bounds.name())).as(state).isGreaterThanOrEqualTo(REPLICAS - bounds.unavailable());
         });
     }
 
-    private record Drain(int pods, int fewest) {
+    private record Drain(int pods, int minAvailable) {
 
         String name() {
-            return "drained-%d-%d".formatted(pods, fewest);
+            return "drained-%d-%d".formatted(pods, minAvailable);
         }
 
         String objects() {
@@ -129,12 +129,12 @@ class BoundsTest {
                     kind: PodDisruptionBudget
                     metadata: {name: %1$s}
                     spec: {minAvailable: %3$d, selector: {matchLabels: {app: %1$s}}}
-                    """.formatted(name(), pods, fewest);
+                    """.formatted(name(), pods, minAvailable);
         }
     }
 
     @Test
-    void aDrainLeavesWhatBudgetsProtect(TestCluster cluster, KubernetesClient client) throws Exception {
+    void aDrainRespectsDisruptionBudgets(TestCluster cluster, KubernetesClient client) throws Exception {
         Random random = new Random(SEED);
         for (int i = 0; i < CASES / 2; i++) {
             int pods = 2 + random.nextInt(7);
@@ -143,7 +143,7 @@ class BoundsTest {
             cluster.await(
                     PodDisruptionBudget.class,
                     drain.name(),
-                    it -> it.getStatus().getDisruptionsAllowed() == drain.pods() - drain.fewest());
+                    it -> it.getStatus().getDisruptionsAllowed() == drain.pods() - drain.minAvailable());
             try (WorkloadHistory workloadHistory = WorkloadHistory.from(client, cluster.namespace())) {
                 List<Pod> old = client.pods()
                         .inNamespace(cluster.namespace())
@@ -155,7 +155,7 @@ class BoundsTest {
                 workloadHistory.end();
                 workloadHistory.replay(now -> assertThat(now.available(drain.name()))
                         .as("%s with seed %d at revision %d", drain, SEED, now.revision())
-                        .isGreaterThanOrEqualTo(drain.fewest()));
+                        .isGreaterThanOrEqualTo(drain.minAvailable()));
             }
             cluster.delete(cluster.get(Deployment.class, drain.name()));
         }

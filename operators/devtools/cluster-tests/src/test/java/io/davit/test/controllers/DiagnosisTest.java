@@ -137,8 +137,8 @@ class DiagnosisTest {
         }
 
         @Override
-        public PodAccess access(ClusterView around) {
-            PodAccess access = simulated.access(around);
+        public PodAccess access(ClusterView cluster) {
+            PodAccess access = simulated.access(cluster);
             return new PodAccess() {
                 @Override
                 public void logs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
@@ -192,7 +192,7 @@ class DiagnosisTest {
         }
 
         @Override
-        public Ended stop(Pod pod, Container container, Instant asked, Instant deadline) {
+        public Exited stop(Pod pod, Container container, Instant asked, Instant deadline) {
             return simulated.stop(pod, container, asked, deadline);
         }
     }
@@ -203,7 +203,7 @@ class DiagnosisTest {
         List<Controller> all = new ArrayList<>(ControlPlane.controllers());
         all.addAll(ControlPlane.workloads());
         all.add(new Scheduler(Scheduler.DEFAULT));
-        all.add(KubeletController.impersonated(KubeletController.alike(1), RUNTIME));
+        all.add(KubeletController.impersonated(KubeletController.defaultNodes(1), RUNTIME));
         all.add(new LoadBalancerController(LoopbackRange.parse("127.8.0.0/24")));
         all.add(new IngressController(LoopbackRange.parse("127.8.0.0/24")));
         controllers = ControlPlane.start(davit.running().config("admin"), all);
@@ -233,7 +233,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void logsTellWhatContainersPrint() {
+    void logsShowContainerOutput() {
         assertThat(ok("logs web")).startsWith("started nginx\nlistening on port 80\n");
         assertThat(ok("logs web --tail=1 --timestamps")).matches("\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z .*\n");
         assertThat(ok("logs web --limit-bytes=7")).isEqualTo("started");
@@ -271,7 +271,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void aPodForOneCommandShowsWhatItSees() {
+    void aOneOffPodPrintsItsOutput() {
         Printed page = kubectl.run(
                 "run", "try", "--image=busybox", "-i", "--rm", "--restart=Never", "--", "wget", "-qO-", "web:8080");
         assertThat(page.ok()).contains("welcome\n");
@@ -282,7 +282,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void aContainerForDebuggingJoinsAPod() {
+    void anEphemeralContainerJoinsAPod() {
         ok("run helped --image=nginx --annotations=simulated.davit.io/page=welcome");
         ok("wait --for=condition=Ready pod/helped --timeout=60s");
         Printed debugging = kubectl.withStdin(
@@ -336,7 +336,7 @@ class DiagnosisTest {
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "others answer only at 127.0.0.1")
-    void loadBalancersAndNodePortsAnswerOnThisMachine() throws IOException, InterruptedException {
+    void loadBalancersAndNodePortsAreReachableLocally() throws IOException, InterruptedException {
         ok("expose pod web --name=public --type=LoadBalancer --port=8080 --target-port=80");
         ok("wait --for=jsonpath={.status.loadBalancer.ingress[0].ip} service/public --timeout=60s");
         String address = ok("get service public -o jsonpath={.status.loadBalancer.ingress[0].ip}");
@@ -375,7 +375,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void theApiServerAsksPodsAndServices() {
+    void theApiServerProxiesToPodsAndServices() {
         assertThat(ok("get --raw /api/v1/namespaces/default/pods/web:80/proxy/"))
                 .isEqualTo("welcome\n");
         assertThat(ok("get --raw /api/v1/namespaces/default/services/http:web:8080/proxy/x"))
@@ -428,7 +428,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void policiesCountInsideOfPods() {
+    void networkPoliciesApplyInsidePods() {
         kubectl.withStdin("""
                 apiVersion: networking.k8s.io/v1
                 kind: NetworkPolicy
@@ -445,7 +445,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void programsDoTheSame() throws Exception {
+    void clientLibrariesWorkLikeKubectl() throws Exception {
         assertThat(pod("web").tailingLines(1).getLog()).isNotEmpty();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (ExecWatch command = pod("web").writingOutput(out).exec("sh", "-c", "hostname; exit 4")) {
@@ -459,7 +459,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void aCutConnectionLeavesNothingBehind() throws Exception {
+    void aDroppedConnectionLeaksNothing() throws Exception {
         awaitServed(0);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ExecWatch sleeping = pod("web").writingOutput(out).exec("sleep", "1000");

@@ -64,7 +64,7 @@ class HelmInstallTest {
     }
 
     @Test
-    void waitsUntilDeploymentStatefulSetAndJobAreThere() throws Exception {
+    void waitsForDeploymentStatefulSetAndJob() throws Exception {
         Printed installed = install("shop", "90s");
 
         assertThat(installed.exit()).as(installed.text()).isZero();
@@ -72,12 +72,12 @@ class HelmInstallTest {
     }
 
     @Test
-    void givesUpWhereAnImageCannotBePulled() throws Exception {
+    void failsIfAnImageCannotBePulled() throws Exception {
         assertTimedOut(install("unknown", "6s", "--set", "image=nowhere.invalid/shop:1"), "unknown-web");
     }
 
     @Test
-    void givesUpWhereAProbeNeverPasses() throws Exception {
+    void failsIfAProbeNeverPasses() throws Exception {
         assertTimedOut(install("slow", "6s", "--set", "annotations.simulated\\.davit\\.io/ready-after=1h"), "slow-web");
     }
 

@@ -91,7 +91,8 @@ class KilledControllersTest {
     /** These live on. */
     private static List<Controller> nodes() {
         return Stream.concat(
-                        Stream.of(KubeletController.impersonated(KubeletController.alike(1), new SimulatedRuntime())),
+                        Stream.of(KubeletController.impersonated(
+                                KubeletController.defaultNodes(1), new SimulatedRuntime())),
                         ControlPlane.workloads().stream()
                                 .filter(each -> each.name().equals("node-lifecycle-controller")))
                 .toList();
@@ -119,8 +120,8 @@ class KilledControllersTest {
                 && job(client).getCompletionTime() != null;
     }
 
-    private static boolean is(int wanted, Integer number) {
-        return number != null && number == wanted;
+    private static boolean is(int desired, Integer number) {
+        return number != null && number == desired;
     }
 
     private static JobStatus job(KubernetesClient client) {
@@ -134,7 +135,7 @@ class KilledControllersTest {
     }
 
     @Test
-    void nothingIsMadeOrCountedTwice(RunningDavit davit, KubernetesClient client) throws Exception {
+    void nothingIsCreatedOrCountedTwice(RunningDavit davit, KubernetesClient client) throws Exception {
         Random random = new Random(SEED);
         try (ControlPlane nodes = ControlPlane.start(davit.config("admin"), nodes());
                 WorkloadHistory workloadHistory = WorkloadHistory.from(client, NAMESPACE)) {
@@ -164,11 +165,11 @@ class KilledControllersTest {
             live(davit, client, new WriteBudget(Integer.MAX_VALUE));
 
             workloadHistory.end();
-            assertThat(workloadHistory.made("job"))
+            assertThat(workloadHistory.createdPods("job"))
                     .as("pods of the Job, seed " + SEED)
                     .isEqualTo(PODS);
             assertThat(job(client).getSucceeded()).as("seed " + SEED).isEqualTo(PODS);
-            assertThat(workloadHistory.made("db"))
+            assertThat(workloadHistory.createdPods("db"))
                     .as("pods of the StatefulSet, seed " + SEED)
                     .isEqualTo(PODS);
             workloadHistory.replay(now -> assertThat(now.surplus("web"))
@@ -184,7 +185,7 @@ class KilledControllersTest {
             assertThat(mortal.running()).isNotEmpty();
             Await.atMost(Duration.ofMinutes(1))
                     .alias("the controllers finish or are killed, seed " + SEED)
-                    .until(() -> writeBudget.isOver() || isDone(client));
+                    .until(() -> writeBudget.isExhausted() || isDone(client));
         }
     }
 }

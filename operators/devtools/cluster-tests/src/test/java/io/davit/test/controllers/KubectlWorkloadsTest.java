@@ -55,7 +55,7 @@ class KubectlWorkloadsTest {
         List<Controller> all = new ArrayList<>(ControlPlane.controllers());
         all.addAll(ControlPlane.workloads());
         all.add(new Scheduler(Scheduler.DEFAULT));
-        all.add(KubeletController.impersonated(KubeletController.alike(3), new SimulatedRuntime()));
+        all.add(KubeletController.impersonated(KubeletController.defaultNodes(3), new SimulatedRuntime()));
         all.add(new LocalVolumeProvisioner());
         controllers = ControlPlane.start(davit.running().config("admin"), all);
         for (String manifest : MANIFESTS) {

@@ -70,7 +70,7 @@ class LivingClusterTest {
     }
 
     @Test
-    void deploymentsRollOutAndKeepWhatWorks(TestCluster cluster) {
+    void deploymentsRollOutAndKeepHealthyPods(TestCluster cluster) {
         cluster.apply(web("web:1"));
         assertThat(cluster.pretendReady(Deployment.class, "web").getStatus().getAvailableReplicas())
                 .as("nobody has to pretend")
@@ -87,7 +87,7 @@ class LivingClusterTest {
     }
 
     @Test
-    void autoscalersKeepToTheirBoundsAndToPodsOfTheirOwn(TestCluster cluster) {
+    void autoscalersRespectBoundsAndSelectors(TestCluster cluster) {
         String autoscaler = """
                 apiVersion: autoscaling/v2
                 kind: HorizontalPodAutoscaler
@@ -154,7 +154,7 @@ class LivingClusterTest {
     }
 
     @Test
-    void podsWaitForDevicesOfOthers(TestCluster cluster) {
+    void podsWaitForDevicesInUse(TestCluster cluster) {
         cluster.apply("""
                 apiVersion: resource.k8s.io/v1
                 kind: DeviceClass
@@ -251,7 +251,7 @@ class LivingClusterTest {
     }
 
     @Test
-    void importantPodsTakeTheRoomOfOthers(TestCluster cluster) {
+    void highPriorityPodsPreemptOthers(TestCluster cluster) {
         String pod = """
                 apiVersion: v1
                 kind: Pod
@@ -287,7 +287,7 @@ class LivingClusterTest {
     }
 
     @Test
-    void podsGoInTheForegroundWithTheirEphemeralVolumes(TestCluster cluster, KubernetesClient client) {
+    void foregroundDeletionRemovesPodsAndEphemeralVolumes(TestCluster cluster, KubernetesClient client) {
         Pod pod = cluster.apply("""
                 apiVersion: v1
                 kind: Pod
@@ -309,7 +309,7 @@ class LivingClusterTest {
     }
 
     @Test
-    void podsOfASilentNodeStayInTerminating(TestCluster cluster, KubernetesClient client) {
+    void podsOfAnUnresponsiveNodeStayTerminating(TestCluster cluster, KubernetesClient client) {
         Pod pod = cluster.apply("""
                 apiVersion: v1
                 kind: Pod
@@ -318,7 +318,7 @@ class LivingClusterTest {
                 """);
         cluster.await(
                 Pod.class, "cut-off", it -> "Running".equals(it.getStatus().getPhase()));
-        makeTrouble(client, "kubelet");
+        injectFault(client, "kubelet");
         try {
             cluster.awaitQuiet();
             cluster.delete(pod);
@@ -326,25 +326,25 @@ class LivingClusterTest {
             assertThat(cluster.get(Pod.class, "cut-off").getMetadata().getDeletionTimestamp())
                     .isNotNull();
         } finally {
-            makeTrouble(client, "none");
+            injectFault(client, "none");
         }
         cluster.awaitQuiet();
         cluster.advance(Duration.ofSeconds(5));
         cluster.awaitGone(pod);
     }
 
-    private static void makeTrouble(KubernetesClient client, String trouble) {
+    private static void injectFault(KubernetesClient client, String fault) {
         client.nodes()
                 .withName("node1")
                 .edit(node -> node.edit()
                         .editMetadata()
-                        .addToAnnotations("simulated.davit.io/trouble", trouble)
+                        .addToAnnotations("simulated.davit.io/trouble", fault)
                         .endMetadata()
                         .build());
     }
 
     @Test
-    void aNodeWithoutMemoryEvictsWhoUsesMost(TestCluster cluster, KubernetesClient client) {
+    void memoryPressureEvictsTheLargestConsumer(TestCluster cluster, KubernetesClient client) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Pod
@@ -352,7 +352,7 @@ class LivingClusterTest {
                 spec: {containers: [{name: c, image: i, resources: {requests: {memory: 1Gi}}}]}
                 """);
         cluster.await(Pod.class, "hungry", it -> "Running".equals(it.getStatus().getPhase()));
-        makeTrouble(client, "memory");
+        injectFault(client, "memory");
         try {
             cluster.awaitQuiet();
             cluster.advance(Duration.ofSeconds(10));
@@ -367,13 +367,13 @@ class LivingClusterTest {
                     .singleElement()
                     .satisfies(each -> assertThat(each.getReason()).isEqualTo("TerminationByKubelet"));
         } finally {
-            makeTrouble(client, "none");
+            injectFault(client, "none");
             cluster.awaitQuiet();
         }
     }
 
     @Test
-    void aCriticalPodTakesTheRoomOfAnother(TestCluster cluster) {
+    void aCriticalPodPreemptsAnother(TestCluster cluster) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Pod
@@ -398,7 +398,7 @@ class LivingClusterTest {
     }
 
     @Test
-    void aNodeRefusesPodsThatDoNotFit(TestCluster cluster) {
+    void aNodeRejectsPodsThatDoNotFit(TestCluster cluster) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Pod

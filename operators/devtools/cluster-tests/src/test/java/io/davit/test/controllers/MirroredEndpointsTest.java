@@ -38,7 +38,7 @@ class MirroredEndpointsTest {
     }
 
     @Test
-    void slicesFollowEndpointsThatSomebodyKeepsByHand(TestCluster cluster) throws Exception {
+    void mirrorsManuallyManagedEndpoints(TestCluster cluster) throws Exception {
         Endpoints endpoints = endpoints(cluster, "192.0.2.1");
         cluster.apply("apiVersion: v1\nkind: Service\nmetadata: {name: db}\nspec: {ports: [{port: 5432}]}");
         await(cluster, List.of("192.0.2.1"));
@@ -51,8 +51,8 @@ class MirroredEndpointsTest {
         await(cluster, List.of());
     }
 
-    private static void await(TestCluster cluster, List<String> wanted) {
+    private static void await(TestCluster cluster, List<String> desired) {
         Await.atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(addresses(cluster)).isEqualTo(wanted));
+                .untilAsserted(() -> assertThat(addresses(cluster)).isEqualTo(desired));
     }
 }

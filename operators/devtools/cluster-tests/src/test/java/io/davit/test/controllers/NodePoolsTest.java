@@ -54,7 +54,7 @@ class NodePoolsTest {
     private final OperatorClock clock = new OperatorClock(Clock.systemUTC());
 
     @Test
-    void growAndShrinkWithTheirPods() throws InterruptedException {
+    void poolsScaleWithTheirPods() throws InterruptedException {
         KubernetesClient client = davit.client();
         KubeletController controller =
                 KubeletController.impersonated(KubeletController.read(POOL), new SimulatedRuntime());
@@ -64,7 +64,7 @@ class NodePoolsTest {
         controllers.add(controller);
         controllers.add(new ClusterAutoscaler(
                 controller.pools().stream()
-                        .map(pool -> new NodeGroup(pool.name(), pool.least(), pool.nodes()))
+                        .map(pool -> new NodeGroup(pool.name(), pool.min(), pool.nodes()))
                         .toList(),
                 new CloudProvider() {
                     @Override
@@ -77,7 +77,7 @@ class NodePoolsTest {
                         controller.leave(node);
                     }
                 },
-                ScaleDownTimes.USUAL));
+                ScaleDownTimes.DEFAULT));
         try (ControlPlane plane = ControlPlane.start(davit.running().config("admin"), controllers, clock)) {
             assertThat(plane.running()).isNotEmpty();
             Deployment web = client.resource(client.getKubernetesSerialization().unmarshal(WEB, Deployment.class))

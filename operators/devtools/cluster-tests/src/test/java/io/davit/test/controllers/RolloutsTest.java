@@ -83,7 +83,7 @@ class RolloutsTest {
     }
 
     @Test
-    void aRolloutThatCannotGoOnKeepsWhatWorksUntilItIsUndone(TestCluster cluster) throws Exception {
+    void aStalledRolloutKeepsOldPodsUntilRolledBack(TestCluster cluster) throws Exception {
         cluster.awaitReady(deployment(cluster, 10, "web:1"));
 
         deployment(cluster, 10, BROKEN);
@@ -132,7 +132,7 @@ class RolloutsTest {
     }
 
     @Test
-    void aStatefulSetWaitsForItsFirstPodAndGivesUpClaimsWithTheLast(TestCluster cluster) {
+    void aStatefulSetWaitsForItsFirstPodAndDeletesPvcsWithTheLast(TestCluster cluster) {
         statefulSet(cluster, 3, "nowhere.invalid/db");
         Pod broken = cluster.await(
                 Pod.class, "db-0", it -> it.getStatus().getContainerStatuses().size() == 1);

@@ -26,7 +26,7 @@ class TidyClusterTest {
     static class WithoutOperators {}
 
     @Test
-    void deletesWhatAnOwnerLeaves(TestCluster cluster) {
+    void deletesTheDependentsOfADeletedOwner(TestCluster cluster) {
         ConfigMap owner = cluster.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: owner}");
         ConfigMap owned = cluster.apply("""
                 apiVersion: v1
@@ -44,7 +44,7 @@ class TidyClusterTest {
     }
 
     @Test
-    void endsNamespacesWithWhatIsInThem(TestCluster cluster) {
+    void deletesNamespacesWithTheirContent(TestCluster cluster) {
         Namespace harbour = cluster.apply("apiVersion: v1\nkind: Namespace\nmetadata: {name: harbour}");
         cluster.in("harbour").await(ServiceAccount.class, "default", account -> true);
         cluster.in("harbour").apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: tide}");
@@ -56,7 +56,7 @@ class TidyClusterTest {
     }
 
     @Test
-    void keepsWhatANewNamespaceOfTheSameNameGets(TestCluster cluster, KubernetesClient client) {
+    void keepsTheContentOfARecreatedNamespace(TestCluster cluster, KubernetesClient client) {
         Namespace quay = cluster.apply("apiVersion: v1\nkind: Namespace\nmetadata: {name: quay}");
         for (int round = 0; round < 20; round++) {
             List<ConfigMap> cargo = IntStream.range(0, 20)

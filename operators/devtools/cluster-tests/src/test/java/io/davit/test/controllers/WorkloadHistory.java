@@ -26,7 +26,7 @@ final class WorkloadHistory implements AutoCloseable {
 
     private final KubernetesClient client;
     private final String namespace;
-    private final Map<String, HasMetadata> beginning = new HashMap<>();
+    private final Map<String, HasMetadata> initialState = new HashMap<>();
     private final TreeMap<Long, Event> events = new TreeMap<>();
     private final List<Watch> watches = new ArrayList<>();
 
@@ -46,14 +46,14 @@ final class WorkloadHistory implements AutoCloseable {
 
     private <T extends HasMetadata, L extends KubernetesResourceList<T>> void watch(
             NonNamespaceOperation<T, L, ? extends Resource<T>> all) {
-        L present = all.list();
-        present.getItems().forEach(object -> beginning.put(key(object), object));
-        String revision = present.getMetadata().getResourceVersion();
+        L existing = all.list();
+        existing.getItems().forEach(object -> initialState.put(key(object), object));
+        String revision = existing.getMetadata().getResourceVersion();
         watches.add(
                 all.watch(new ListOptionsBuilder().withResourceVersion(revision).build(), new Watcher<>() {
                     @Override
                     public void eventReceived(Action action, T object) {
-                        note(action, object);
+                        recordEvent(action, object);
                     }
 
                     @Override
@@ -63,7 +63,7 @@ final class WorkloadHistory implements AutoCloseable {
                 }));
     }
 
-    private synchronized void note(Watcher.Action action, HasMetadata object) {
+    private synchronized void recordEvent(Watcher.Action action, HasMetadata object) {
         events.put(revision(object), new Event(action, object));
     }
 
@@ -74,16 +74,16 @@ final class WorkloadHistory implements AutoCloseable {
         last.addAll(client.apps().replicaSets().inNamespace(namespace).list().getItems());
         Await.atMost(Duration.ofSeconds(30))
                 .alias("the watches catch up")
-                .until(() -> last.stream().allMatch(this::isKnown));
+                .until(() -> last.stream().allMatch(this::isObserved));
     }
 
-    private synchronized boolean isKnown(HasMetadata object) {
-        HasMetadata first = beginning.get(key(object));
+    private synchronized boolean isObserved(HasMetadata object) {
+        HasMetadata first = initialState.get(key(object));
         return events.containsKey(revision(object)) || (first != null && revision(first) == revision(object));
     }
 
     /** How many pods were made with this value of the label {@code app}. */
-    synchronized long made(String app) {
+    synchronized long createdPods(String app) {
         return events.values().stream()
                 .filter(event -> event.action() == Watcher.Action.ADDED && event.object() instanceof Pod)
                 .filter(event ->
@@ -92,20 +92,20 @@ final class WorkloadHistory implements AutoCloseable {
     }
 
     /** Shows each state, the oldest first. */
-    synchronized void replay(Consumer<Moment> judge) {
-        Map<String, HasMetadata> present = new HashMap<>(beginning);
+    synchronized void replay(Consumer<StateAtRevision> judge) {
+        Map<String, HasMetadata> existing = new HashMap<>(initialState);
         events.forEach((revision, event) -> {
             if (event.action() == Watcher.Action.DELETED) {
-                present.remove(key(event.object()));
+                existing.remove(key(event.object()));
             } else {
-                present.put(key(event.object()), event.object());
+                existing.put(key(event.object()), event.object());
             }
-            judge.accept(new Moment(revision, present.values()));
+            judge.accept(new StateAtRevision(revision, existing.values()));
         });
     }
 
     /** What there was at a revision. */
-    record Moment(long revision, Collection<HasMetadata> objects) {
+    record StateAtRevision(long revision, Collection<HasMetadata> objects) {
 
         /** Those with the label {@code app}. */
         <T extends HasMetadata> List<T> all(Class<T> kind, String app) {

@@ -19,7 +19,7 @@ public final class WorkloadsOfGoldenCases implements TestControllers {
         List<Controller> workloads = new ArrayList<>();
         if (nodes.isEmpty()) {
             workloads.addAll(ControlPlane.workloads());
-            workloads.add(new HpaController(HpaSettings.USUAL));
+            workloads.add(new HpaController(HpaSettings.DEFAULT));
         }
         ControlPlane controllers = ControlPlane.start(administrator, workloads, clock);
         return new Running() {

@@ -26,7 +26,7 @@ final class WriteBudget implements Leadership {
         return left.getAndUpdate(writes -> Math.max(0, writes - 1)) > 0;
     }
 
-    boolean isOver() {
+    boolean isExhausted() {
         return left.get() == 0;
     }
 

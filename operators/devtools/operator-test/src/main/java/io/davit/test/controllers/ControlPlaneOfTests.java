@@ -31,14 +31,14 @@ public final class ControlPlaneOfTests implements TestControllers {
 
     @Override
     public Running start(Config administrator, TestNodes nodes, OperatorClock clock, Signer signer) {
-        return start(administrator, nodes, clock, CsrSigningController.by(signer, ControlPlane.controllers()));
+        return start(administrator, nodes, clock, CsrSigningController.withSigner(signer, ControlPlane.controllers()));
     }
 
     private static Running start(Config administrator, TestNodes nodes, OperatorClock clock, List<Controller> always) {
         List<Controller> controllers = new ArrayList<>(always);
         if (!nodes.isEmpty()) {
             controllers.addAll(ControlPlane.workloads());
-            controllers.add(new HpaController(HpaSettings.USUAL));
+            controllers.add(new HpaController(HpaSettings.DEFAULT));
             controllers.add(new Scheduler(Scheduler.DEFAULT));
             controllers.add(KubeletController.impersonated(manifests(nodes), new SimulatedRuntime()));
             controllers.add(new LocalVolumeProvisioner());
@@ -56,7 +56,7 @@ public final class ControlPlaneOfTests implements TestControllers {
     private static List<Node> manifests(TestNodes nodes) {
         try {
             return nodes.manifests().isEmpty()
-                    ? KubeletController.alike(nodes.count())
+                    ? KubeletController.defaultNodes(nodes.count())
                     : KubeletController.read(nodes.manifests());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("davit.test.nodes: " + e.getMessage(), e);

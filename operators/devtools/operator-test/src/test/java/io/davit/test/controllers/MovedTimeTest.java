@@ -50,7 +50,7 @@ class MovedTimeTest {
     }
 
     @Test
-    void aCronJobThatForbidsItCatchesUpWhenTheLastJobHasEnded(TestCluster cluster) throws Exception {
+    void aCronJobWithForbidCatchesUpAfterTheActiveJob(TestCluster cluster) throws Exception {
         CronJob tick = cluster.apply("""
                 apiVersion: batch/v1
                 kind: CronJob
@@ -85,7 +85,7 @@ class MovedTimeTest {
     }
 
     @Test
-    void aFinishedJobGoesAfterItsTime(TestCluster cluster) {
+    void aFinishedJobIsDeletedAfterItsTtl(TestCluster cluster) {
         Job job = cluster.apply("""
                 apiVersion: batch/v1
                 kind: Job
@@ -163,7 +163,7 @@ class MovedTimeTest {
     }
 
     @Test
-    void aSilentNodeLosesItsPods(TestCluster cluster, KubernetesClient client) {
+    void podsOfAnUnresponsiveNodeAreEvicted(TestCluster cluster, KubernetesClient client) {
         register(cluster, client);
         cluster.apply(silent("Deployment", "web"));
         cluster.apply(silent("StatefulSet", "db"));

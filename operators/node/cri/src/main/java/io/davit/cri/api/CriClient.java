@@ -171,12 +171,12 @@ public final class CriClient implements AutoCloseable {
 
     /** Stops a sandbox: kills its containers and releases its IP address. */
     public void stopSandbox(String id) {
-        ifPresent("StopPodSandbox", id(id), EMPTY, TIMEOUT);
+        callIgnoringNotFound("StopPodSandbox", id(id), EMPTY, TIMEOUT);
     }
 
     /** Removes a sandbox and its containers. */
     public void removeSandbox(String id) {
-        ifPresent("RemovePodSandbox", id(id), EMPTY, TIMEOUT);
+        callIgnoringNotFound("RemovePodSandbox", id(id), EMPTY, TIMEOUT);
     }
 
     /**
@@ -232,15 +232,15 @@ public final class CriClient implements AutoCloseable {
     /** Sends the stop signal, then SIGKILL after the grace period, and returns once the container has exited. */
     public void stopContainer(String id, long graceSeconds) {
         var request = StopContainerRequest.newBuilder().setContainerId(id).setTimeout(graceSeconds);
-        ifPresent("StopContainer", request, EMPTY, TIMEOUT.plusSeconds(graceSeconds));
+        callIgnoringNotFound("StopContainer", request, EMPTY, TIMEOUT.plusSeconds(graceSeconds));
     }
 
     public void removeContainer(String id) {
-        ifPresent("RemoveContainer", id(id), EMPTY, TIMEOUT);
+        callIgnoringNotFound("RemoveContainer", id(id), EMPTY, TIMEOUT);
     }
 
     public Optional<ContainerDetails> container(String id) {
-        return ifPresent("ContainerStatus", id(id), ContainerStatusResponse.getDefaultInstance(), TIMEOUT)
+        return callIgnoringNotFound("ContainerStatus", id(id), ContainerStatusResponse.getDefaultInstance(), TIMEOUT)
                 .map(ContainerStatusResponse::getStatus)
                 .map(status -> new ContainerDetails(
                         phase(status.getState()),
@@ -388,7 +388,7 @@ public final class CriClient implements AutoCloseable {
                 runtime(method, request, StreamingResponse.getDefaultInstance()).getUrl());
     }
 
-    private <R extends Message> Optional<R> ifPresent(
+    private <R extends Message> Optional<R> callIgnoringNotFound(
             String method, Message.Builder request, R responseType, Duration timeout) {
         try {
             return Optional.of(grpc.call(RUNTIME + method, request, responseType, timeout));

@@ -45,7 +45,7 @@ public final class HostInfo {
         return value("/etc/os-release", "PRETTY_NAME=").replace("\"", "");
     }
 
-    public static long memory() {
+    public static long totalMemory() {
         return kibibytes("MemTotal:");
     }
 
@@ -53,7 +53,7 @@ public final class HostInfo {
         return kibibytes("MemAvailable:");
     }
 
-    public static Instant booted() {
+    public static Instant bootTime() {
         return Instant.ofEpochSecond(Long.parseLong(value("/proc/stat", "btime ")));
     }
 

@@ -107,7 +107,7 @@ public final class Mounts {
         if (!Files.exists(tree, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
-        for (List<Path> left = under(tree); !left.isEmpty(); left = under(tree)) {
+        for (List<Path> left = mountPointsUnder(tree); !left.isEmpty(); left = mountPointsUnder(tree)) {
             Path outermost = Collections.min(left, Comparator.comparingInt(Path::getNameCount));
             // Otherwise, unmounting below a recursive bind mount would propagate to its source.
             call("unshare " + outermost, MOUNT, "", outermost.toString(), "", (1L << 18) | 16_384, "");
@@ -120,7 +120,7 @@ public final class Mounts {
         }
     }
 
-    private static List<Path> under(Path tree) throws IOException {
+    private static List<Path> mountPointsUnder(Path tree) throws IOException {
         Path real = tree.toRealPath();
         return new String(Files.readAllBytes(Path.of("/proc/self/mountinfo")), UTF_8)
                 .lines()

@@ -43,7 +43,7 @@ public final class ProcessRunner {
     }
 
     /** Runs a program with a string as standard input. */
-    public static String feed(String input, String... command) {
+    public static String runWithInput(String input, String... command) {
         return run(new ByteArrayInputStream(input.getBytes(UTF_8)), List.of(command));
     }
 

@@ -15,27 +15,27 @@ import org.slf4j.LoggerFactory;
 final class ApiRelay implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiRelay.class);
-    private static final int CONNECTIONS = 2_000;
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final int MAX_CONNECTIONS = 2_000;
+    private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
-    private final ServerSocket listening;
+    private final ServerSocket serverSocket;
     private final URI server;
-    private final Semaphore free = new Semaphore(CONNECTIONS);
+    private final Semaphore free = new Semaphore(MAX_CONNECTIONS);
 
     ApiRelay(String address, URI server) throws IOException {
-        this.listening = new ServerSocket(0, CONNECTIONS, InetAddress.ofLiteral(address));
+        this.serverSocket = new ServerSocket(0, MAX_CONNECTIONS, InetAddress.ofLiteral(address));
         this.server = server;
         Thread.ofVirtual().name("api-relay").start(this::accept);
     }
 
     int port() {
-        return listening.getLocalPort();
+        return serverSocket.getLocalPort();
     }
 
     private void accept() {
-        while (!listening.isClosed()) {
+        while (!serverSocket.isClosed()) {
             try {
-                Socket client = listening.accept();
+                Socket client = serverSocket.accept();
                 if (free.tryAcquire()) {
                     Thread.ofVirtual().name("api-relay").start(() -> relay(client));
                 } else {
@@ -43,7 +43,7 @@ final class ApiRelay implements AutoCloseable {
                 }
             } catch (IOException e) {
                 LOG.debug("A connection was not accepted: {}", e.toString());
-                LockSupport.parkNanos(PAUSE.toNanos()); // file descriptors may be exhausted
+                LockSupport.parkNanos(RETRY_DELAY.toNanos()); // file descriptors may be exhausted
             }
         }
     }
@@ -72,6 +72,6 @@ final class ApiRelay implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        listening.close();
+        serverSocket.close();
     }
 }

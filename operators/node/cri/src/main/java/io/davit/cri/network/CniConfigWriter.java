@@ -27,8 +27,9 @@ final class CniConfigWriter {
     /** Locates the file in the runtime's CNI configuration directory. */
     CniConfigWriter(CriClient cri) {
         try {
-            String named = JSON.readTree(cri.configuration()).at("/cni/confDir").asText();
-            this.directory = Path.of(named.isEmpty() ? "/etc/cni/net.d" : named);
+            String configured =
+                    JSON.readTree(cri.configuration()).at("/cni/confDir").asText();
+            this.directory = Path.of(configured.isEmpty() ? "/etc/cni/net.d" : configured);
         } catch (IOException e) {
             throw NodeException.of("cannot read the runtime's configuration", e);
         }
@@ -44,8 +45,8 @@ final class CniConfigWriter {
         ipam.putArray("routes").addObject().put("dst", "0.0.0.0/0");
         plugins.addObject().put("type", "portmap").putObject("capabilities").put("portMappings", true);
         Path file = directory.resolve(NAME);
-        try (Stream<Path> present = Files.list(Files.createDirectories(directory))) {
-            boolean other = present.anyMatch(each -> !each.equals(file)
+        try (Stream<Path> existing = Files.list(Files.createDirectories(directory))) {
+            boolean other = existing.anyMatch(each -> !each.equals(file)
                     && each.toString().matches(".*\\.(conf|conflist|json)")
                     && ENGINES.stream().noneMatch(HostInfo.text(each.toString())::contains));
             if (!other && !HostInfo.text(file.toString()).equals(config.toPrettyString())) {

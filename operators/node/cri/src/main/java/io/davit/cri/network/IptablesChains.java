@@ -59,7 +59,7 @@ final class IptablesChains {
                 table = line.substring(1);
             } else {
                 String[] words = line.replace("KUBE-", PREFIX).split(" ", 3);
-                add(table, words[1].substring(PREFIX.length()), adapted(words[2]));
+                add(table, words[1].substring(PREFIX.length()), adapt(words[2]));
             }
         }
     }
@@ -68,7 +68,7 @@ final class IptablesChains {
      * Adapts a kube-proxy rule: kube-proxy assumes a single pod CIDR, and iptables cannot negate several. Rejects with
      * a TCP reset, which unlike ICMP is not rate-limited.
      */
-    private String adapted(String rule) {
+    private String adapt(String rule) {
         String fromOthers = "! -s " + RuleFormat.PODS + " ";
         if (rule.startsWith(fromOthers)) {
             return rule.substring(fromOthers.length()) + "-OTHERS";
@@ -94,11 +94,11 @@ final class IptablesChains {
     }
 
     private void filter(PacketFilterState state) {
-        String known = "-m conntrack --ctstate ESTABLISHED,RELATED -j RETURN";
+        String established = "-m conntrack --ctstate ESTABLISHED,RELATED -j RETURN";
         String external = "! -d 127.0.0.0/8 -j DAVIT-EXTERNAL-SERVICES";
-        add("filter", "INPUT", known, "-d " + state.gateway() + " ! -i lo -j DAVIT-PODS-ONLY", external);
-        add("filter", "OUTPUT", known, external);
-        add("filter", "FORWARD", known, external);
+        add("filter", "INPUT", established, "-d " + state.gateway() + " ! -i lo -j DAVIT-PODS-ONLY", external);
+        add("filter", "OUTPUT", established, external);
+        add("filter", "FORWARD", established, external);
         for (String hook : List.of("INPUT", "OUTPUT", "FORWARD")) {
             add("filter", hook, "-j DAVIT-PROXY-FIREWALL", "-j DAVIT-SERVICES");
         }

@@ -25,29 +25,29 @@ final class IptablesFilter implements PacketFilter {
 
     @Override
     public void apply(PacketFilterState state) {
-        Map<String, Map<String, List<String>>> wanted = IptablesChains.of(state);
-        if (!wanted.equals(applied)) {
+        Map<String, Map<String, List<String>>> desired = IptablesChains.of(state);
+        if (!desired.equals(applied)) {
             applied = null;
-            restore(wanted);
-            applied = wanted;
+            restore(desired);
+            applied = desired;
         }
     }
 
     @Override
     public void forgetIfLost() {
-        Map<String, List<String>> present = byTable(ProcessRunner.run(SAVE));
+        Map<String, List<String>> existing = byTable(ProcessRunner.run(SAVE));
         IptablesChains.HOOKS.forEach((table, hooks) -> {
             if (!hooks.stream()
-                    .allMatch(hook -> present.getOrDefault(table, List.of()).contains("-A " + jump(hook)))) {
+                    .allMatch(hook -> existing.getOrDefault(table, List.of()).contains("-A " + jump(hook)))) {
                 applied = null;
             }
         });
     }
 
-    private static void restore(Map<String, Map<String, List<String>>> wanted) {
-        String script = script(wanted, ProcessRunner.run(SAVE));
+    private static void restore(Map<String, Map<String, List<String>>> desired) {
+        String script = script(desired, ProcessRunner.run(SAVE));
         if (!script.isEmpty()) {
-            ProcessRunner.feed(script, RESTORE, "--noflush", "--wait");
+            ProcessRunner.runWithInput(script, RESTORE, "--noflush", "--wait");
         }
     }
 
@@ -56,12 +56,12 @@ final class IptablesFilter implements PacketFilter {
      *
      * @param saved the current output of {@code iptables-save}
      */
-    static String script(Map<String, Map<String, List<String>>> wanted, String saved) {
-        Map<String, List<String>> present = byTable(saved);
+    static String script(Map<String, Map<String, List<String>>> desired, String saved) {
+        Map<String, List<String>> existing = byTable(saved);
         List<String> script = new ArrayList<>();
         IptablesChains.HOOKS.forEach((table, hooks) -> {
             List<String> lines =
-                    changes(hooks, wanted.getOrDefault(table, Map.of()), present.getOrDefault(table, List.of()));
+                    changes(hooks, desired.getOrDefault(table, Map.of()), existing.getOrDefault(table, List.of()));
             if (!lines.isEmpty()) {
                 script.add("*" + table);
                 script.addAll(lines);
@@ -75,19 +75,19 @@ final class IptablesFilter implements PacketFilter {
      * Returns the commands for one table. Declaring a chain creates or flushes it, and only an empty chain can be
      * deleted.
      */
-    private static List<String> changes(Set<String> hooks, Map<String, List<String>> wanted, List<String> present) {
-        List<String> stale = present.stream()
+    private static List<String> changes(Set<String> hooks, Map<String, List<String>> desired, List<String> existing) {
+        List<String> stale = existing.stream()
                 .filter(line -> line.startsWith(":" + IptablesChains.PREFIX))
                 .map(line -> line.substring(1, line.indexOf(' ')))
-                .filter(chain -> !wanted.containsKey(chain))
+                .filter(chain -> !desired.containsKey(chain))
                 .toList();
         List<String> lines = new ArrayList<>();
-        wanted.keySet().forEach(chain -> lines.add(":" + chain + " - [0:0]"));
+        desired.keySet().forEach(chain -> lines.add(":" + chain + " - [0:0]"));
         stale.forEach(chain -> lines.add(":" + chain + " - [0:0]"));
-        wanted.forEach((chain, rules) -> rules.forEach(rule -> lines.add("-A " + chain + " " + rule)));
+        desired.forEach((chain, rules) -> rules.forEach(rule -> lines.add("-A " + chain + " " + rule)));
         for (String hook : hooks) {
-            if (present.contains("-A " + jump(hook)) == wanted.isEmpty()) {
-                lines.add((wanted.isEmpty() ? "-D " : "-I ") + jump(hook));
+            if (existing.contains("-A " + jump(hook)) == desired.isEmpty()) {
+                lines.add((desired.isEmpty() ? "-D " : "-I ") + jump(hook));
             }
         }
         stale.forEach(chain -> lines.add("-X " + chain));

@@ -10,7 +10,7 @@ final class NftablesFilter implements PacketFilter {
     private @Nullable NftablesRuleset applied;
 
     static void remove() {
-        ProcessRunner.feed(
+        ProcessRunner.runWithInput(
                 "add table %s\ndelete table %s\n".formatted(NftablesRuleset.TABLE, NftablesRuleset.TABLE),
                 "nft",
                 "-f",
@@ -21,13 +21,13 @@ final class NftablesFilter implements PacketFilter {
     public void apply(PacketFilterState state) {
         ServiceRules services = new ServiceRules();
         state.ports().forEach(services::add);
-        NftablesRuleset wanted = new NftablesRuleset(state, services);
-        state.isolated().forEach(wanted::isolate);
-        if (!wanted.isSameAs(applied)) {
+        NftablesRuleset desired = new NftablesRuleset(state, services);
+        state.isolated().forEach(desired::isolate);
+        if (!desired.isSameAs(applied)) {
             NftablesRuleset before = applied;
             applied = null; // after a failure the entire table is replaced
-            ProcessRunner.feed(wanted.script(before), "nft", "-f", "-");
-            applied = wanted;
+            ProcessRunner.runWithInput(desired.script(before), "nft", "-f", "-");
+            applied = desired;
         }
     }
 

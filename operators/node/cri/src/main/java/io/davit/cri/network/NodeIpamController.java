@@ -58,11 +58,11 @@ public final class NodeIpamController implements Controller {
 
     Optional<String> free(List<Node> nodes) {
         Cidr range = clusterCidr.get();
-        Set<String> taken =
+        Set<String> used =
                 nodes.stream().map(node -> node.getSpec().getPodCIDR()).collect(Collectors.toSet());
         return IntStream.range(0, 1 << (LENGTH - range.length()))
                 .mapToObj(index -> range.addressAt(index << (Integer.SIZE - LENGTH)) + "/" + LENGTH)
-                .filter(block -> !taken.contains(block))
+                .filter(block -> !used.contains(block))
                 .findFirst();
     }
 

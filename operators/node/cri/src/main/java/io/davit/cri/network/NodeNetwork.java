@@ -62,35 +62,36 @@ public final class NodeNetwork implements AutoCloseable {
     private static final List<Class<? extends HasMetadata>> KINDS =
             List.of(Namespace.class, Node.class, Pod.class, Service.class, EndpointSlice.class, NetworkPolicy.class);
     private static final Key API_SERVER = new Key("default", "kubernetes");
-    private static final Duration CHECK = Duration.ofSeconds(30);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final int DNS_PORT = 53;
-    private static final int USUAL_MTU = 1500;
+    private static final int DEFAULT_MTU = 1500;
 
     private final Cluster cluster;
     private final NodeSettings settings;
     private final CriClient cri;
     private final PacketFilter filter = PacketFilter.ofMachine();
     private final ConntrackCleaner conntrack = new ConntrackCleaner();
-    private final Consumer<InetSocketAddress> relayed;
+    private final Consumer<InetSocketAddress> onRelayAddress;
     private final NetworkInformers live;
     private final Cache<NetworkPolicy> policies;
 
     /** The addresses of this node's sandboxes by pod UID, which are known before they appear in the pods' status. */
-    private final Map<String, String> assigned = new ConcurrentHashMap<>();
+    private final Map<String, String> podAddresses = new ConcurrentHashMap<>();
 
     private volatile String gateway = "";
     private volatile String problem = "the node has no podCIDR yet";
     private @Nullable PodDns dns;
     private @Nullable ApiRelay relay;
     private @Nullable Map<String, String> routes;
-    private Instant checked = Instant.EPOCH;
+    private Instant lastCheck = Instant.EPOCH;
 
     /** Must be called during controller startup. */
-    public NodeNetwork(Cluster cluster, NodeSettings settings, CriClient cri, Consumer<InetSocketAddress> relayed) {
+    public NodeNetwork(
+            Cluster cluster, NodeSettings settings, CriClient cri, Consumer<InetSocketAddress> onRelayAddress) {
         this.cluster = cluster;
         this.settings = settings;
         this.cri = cri;
-        this.relayed = relayed;
+        this.onRelayAddress = onRelayAddress;
         this.live = NetworkInformers.of(cluster, KINDS, new NetworkState());
         this.policies = cluster.watch(NetworkPolicy.class, any -> KEY);
         cluster.watch(Service.class, any -> KEY);
@@ -125,11 +126,11 @@ public final class NodeNetwork implements AutoCloseable {
     /** Blocks until a new sandbox has its NetworkPolicies and access to DNS, so that no container runs without them. */
     public void admit(Pod pod, String address) {
         String uid = pod.getMetadata().getUid();
-        if (!address.equals(assigned.put(uid, address)) && (policies.size() > 0 || isFromOtherPlugin(address))) {
+        if (!address.equals(podAddresses.put(uid, address)) && (policies.size() > 0 || isFromOtherPlugin(address))) {
             try {
                 reconcile();
             } catch (RuntimeException e) {
-                assigned.remove(uid);
+                podAddresses.remove(uid);
                 throw e;
             }
         }
@@ -149,7 +150,7 @@ public final class NodeNetwork implements AutoCloseable {
 
     /** Records that a pod's sandbox has released its address. */
     public void release(String uid) {
-        assigned.remove(uid);
+        podAddresses.remove(uid);
     }
 
     public synchronized Result reconcile() {
@@ -163,8 +164,8 @@ public final class NodeNetwork implements AutoCloseable {
             if (dns == null) {
                 connect(range);
             }
-            if (cluster.now().isAfter(checked.plus(CHECK))) {
-                forgetWhatIsLost();
+            if (cluster.now().isAfter(lastCheck.plus(CHECK_INTERVAL))) {
+                invalidateLostState();
             }
             route(network);
             filter(network, node);
@@ -173,17 +174,17 @@ public final class NodeNetwork implements AutoCloseable {
             problem = String.valueOf(e.getMessage());
             throw e;
         }
-        return Result.requeueAfter(CHECK);
+        return Result.requeueAfter(CHECK_INTERVAL);
     }
 
     private void connect(Cidr range) {
         gateway = range.addressAt(1).toString();
         NodeRoutes.setGateway(gateway);
         try {
-            int mtu = USUAL_MTU;
-            Optional<NetworkInterface> own = HostInfo.interfaceOf(settings.address());
-            if (own.isPresent()) {
-                mtu = Math.min(own.get().getMTU(), USUAL_MTU);
+            int mtu = DEFAULT_MTU;
+            Optional<NetworkInterface> hostInterface = HostInfo.interfaceOf(settings.address());
+            if (hostInterface.isPresent()) {
+                mtu = Math.min(hostInterface.get().getMTU(), DEFAULT_MTU);
             }
             new CniConfigWriter(cri)
                     .write(range.toString(), mtu, settings.directory().resolve("cni"));
@@ -201,27 +202,27 @@ public final class NodeNetwork implements AutoCloseable {
      * Detects lost state so that it is rewritten: a firewall reload removes all tables, and a link that goes down loses
      * its routes.
      */
-    private void forgetWhatIsLost() {
-        checked = cluster.now();
+    private void invalidateLostState() {
+        lastCheck = cluster.now();
         routes = null;
         filter.forgetIfLost();
         conntrack.recheck();
     }
 
     private void route(NetworkState network) {
-        Map<String, String> wanted = new TreeMap<>();
+        Map<String, String> desired = new TreeMap<>();
         for (Node other : network.nodes()) {
             Cidr range = podRange(other);
             if (range != null && !other.getMetadata().getName().equals(settings.name())) {
                 IpAddresses.of(other).stream()
                         .filter(NodeNetwork::isV4)
                         .findFirst()
-                        .ifPresent(address -> wanted.put(range.toString(), address));
+                        .ifPresent(address -> desired.put(range.toString(), address));
             }
         }
-        if (!wanted.equals(routes)) {
-            NodeRoutes.set(wanted);
-            routes = wanted;
+        if (!desired.equals(routes)) {
+            NodeRoutes.set(desired);
+            routes = desired;
         }
     }
 
@@ -239,21 +240,21 @@ public final class NodeNetwork implements AutoCloseable {
                 .map(Cidr::toString)
                 .sorted()
                 .toList();
-        List<String> others = assigned.values().stream()
+        List<String> others = podAddresses.values().stream()
                 .filter(this::isFromOtherPlugin)
                 .distinct()
                 .sorted()
                 .toList();
         filter.apply(new PacketFilterState(
-                gateway, ranges, others, clusterIps, ports, policies.size() > 0 ? isolated(network) : Map.of()));
+                gateway, ranges, others, clusterIps, ports, policies.size() > 0 ? isolatedPods(network) : Map.of()));
         conntrack.clean(ports);
     }
 
-    private Map<Direction, Map<String, List<AllowedTraffic>>> isolated(NetworkState network) {
+    private Map<Direction, Map<String, List<AllowedTraffic>>> isolatedPods(NetworkState network) {
         Map<Direction, Map<String, List<AllowedTraffic>>> all = new EnumMap<>(Direction.class);
         List<Pod> pods = network.pods().stream()
-                .filter(pod -> !IpAddresses.hasEnded(pod) && !IpAddresses.sharesNodesNetwork(pod))
-                .map(this::addressed)
+                .filter(pod -> !IpAddresses.isFinished(pod) && !IpAddresses.sharesNodesNetwork(pod))
+                .map(this::withAddress)
                 .toList();
         for (Direction direction : Direction.values()) {
             Map<String, List<AllowedTraffic>> isolated = new TreeMap<>();
@@ -270,8 +271,8 @@ public final class NodeNetwork implements AutoCloseable {
         return all;
     }
 
-    private Pod addressed(Pod pod) {
-        String address = assigned.get(pod.getMetadata().getUid());
+    private Pod withAddress(Pod pod) {
+        String address = podAddresses.get(pod.getMetadata().getUid());
         return address == null || IpAddresses.of(pod).contains(address)
                 ? pod
                 : new PodBuilder(pod)
@@ -295,14 +296,14 @@ public final class NodeNetwork implements AutoCloseable {
                         gateway, URI.create(cluster.client().getConfiguration().getMasterUrl()));
                 InetSocketAddress address = new InetSocketAddress(gateway, relay.port());
                 // Publishing may call a webhook, which needs this network.
-                Thread.ofVirtual().name("api-relay").start(() -> relayed.accept(address));
+                Thread.ofVirtual().name("api-relay").start(() -> onRelayAddress.accept(address));
             }
         } catch (IOException e) {
             throw NodeException.of("cannot listen at " + gateway, e);
         }
-        List<ServiceEndpoint> own = List.of(
+        List<ServiceEndpoint> localEndpoints = List.of(
                 new ServiceEndpoint(gateway, relay.port(), settings.name(), true, false, Set.of(), Set.of(), null));
-        return new PortRules(port.frontend(), new UsableEndpoints(own, own, true, ""));
+        return new PortRules(port.frontend(), new UsableEndpoints(localEndpoints, localEndpoints, true, ""));
     }
 
     private static @Nullable Cidr podRange(Node node) {

@@ -43,22 +43,22 @@ final class NodeRoutes {
     /**
      * Sets the routes.
      *
-     * @param wanted the node address for each pod CIDR
+     * @param desired the node address for each pod CIDR
      */
-    static void set(Map<String, String> wanted) {
-        Map<String, String> present = new HashMap<>();
+    static void set(Map<String, String> desired) {
+        Map<String, String> existing = new HashMap<>();
         ProcessRunner.run("ip", "-4", "route", "show", "table", "all", "proto", PROTOCOL)
                 .lines()
                 .map(line -> line.split(" "))
-                .forEach(words -> present.put(words[0], words[2]));
-        present.forEach((range, node) -> {
-            if (!node.equals(wanted.get(range))) {
+                .forEach(words -> existing.put(words[0], words[2]));
+        existing.forEach((range, node) -> {
+            if (!node.equals(desired.get(range))) {
                 ProcessRunner.run("ip", "route", "delete", range, "proto", PROTOCOL);
             }
         });
-        wanted.forEach((range, node) -> {
+        desired.forEach((range, node) -> {
             try {
-                if (!node.equals(present.get(range))) {
+                if (!node.equals(existing.get(range))) {
                     ProcessRunner.run("ip", "route", "add", range, "via", node, "proto", PROTOCOL);
                 }
             } catch (NodeException e) {

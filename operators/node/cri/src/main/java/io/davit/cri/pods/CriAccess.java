@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class CriAccess implements PodAccess {
 
     /** The shortest window for CPU rates; shorter ones are too noisy. */
-    private static final Duration SHORTEST_WINDOW = Duration.ofSeconds(1);
+    private static final Duration MIN_WINDOW = Duration.ofSeconds(1);
 
     private static final String MACHINE = "";
 
@@ -38,7 +38,7 @@ final class CriAccess implements PodAccess {
     private final InstantSource clock;
     private Map<String, CriClient.ContainerStats> samples = Map.of();
     private @Nullable ResourceUsage usage;
-    private Instant sampled = Instant.EPOCH;
+    private Instant lastSampleTime = Instant.EPOCH;
 
     CriAccess(CriClient cri, InstantSource clock) {
         this.cri = cri;
@@ -48,7 +48,7 @@ final class CriAccess implements PodAccess {
 
     @Override
     public void logs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
-        Optional<CriClient.ContainerDetails> details = cri.container(CriRuntime.bare(run.id()));
+        Optional<CriClient.ContainerDetails> details = cri.container(CriRuntime.stripRuntimePrefix(run.id()));
         if (details.isPresent()) {
             new CriLogFile(details.get().log()).read(lines);
         }
@@ -56,13 +56,13 @@ final class CriAccess implements PodAccess {
 
     @Override
     public int exec(ContainerInstance run, List<String> command, ExecStreams streams) throws IOException {
-        return streaming.exec(CriRuntime.bare(run.id()), command, streams);
+        return streaming.exec(CriRuntime.stripRuntimePrefix(run.id()), command, streams);
     }
 
     @Override
     public void attach(ContainerInstance run, ExecStreams streams, LogConsumer printed) throws IOException {
         streaming.attach(
-                CriRuntime.bare(run.id()),
+                CriRuntime.stripRuntimePrefix(run.id()),
                 streams,
                 Boolean.TRUE.equals(run.container().getStdin()));
     }
@@ -84,16 +84,16 @@ final class CriAccess implements PodAccess {
     @Override
     public synchronized ResourceUsage usage() {
         Instant now = clock.instant();
-        if (usage == null || now.isAfter(sampled.plus(SHORTEST_WINDOW))) {
+        if (usage == null || now.isAfter(lastSampleTime.plus(MIN_WINDOW))) {
             Map<String, CriClient.ContainerStats> current = new HashMap<>();
             cri.stats().forEach(each -> current.put(each.id(), each));
             current.put(
                     MACHINE,
                     new CriClient.ContainerStats(
-                            MACHINE, now, HostInfo.busyNanos(), HostInfo.memory() - HostInfo.availableMemory()));
+                            MACHINE, now, HostInfo.busyNanos(), HostInfo.totalMemory() - HostInfo.availableMemory()));
             usage = new Window(samples, current);
             samples = current;
-            sampled = now;
+            lastSampleTime = now;
         }
         return usage;
     }
@@ -106,14 +106,14 @@ final class CriAccess implements PodAccess {
             return PodContainers.status(pod, container.getName())
                     .filter(status -> status.getState().getRunning() != null)
                     .flatMap(status -> of(
-                            CriRuntime.bare(status.getContainerID()),
+                            CriRuntime.stripRuntimePrefix(status.getContainerID()),
                             Instant.parse(status.getState().getRunning().getStartedAt())))
                     .orElse(new Amount(0, 0));
         }
 
         @Override
         public Optional<Amount> ofNode() {
-            return of(MACHINE, HostInfo.booted());
+            return of(MACHINE, HostInfo.bootTime());
         }
 
         private Optional<Amount> of(String id, Instant started) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 record CriLogFile(Path path) {
 
-    private static final long LARGEST = 10 << 20;
+    private static final long MAX_BYTES = 10 << 20;
     private static final int END_BYTES = 2048;
     private static final int END_LINES = 80;
 
@@ -41,13 +41,13 @@ record CriLogFile(Path path) {
     void read(LogConsumer lines) throws IOException, InterruptedException {
         try (Reader reader = new Reader(lines::write)) {
             for (Optional<Instant> until = lines.next(); until.isPresent(); until = lines.next()) {
-                reader.readOn();
+                reader.readToEnd();
             }
         }
     }
 
     /** Returns the last lines, for a termination message. */
-    String end() throws IOException {
+    String tail() throws IOException {
         Deque<byte[]> lines = new ArrayDeque<>();
         try (Reader reader = new Reader((time, content) -> {
             lines.add(content);
@@ -55,7 +55,7 @@ record CriLogFile(Path path) {
                 lines.remove();
             }
         })) {
-            reader.readOn();
+            reader.readToEnd();
         }
         ByteArrayOutputStream end = new ByteArrayOutputStream();
         lines.forEach(end::writeBytes);
@@ -65,8 +65,8 @@ record CriLogFile(Path path) {
 
     /** Rotates a file larger than 10 MiB, replacing the previous rotation, and makes the runtime reopen the log. */
     void rotate(Runnable reopen) throws IOException {
-        if (Files.exists(path) && Files.size(path) > LARGEST) {
-            Files.move(path, rotated(), StandardCopyOption.ATOMIC_MOVE);
+        if (Files.exists(path) && Files.size(path) > MAX_BYTES) {
+            Files.move(path, rotatedPath(), StandardCopyOption.ATOMIC_MOVE);
         }
         if (!Files.exists(path)) {
             reopen.run();
@@ -75,10 +75,10 @@ record CriLogFile(Path path) {
 
     void delete() {
         var _ = path.toFile().delete();
-        var _ = rotated().toFile().delete();
+        var _ = rotatedPath().toFile().delete();
     }
 
-    Path rotated() {
+    Path rotatedPath() {
         return path.resolveSibling(path.getFileName() + ".1");
     }
 
@@ -92,11 +92,11 @@ record CriLogFile(Path path) {
 
         Reader(Sink sink) throws IOException {
             this.sink = sink;
-            open(rotated());
+            open(rotatedPath());
         }
 
         /** Reads up to the current end of the log. */
-        void readOn() throws IOException {
+        void readToEnd() throws IOException {
             Object current = identity(path);
             drain();
             if (current != null && !current.equals(identity)) {

@@ -34,19 +34,19 @@ import org.slf4j.LoggerFactory;
 public final class CriRuntime implements ContainerRuntime, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CriRuntime.class);
-    private static final Duration UPKEEP = Duration.ofSeconds(10);
+    private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(10);
     private static final long ORPHAN_GRACE = 2;
 
     private final NodeContext node;
     private final CriClient cri;
     private final String version;
-    private final PulledImages pulled;
+    private final PulledImages pulledImages;
     private final CriAccess access;
     private final PodLifecycleEventGenerator generator;
     private final Map<Owner, RunningPod> pods = new ConcurrentHashMap<>();
 
     /** The pods that may have containers or files on the node. */
-    private final Set<Owner> known = ConcurrentHashMap.newKeySet();
+    private final Set<Owner> knownPods = ConcurrentHashMap.newKeySet();
 
     private final Set<Owner> finished = ConcurrentHashMap.newKeySet();
     private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
@@ -55,15 +55,15 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         this.node = node;
         this.cri = node.cri();
         this.version = cri.version();
-        this.pulled = new PulledImages(node.settings().directory().resolve("pulled"), cri);
+        this.pulledImages = new PulledImages(node.settings().directory().resolve("pulled"), cri);
         this.access = new CriAccess(cri, node.cluster()::now);
-        this.generator = new PodLifecycleEventGenerator(cri, this::notice, () -> known.forEach(this::notice));
-        known.addAll(node.directory().owners());
+        this.generator = new PodLifecycleEventGenerator(cri, this::notice, () -> knownPods.forEach(this::notice));
+        knownPods.addAll(node.directory().owners());
     }
 
     /** Starts watching the runtime. Call it once the pod cache has synced. */
-    public void begin() {
-        known.forEach(this::notice);
+    public void startWatching() {
+        knownPods.forEach(this::notice);
         var _ = background.submit(() -> {
             generator.run();
             return null;
@@ -73,16 +73,16 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
             pods.values().forEach(pod -> pod.refreshVolumes(sources));
         });
         repeat("rotate logs", this::rotateLogs);
-        repeat("remove unused images", () -> pulled.collect(node.cluster().now()));
+        repeat("remove unused images", () -> pulledImages.collect(node.cluster().now()));
     }
 
     /** Strips the runtime's prefix from a container ID. */
-    static String bare(String id) {
+    static String stripRuntimePrefix(String id) {
         return id.substring(id.lastIndexOf('/') + 1);
     }
 
     @Override
-    public PodAccess access(ClusterView around) {
+    public PodAccess access(ClusterView cluster) {
         return access;
     }
 
@@ -103,7 +103,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
 
     @Override
     public boolean isInSandbox(Pod pod, ContainerStatus reported) {
-        return reported.getContainerID() != null && of(pod).isInSandbox(bare(reported.getContainerID()));
+        return reported.getContainerID() != null && of(pod).isInSandbox(stripRuntimePrefix(reported.getContainerID()));
     }
 
     @Override
@@ -112,18 +112,18 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         if (start instanceof Started
                 && (!"Always".equals(pod.getSpec().getRestartPolicy())
                         || pod.getSpec().getInitContainers().contains(container))) {
-            generator.hurry();
+            generator.requestRelist();
         }
         return start;
     }
 
     @Override
     public State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
-        return of(pod).look(pod, container, reported, now);
+        return of(pod).inspect(pod, container, reported, now);
     }
 
     @Override
-    public Ended stop(Pod pod, Container container, Instant asked, Instant deadline) {
+    public Exited stop(Pod pod, Container container, Instant requestedAt, Instant deadline) {
         return of(pod).stop(pod, container, id(pod, container), deadline);
     }
 
@@ -140,13 +140,13 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
 
     /** Removes all unused images that the agent pulled. */
     public void reclaimImages() throws IOException {
-        pulled.free(Long.MAX_VALUE, node.cluster().now());
+        pulledImages.free(Long.MAX_VALUE, node.cluster().now());
     }
 
     private String id(Pod pod, Container container) {
         return PodContainers.status(pod, container.getName())
                 .filter(status -> status.getState().getRunning() != null)
-                .map(status -> bare(status.getContainerID()))
+                .map(status -> stripRuntimePrefix(status.getContainerID()))
                 .orElseGet(() -> latest(pod, container));
     }
 
@@ -155,7 +155,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         return cri.containers(pod.getMetadata().getUid()).stream()
                 .filter(each -> each.name().equals(container.getName()))
                 .map(CriClient.ContainerItem::id)
-                .reduce("missing", (earlier, later) -> later);
+                .reduce("missing", (previous, later) -> later);
     }
 
     /**
@@ -172,7 +172,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
      */
     public void finish(Pod pod) throws IOException {
         Owner owner = Owner.of(pod);
-        known.add(owner);
+        knownPods.add(owner);
         if (!finished.contains(owner)) {
             forget(owner);
             cri.sandboxes(owner.uid()).forEach(sandbox -> cri.stopSandbox(sandbox.id()));
@@ -191,11 +191,11 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
      * @param current the UID of the current pod with this name; empty if there is none
      */
     public void removeOthers(Key name, String current) throws IOException {
-        for (Owner owner : List.copyOf(known)) {
+        for (Owner owner : List.copyOf(knownPods)) {
             if (owner.pod().equals(name) && !owner.uid().equals(current)) {
                 forget(owner);
                 remove(cri, node.directory(), owner);
-                known.remove(owner);
+                knownPods.remove(owner);
                 finished.remove(owner);
             }
         }
@@ -222,13 +222,14 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
 
     private RunningPod of(Pod pod) {
         Owner owner = Owner.of(pod);
-        boolean isNew = known.add(owner);
+        boolean isNew = knownPods.add(owner);
         return pods.computeIfAbsent(
-                owner, any -> new RunningPod(node, pulled, version.substring(0, version.lastIndexOf('/') + 1), isNew));
+                owner,
+                any -> new RunningPod(node, pulledImages, version.substring(0, version.lastIndexOf('/') + 1), isNew));
     }
 
     private void notice(Owner owner) {
-        known.add(owner);
+        knownPods.add(owner);
         node.cluster().enqueue(owner.pod());
     }
 
@@ -239,7 +240,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
                 // A container that an earlier release started still logs to the pod's directory.
                 Path legacy =
                         node.directory().of(container.owner()).resolve("logs").resolve(file);
-                boolean isLegacy = Files.exists(legacy) || Files.exists(new CriLogFile(legacy).rotated());
+                boolean isLegacy = Files.exists(legacy) || Files.exists(new CriLogFile(legacy).rotatedPath());
                 new CriLogFile(
                                 isLegacy
                                         ? legacy
@@ -253,16 +254,16 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         void run() throws IOException;
     }
 
-    private void repeat(String what, Chore chore) {
+    private void repeat(String description, Chore chore) {
         var _ = background.submit(() -> {
             while (true) {
-                Thread.sleep(UPKEEP);
+                Thread.sleep(HOUSEKEEPING_INTERVAL);
                 try {
                     chore.run();
                 } catch (CriException e) {
-                    LOG.debug("Could not {}: {}", what, e.getMessage());
+                    LOG.debug("Could not {}: {}", description, e.getMessage());
                 } catch (IOException | RuntimeException e) {
-                    LOG.warn("Could not {}: {}", what, e.toString());
+                    LOG.warn("Could not {}: {}", description, e.toString());
                 }
             }
         });

@@ -40,8 +40,8 @@ public final class DiskUsage {
 
     /** Counts only what an eviction would free on the filesystem of the node's directory. */
     public static DiskUsage onNodeFilesystem(NodeContext node) {
-        Optional<Object> own = device(node.settings().directory());
-        return new DiskUsage(node, path -> device(path).equals(own));
+        Optional<Object> nodeDevice = device(node.settings().directory());
+        return new DiskUsage(node, path -> device(path).equals(nodeDevice));
     }
 
     public EphemeralStorage of(Pod pod) {
@@ -52,7 +52,7 @@ public final class DiskUsage {
                 .filter(status -> status.getContainerID() != null)
                 .forEach(status -> containers.merge(
                         status.getName(),
-                        layers.getOrDefault(CriRuntime.bare(status.getContainerID()), 0L),
+                        layers.getOrDefault(CriRuntime.stripRuntimePrefix(status.getContainerID()), 0L),
                         Long::sum));
         Stream<String> volumes = pod.getSpec().getVolumes().stream()
                 .filter(volume -> volume.getEmptyDir() != null

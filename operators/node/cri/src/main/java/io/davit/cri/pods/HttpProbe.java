@@ -88,7 +88,7 @@ record HttpProbe(HTTPGetAction action, String host, int port, String agent) {
                 + authority
                 + (path.startsWith("/") ? "" : "/")
                 + escape(path);
-        FutureTask<ProbeResult> result = new FutureTask<>(() -> follow(URI.create(url)));
+        FutureTask<ProbeResult> result = new FutureTask<>(() -> followRedirects(URI.create(url)));
         Thread.ofVirtual().name("http-probe").start(result);
         try {
             return result.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -105,7 +105,7 @@ record HttpProbe(HTTPGetAction action, String host, int port, String agent) {
         }
     }
 
-    private ProbeResult follow(URI first) throws IOException {
+    private ProbeResult followRedirects(URI first) throws IOException {
         URI url = first;
         boolean customHost = true;
         for (int i = 0; i < MAX_REQUESTS; i++) {
@@ -113,7 +113,7 @@ record HttpProbe(HTTPGetAction action, String host, int port, String agent) {
             URI location = response.location();
             if (location == null
                     || (location.getAuthority() != null && !Objects.equals(location.getHost(), first.getHost()))) {
-                return judge(response);
+                return toResult(response);
             }
             url = URIUtils.resolve(url, location);
             customHost &= !location.isAbsolute();
@@ -121,7 +121,7 @@ record HttpProbe(HTTPGetAction action, String host, int port, String agent) {
         throw new IOException("stopped after " + MAX_REQUESTS + " redirects");
     }
 
-    private static ProbeResult judge(Response response) {
+    private static ProbeResult toResult(Response response) {
         return switch (response.code() / 100) {
             case 2 -> ProbeResult.SUCCESS;
             case 3 ->
@@ -169,9 +169,9 @@ record HttpProbe(HTTPGetAction action, String host, int port, String agent) {
     private static String escape(String text) {
         return UNESCAPED
                 .matcher(text)
-                .replaceAll(found -> HexFormat.of()
+                .replaceAll(match -> HexFormat.of()
                         .withPrefix("%")
                         .withUpperCase()
-                        .formatHex(found.group().getBytes(UTF_8)));
+                        .formatHex(match.group().getBytes(UTF_8)));
     }
 }

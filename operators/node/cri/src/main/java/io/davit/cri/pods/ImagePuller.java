@@ -33,8 +33,8 @@ import java.util.function.Function;
  */
 final class ImagePuller {
 
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
 
     private sealed interface Pull {}
 
@@ -42,15 +42,15 @@ final class ImagePuller {
 
     private record Done() implements Pull {}
 
-    private record Failed(String message, Duration pause, Instant at) implements Pull {}
+    private record Failed(String message, Duration delay, Instant at) implements Pull {}
 
     private final NodeContext node;
-    private final PulledImages pulled;
+    private final PulledImages pulledImages;
     private final Map<String, Pull> pulls = new HashMap<>();
 
-    ImagePuller(NodeContext node, PulledImages pulled) {
+    ImagePuller(NodeContext node, PulledImages pulledImages) {
         this.node = node;
-        this.pulled = pulled;
+        this.pulledImages = pulledImages;
     }
 
     /**
@@ -65,18 +65,18 @@ final class ImagePuller {
             Function<CriClient.Image, Start> then) {
         String name = container.getImage();
         String policy = Objects.requireNonNullElse(container.getImagePullPolicy(), "IfNotPresent");
-        boolean fresh = takeDone(name);
-        Optional<CriClient.Image> present = policy.equals("Always") && !fresh
+        boolean fresh = consumeCompleted(name);
+        Optional<CriClient.Image> existing = policy.equals("Always") && !fresh
                 ? Optional.empty()
                 : node.cri().image(name);
-        if (present.isPresent()) {
+        if (existing.isPresent()) {
             if (!fresh) {
                 events.accept(Map.entry(
                         "Pulled",
                         "Container image \"%s\" already present on machine and can be accessed by the pod"
                                 .formatted(name)));
             }
-            return then.apply(present.get());
+            return then.apply(existing.get());
         }
         return policy.equals("Never")
                 ? new StartFailed(
@@ -85,26 +85,26 @@ final class ImagePuller {
                 : pull(pod, name, now);
     }
 
-    private synchronized boolean takeDone(String name) {
+    private synchronized boolean consumeCompleted(String name) {
         return pulls.remove(name, new Done());
     }
 
     private synchronized Start pull(Pod pod, String name, Instant now) {
         Pull last = pulls.get(name);
-        if (last instanceof Failed failed && now.isBefore(failed.at().plus(failed.pause()))) {
+        if (last instanceof Failed failed && now.isBefore(failed.at().plus(failed.delay()))) {
             return new StartFailed(
                     failed.message().contains("failed to parse image reference") ? "InvalidImageName" : "ErrImagePull",
                     failed.message());
         }
         if (last == null || last instanceof Failed) {
-            Duration pause = last instanceof Failed failed ? failed.pause().multipliedBy(2) : FIRST_PAUSE;
-            Duration bounded = pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+            Duration delay = last instanceof Failed failed ? failed.delay().multipliedBy(2) : INITIAL_BACKOFF;
+            Duration bounded = delay.compareTo(MAX_BACKOFF) < 0 ? delay : MAX_BACKOFF;
             pulls.put(name, new Running(Thread.ofVirtual().name("pull").start(() -> run(pod, name, bounded))));
         }
-        return new Preparing(now.plus(FIRST_PAUSE));
+        return new Preparing(now.plus(INITIAL_BACKOFF));
     }
 
-    private void run(Pod pod, String name, Duration pause) {
+    private void run(Pod pod, String name, Duration delay) {
         PodEvents events = node.events(pod);
         Instant start = node.cluster().now();
         events.normal("Pulling", "Pulling image \"%s\"".formatted(name));
@@ -116,7 +116,7 @@ final class ImagePuller {
                     .image(name)
                     .orElseThrow(() -> new NodeException("the runtime does not list the image that it has pulled"));
             if (!before.equals(Optional.of(image.id()))) {
-                pulled.add(image.id());
+                pulledImages.add(image.id());
             }
             String time = Duration.between(start, node.cluster().now()).toMillis() / 1000.0 + "s";
             events.normal(
@@ -126,7 +126,7 @@ final class ImagePuller {
         } catch (RuntimeException e) {
             events.warning("Failed", "Failed to pull image \"%s\": %s".formatted(name, e.getMessage()));
             result = new Failed(
-                    String.valueOf(e.getMessage()), pause, node.cluster().now());
+                    String.valueOf(e.getMessage()), delay, node.cluster().now());
         }
         synchronized (this) {
             pulls.put(name, result);
@@ -152,7 +152,7 @@ final class ImagePuller {
     }
 
     private List<Secret> secrets(Pod pod) {
-        List<Secret> found = new ArrayList<>();
+        List<Secret> secrets = new ArrayList<>();
         List<String> missing = new ArrayList<>();
         for (LocalObjectReference reference : pod.getSpec().getImagePullSecrets()) {
             String name = reference.getName();
@@ -160,7 +160,7 @@ final class ImagePuller {
                 node.cluster()
                         .api()
                         .get(Secret.class, pod.getMetadata().getNamespace(), name)
-                        .ifPresentOrElse(found::add, () -> missing.add(name));
+                        .ifPresentOrElse(secrets::add, () -> missing.add(name));
             }
         }
         if (!missing.isEmpty()) {
@@ -170,7 +170,7 @@ final class ImagePuller {
                             "Unable to retrieve some image pull secrets (%s); attempting to pull the image may not succeed."
                                     .formatted(String.join(", ", missing)));
         }
-        return found;
+        return secrets;
     }
 
     /** Tries each of the credentials in turn. The pull is anonymous only if there are none. */

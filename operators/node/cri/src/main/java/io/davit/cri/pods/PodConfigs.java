@@ -191,20 +191,21 @@ final class PodConfigs {
                 .filter(each -> each.getName().equals(container.getName()) && each.getTargetContainerName() != null)
                 .flatMap(each -> PodContainers.status(pod, each.getTargetContainerName()).stream())
                 .flatMap(status -> Stream.ofNullable(status.getContainerID()))
-                .map(CriRuntime::bare)
+                .map(CriRuntime::stripRuntimePrefix)
                 .findFirst()
                 .orElse("");
     }
 
     /** Returns the {@code LinuxContainerResources}. Pod-level limits apply to each container that has none. */
     LinuxContainerResources.Builder resources(Container container) {
-        ResourceRequirements own = Objects.requireNonNullElseGet(container.getResources(), ResourceRequirements::new);
-        Map<String, Long> requests = PodRequests.amounts(own.getRequests());
+        ResourceRequirements containerResources =
+                Objects.requireNonNullElseGet(container.getResources(), ResourceRequirements::new);
+        Map<String, Long> requests = PodRequests.amounts(containerResources.getRequests());
         Map<String, Long> limits = new HashMap<>(PodRequests.amounts(
                 pod.getSpec().getResources() == null
                         ? null
                         : pod.getSpec().getResources().getLimits()));
-        limits.putAll(PodRequests.amounts(own.getLimits()));
+        limits.putAll(PodRequests.amounts(containerResources.getLimits()));
         long milliCores = limits.getOrDefault(PodRequests.CPU, 0L);
         long memory = limits.getOrDefault(PodRequests.MEMORY, 0L);
         return LinuxContainerResources.newBuilder()
@@ -221,7 +222,7 @@ final class PodConfigs {
         return switch (String.valueOf(pod.getStatus().getQosClass())) {
             case "Guaranteed" -> -997;
             case "BestEffort" -> 1_000;
-            default -> Math.clamp(1_000 - 1_000 * requested / HostInfo.memory(), 3, 999);
+            default -> Math.clamp(1_000 - 1_000 * requested / HostInfo.totalMemory(), 3, 999);
         };
     }
 }

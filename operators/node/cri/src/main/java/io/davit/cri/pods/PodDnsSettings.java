@@ -20,17 +20,15 @@ import java.util.stream.Stream;
 record PodDnsSettings(Pod pod) {
 
     private static final String DOMAIN = "cluster.local";
-    private static final int LONGEST = 63;
-    private static final int MOST_SERVERS = 3;
+    private static final int MAX_HOSTNAME_LENGTH = 63;
+    private static final int MAX_SERVERS = 3;
 
     /** Returns the host name; empty for a {@code hostNetwork} pod, which uses the node's. */
     String hostname() {
         if (IpAddresses.sharesNodesNetwork(pod)) {
             return "";
         }
-        return Boolean.TRUE.equals(pod.getSpec().getSetHostnameAsFQDN())
-                ? qualified().orElse(shortName())
-                : shortName();
+        return Boolean.TRUE.equals(pod.getSpec().getSetHostnameAsFQDN()) ? fqdn().orElse(shortName()) : shortName();
     }
 
     String hosts(String address) {
@@ -51,7 +49,7 @@ record PodDnsSettings(Pod pod) {
                     """);
             hosts.append(address)
                     .append('\t')
-                    .append(qualified().map(name -> name + "\t").orElse(""))
+                    .append(fqdn().map(name -> name + "\t").orElse(""))
                     .append(shortName())
                     .append('\n');
         }
@@ -76,8 +74,9 @@ record PodDnsSettings(Pod pod) {
         } else if (policy.equals("Default") || (policy.equals("ClusterFirst") && IpAddresses.sharesNodesNetwork(pod))) {
             base = IpAddresses.sharesNodesNetwork(pod) ? node : reachable(node, server);
         } else {
-            List<String> own = List.of(pod.getMetadata().getNamespace() + ".svc." + DOMAIN, "svc." + DOMAIN, DOMAIN);
-            base = new ResolvConf(List.of(server), joined(own, node.searches()), List.of("ndots:5"));
+            List<String> clusterSearches =
+                    List.of(pod.getMetadata().getNamespace() + ".svc." + DOMAIN, "svc." + DOMAIN, DOMAIN);
+            base = new ResolvConf(List.of(server), join(clusterSearches, node.searches()), List.of("ndots:5"));
         }
         PodDNSConfig more = Objects.requireNonNullElseGet(pod.getSpec().getDnsConfig(), PodDNSConfig::new);
         Map<String, String> options = new LinkedHashMap<>();
@@ -87,10 +86,10 @@ record PodDnsSettings(Pod pod) {
                         option.getName(),
                         option.getName() + (option.getValue() == null ? "" : ":" + option.getValue())));
         return new ResolvConf(
-                joined(base.servers(), more.getNameservers()).stream()
-                        .limit(MOST_SERVERS)
+                join(base.servers(), more.getNameservers()).stream()
+                        .limit(MAX_SERVERS)
                         .toList(),
-                joined(base.searches(), more.getSearches()),
+                join(base.searches(), more.getSearches()),
                 List.copyOf(options.values()));
     }
 
@@ -110,16 +109,18 @@ record PodDnsSettings(Pod pod) {
     private String shortName() {
         String name = Objects.requireNonNullElse(
                 pod.getSpec().getHostname(), pod.getMetadata().getName());
-        return name.length() <= LONGEST ? name : name.substring(0, LONGEST).replaceAll("[-.]+$", "");
+        return name.length() <= MAX_HOSTNAME_LENGTH
+                ? name
+                : name.substring(0, MAX_HOSTNAME_LENGTH).replaceAll("[-.]+$", "");
     }
 
-    private Optional<String> qualified() {
+    private Optional<String> fqdn() {
         return Optional.ofNullable(pod.getSpec().getSubdomain())
                 .map(subdomain -> String.join(
                         ".", shortName(), subdomain, pod.getMetadata().getNamespace(), "svc", DOMAIN));
     }
 
-    private static List<String> joined(List<String> first, List<String> second) {
+    private static List<String> join(List<String> first, List<String> second) {
         return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 }

@@ -24,29 +24,29 @@ import org.slf4j.LoggerFactory;
 final class PodLifecycleEventGenerator {
 
     private static final Logger LOG = LoggerFactory.getLogger(PodLifecycleEventGenerator.class);
-    private static final Duration USUAL = Duration.ofSeconds(1);
-    private static final Duration FAST = Duration.ofMillis(100);
+    private static final Duration RELIST_PERIOD = Duration.ofSeconds(1);
+    private static final Duration FAST_RELIST_PERIOD = Duration.ofMillis(100);
     private static final int FAST_ROUNDS = 10;
 
     private final CriClient cri;
     private final Consumer<Owner> changed;
-    private final Runnable recovered;
-    private final Semaphore hurry = new Semaphore(0);
-    private Map<Owner, Set<Object>> last = Map.of();
+    private final Runnable onRecovered;
+    private final Semaphore relistSignal = new Semaphore(0);
+    private Map<Owner, Set<Object>> lastStates = Map.of();
     private boolean failing;
 
     /**
-     * @param recovered called when the runtime becomes available again
+     * @param onRecovered called when the runtime becomes available again
      */
-    PodLifecycleEventGenerator(CriClient cri, Consumer<Owner> changed, Runnable recovered) {
+    PodLifecycleEventGenerator(CriClient cri, Consumer<Owner> changed, Runnable onRecovered) {
         this.cri = cri;
         this.changed = changed;
-        this.recovered = recovered;
+        this.onRecovered = onRecovered;
     }
 
     /** Polls faster for a second, because a container that just started may exit immediately. */
-    void hurry() {
-        hurry.release();
+    void requestRelist() {
+        relistSignal.release();
     }
 
     /** Polls until the thread is interrupted. */
@@ -54,9 +54,9 @@ final class PodLifecycleEventGenerator {
         for (int fast = 0; ; ) {
             compare();
             if (fast > 0) {
-                Thread.sleep(FAST);
-                fast = hurry.drainPermits() > 0 ? FAST_ROUNDS : fast - 1;
-            } else if (hurry.tryAcquire(USUAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                Thread.sleep(FAST_RELIST_PERIOD);
+                fast = relistSignal.drainPermits() > 0 ? FAST_ROUNDS : fast - 1;
+            } else if (relistSignal.tryAcquire(RELIST_PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
                 fast = FAST_ROUNDS;
             }
         }
@@ -78,14 +78,14 @@ final class PodLifecycleEventGenerator {
             failing = true;
             return;
         }
-        Stream.concat(now.keySet().stream(), last.keySet().stream())
+        Stream.concat(now.keySet().stream(), lastStates.keySet().stream())
                 .distinct()
-                .filter(owner -> !Objects.equals(now.get(owner), last.get(owner)))
+                .filter(owner -> !Objects.equals(now.get(owner), lastStates.get(owner)))
                 .forEach(changed);
-        last = now;
+        lastStates = now;
         if (failing) {
             failing = false;
-            recovered.run();
+            onRecovered.run();
         }
     }
 }

@@ -77,8 +77,8 @@ public final class PodResizer {
                 pod,
                 next,
                 PENDING,
-                pending.map(why ->
-                        new PodConditionBuilder().withReason(why.reason()).withMessage(why.message())));
+                pending.map(reason ->
+                        new PodConditionBuilder().withReason(reason.reason()).withMessage(reason.message())));
     }
 
     /** Returns whether the running container has its resources now. */
@@ -93,7 +93,7 @@ public final class PodResizer {
             runtime.restart(pod, container, "Container %s resize requires restart".formatted(container.getName()));
             return false;
         }
-        String id = CriRuntime.bare(status.getContainerID());
+        String id = CriRuntime.stripRuntimePrefix(status.getContainerID());
         var resources = new PodConfigs(pod, node).resources(container);
         long limit = resources.getMemoryLimitInBytes();
         // With cgroup v2, the kernel would kill the container instead of rejecting the limit.

@@ -31,7 +31,7 @@ final class Prober implements AutoCloseable {
         /** Returns whether the container is being stopped. Only its readiness probe continues then. */
         boolean isTerminating();
 
-        void changed();
+        void onChange();
 
         /** Called when a failed probe requires the container to be killed. */
         void unhealthy(String name, Probe probe);
@@ -40,7 +40,7 @@ final class Prober implements AutoCloseable {
     private final Container container;
     private final HandlerRunner runner;
     private final Listener listener;
-    private final Instant began;
+    private final Instant startTime;
     private final InstantSource clock;
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean started;
@@ -60,13 +60,13 @@ final class Prober implements AutoCloseable {
         this.runner = runner;
         this.listener = listener;
         this.clock = clock;
-        this.began = Instant.parse(reported.getState().getRunning().getStartedAt());
+        this.startTime = Instant.parse(reported.getState().getRunning().getStartedAt());
         this.started = container.getStartupProbe() == null || Boolean.TRUE.equals(reported.getStarted());
         this.ready = container.getReadinessProbe() == null || Boolean.TRUE.equals(reported.getReady());
         if (started) {
             afterStartup();
         } else {
-            follow("Startup", container.getStartupProbe(), this::startup);
+            runPeriodically("Startup", container.getStartupProbe(), this::startup);
         }
     }
 
@@ -82,7 +82,7 @@ final class Prober implements AutoCloseable {
         if (passed) {
             started = true;
             afterStartup();
-            listener.changed();
+            listener.onChange();
         } else {
             listener.unhealthy("startup", container.getStartupProbe());
         }
@@ -90,14 +90,14 @@ final class Prober implements AutoCloseable {
     }
 
     private void afterStartup() {
-        follow("Readiness", container.getReadinessProbe(), passed -> {
+        runPeriodically("Readiness", container.getReadinessProbe(), passed -> {
             if (ready != passed) {
                 ready = passed;
-                listener.changed();
+                listener.onChange();
             }
             return true;
         });
-        follow("Liveness", container.getLivenessProbe(), passed -> {
+        runPeriodically("Liveness", container.getLivenessProbe(), passed -> {
             if (!passed) {
                 listener.unhealthy("liveness", container.getLivenessProbe());
             }
@@ -110,7 +110,7 @@ final class Prober implements AutoCloseable {
      *
      * @param verdict receives each result that reaches its threshold, and returns whether to continue
      */
-    private synchronized void follow(String name, @Nullable Probe probe, Predicate<Boolean> verdict) {
+    private synchronized void runPeriodically(String name, @Nullable Probe probe, Predicate<Boolean> verdict) {
         if (probe != null && !closed) {
             threads.add(Thread.ofVirtual().name("probe").start(() -> {
                 try {
@@ -123,13 +123,13 @@ final class Prober implements AutoCloseable {
     }
 
     private void repeat(String name, Probe probe, Predicate<Boolean> verdict) throws InterruptedException {
-        Instant next = began.plusSeconds(Objects.requireNonNullElse(probe.getInitialDelaySeconds(), 0));
+        Instant next = startTime.plusSeconds(Objects.requireNonNullElse(probe.getInitialDelaySeconds(), 0));
         int successes = 0;
         int failures = 0;
         while (!closed) {
             Thread.sleep(Duration.between(clock.instant(), next));
             next = clock.instant().plusSeconds(Objects.requireNonNullElse(probe.getPeriodSeconds(), 10));
-            if (isOver(name)) {
+            if (isStopped(name)) {
                 return;
             }
             ProbeResult result;
@@ -138,7 +138,7 @@ final class Prober implements AutoCloseable {
             } catch (CriException e) {
                 continue;
             }
-            if (isOver(name)) {
+            if (isStopped(name)) {
                 return;
             }
             switch (result.status()) {
@@ -162,7 +162,7 @@ final class Prober implements AutoCloseable {
         }
     }
 
-    private boolean isOver(String probe) {
+    private boolean isStopped(String probe) {
         return closed || (listener.isTerminating() && !probe.equals("Readiness"));
     }
 

@@ -69,17 +69,17 @@ final class PulledImages {
     List<CriClient.Image> unused(List<CriClient.Image> all, Set<String> inUse, long bytes, Instant now) {
         ToLongFunction<CriClient.Image> pulledAt =
                 image -> directory.resolve(image.id()).toFile().lastModified();
-        List<CriClient.Image> chosen = new ArrayList<>();
+        List<CriClient.Image> selected = new ArrayList<>();
         long missing = bytes;
         for (CriClient.Image image :
                 all.stream().sorted(Comparator.comparingLong(pulledAt)).toList()) {
             long at = pulledAt.applyAsLong(image);
             boolean used = inUse.contains(image.id()) || image.names().stream().anyMatch(inUse::contains);
             if (missing > 0 && !used && at > 0 && at < now.minus(MINIMUM_AGE).toEpochMilli()) {
-                chosen.add(image);
+                selected.add(image);
                 missing -= image.size();
             }
         }
-        return chosen;
+        return selected;
     }
 }

@@ -22,15 +22,15 @@ import org.slf4j.LoggerFactory;
 final class RunningContainer implements Prober.Listener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningContainer.class);
-    private static final long SHORTEST_GRACE = 2;
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final long MIN_GRACE_SECONDS = 2;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final NodeContext node;
     private final Pod pod;
     private final Container container;
     private final String id;
     private final HandlerRunner handlerRunner;
-    private final List<Thread> stopping = new ArrayList<>();
+    private final List<Thread> stopThreads = new ArrayList<>();
     private @Nullable Prober probes;
     private volatile @Nullable Thread preStop;
     private volatile boolean postStartFailed;
@@ -76,7 +76,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
 
     /** Stops the container while its pod keeps running. */
     synchronized void restart(String message, @Nullable Long graceSeconds) {
-        if (stopping.isEmpty()) {
+        if (stopThreads.isEmpty()) {
             long grace = graceSeconds != null
                     ? graceSeconds
                     : Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L);
@@ -92,7 +92,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
         if (by.isBefore(deadline)) {
             deadline = by;
             Thread hook = preStop(message, by);
-            stopping.add(Thread.ofVirtual().name("stop-container").start(() -> terminate(hook, by)));
+            stopThreads.add(Thread.ofVirtual().name("stop-container").start(() -> terminate(hook, by)));
         }
     }
 
@@ -101,7 +101,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
         if (preStop == null) {
             node.events(pod).normal("Killing", message);
             preStop = Thread.ofVirtual().name("pre-stop").start(() -> runPreStop(by));
-            stopping.add(preStop);
+            stopThreads.add(preStop);
         }
         return preStop;
     }
@@ -126,9 +126,9 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
         try {
             var _ = hook.join(Duration.between(node.cluster().now(), by));
             while (!signal(by)) {
-                Thread.sleep(RETRY);
+                Thread.sleep(RETRY_DELAY);
             }
-            changed();
+            onChange();
         } catch (InterruptedException e) {
             LOG.trace("The container has terminated, or the agent is stopping");
         }
@@ -136,7 +136,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
 
     private boolean signal(Instant by) {
         try {
-            node.cri().stopContainer(id, Math.max(SHORTEST_GRACE, left(by)));
+            node.cri().stopContainer(id, Math.max(MIN_GRACE_SECONDS, left(by)));
             return true;
         } catch (CriException e) {
             LOG.debug("Container {} of {} was not stopped: {}", container.getName(), Key.of(pod), e.getMessage());
@@ -159,7 +159,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
     }
 
     @Override
-    public void changed() {
+    public void onChange() {
         node.cluster().enqueue(Key.of(pod));
     }
 
@@ -169,12 +169,12 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
         restart(
                 "Container %s failed %s probe%s".formatted(container.getName(), name, then),
                 probe.getTerminationGracePeriodSeconds());
-        changed();
+        onChange();
     }
 
     @Override
     public synchronized void close() {
-        stopping.forEach(Thread::interrupt);
+        stopThreads.forEach(Thread::interrupt);
         if (probes != null) {
             probes.close();
         }

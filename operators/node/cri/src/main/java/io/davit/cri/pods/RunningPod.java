@@ -11,7 +11,7 @@ import io.davit.cri.api.CriException;
 import io.davit.cri.linux.NodeException;
 import io.davit.cri.volumes.PodVolumes;
 import io.davit.cri.volumes.VolumeSourceCache;
-import io.davit.kubelet.ContainerRuntime.Ended;
+import io.davit.kubelet.ContainerRuntime.Exited;
 import io.davit.kubelet.ContainerRuntime.Prepared;
 import io.davit.kubelet.ContainerRuntime.Sandbox;
 import io.davit.kubelet.ContainerRuntime.Start;
@@ -50,11 +50,11 @@ import org.jspecify.annotations.Nullable;
 final class RunningPod implements AutoCloseable {
 
     /** Keeps the current container instance, and the previous one for {@code kubectl logs --previous}. */
-    private static final int KEPT_RUNS = 2;
+    private static final int RETAINED_INSTANCES = 2;
 
-    private static final int LONGEST_MESSAGE = 4096;
-    private static final int LONGEST_MESSAGES_OF_POD = 12 * 1024;
-    private static final int KILLED = 137;
+    private static final int MAX_MESSAGE_LENGTH = 4096;
+    private static final int MAX_POD_MESSAGE_BYTES = 12 * 1024;
+    private static final int SIGKILL_EXIT_CODE = 137;
 
     private final NodeContext node;
     private final CriClient cri;
@@ -101,7 +101,7 @@ final class RunningPod implements AutoCloseable {
             return readySandbox(pod);
         }
         Instant now = node.cluster().now();
-        Optional<Sandbox> failed = failedMount(() -> volumes.setUpOwn(pod, now));
+        Optional<Sandbox> failed = failedMount(() -> volumes.setUpDeclared(pod, now));
         if (failed.isPresent()) {
             return failed.get();
         }
@@ -132,11 +132,11 @@ final class RunningPod implements AutoCloseable {
         sandboxes = isNew && pod.getStatus().getPodIP() == null ? List.of() : cri.sandboxes(uid);
         isNew = false;
         containers = sandboxes.isEmpty() ? List.of() : cri.containers(uid);
-        Optional<String> present = sandboxes.isEmpty() || !sandboxes.getLast().ready()
+        Optional<String> existing = sandboxes.isEmpty() || !sandboxes.getLast().ready()
                 ? Optional.empty()
                 : address(pod, sandboxes.getLast());
-        if (present.isPresent()) {
-            return prepared(pod, sandboxes.getLast(), present.get());
+        if (existing.isPresent()) {
+            return prepare(pod, sandboxes.getLast(), existing.get());
         }
         Optional<String> problem = node.network().problem();
         if (problem.isPresent()) {
@@ -144,14 +144,14 @@ final class RunningPod implements AutoCloseable {
         }
         try {
             SandboxItem created = createSandbox(pod);
-            return prepared(
+            return prepare(
                     pod, created, address(pod, created).orElseThrow(() -> new NodeException("it has no address")));
         } catch (CriException | NodeException e) {
             return new Unprepared("FailedCreatePodSandBox", "Failed to create pod sandbox: " + e.getMessage());
         }
     }
 
-    private Sandbox prepared(Pod pod, SandboxItem current, String address) {
+    private Sandbox prepare(Pod pod, SandboxItem current, String address) {
         sandbox = current;
         node.network().admit(pod, address);
         return new Prepared(address);
@@ -286,10 +286,10 @@ final class RunningPod implements AutoCloseable {
     /** Removes old container instances after a new one was created. */
     private void removeOldRuns(Pod pod, Container container) {
         List<ContainerItem> before = runs(container);
-        for (ContainerItem old : before.subList(0, Math.max(0, before.size() - (KEPT_RUNS - 1)))) {
+        for (ContainerItem old : before.subList(0, Math.max(0, before.size() - (RETAINED_INSTANCES - 1)))) {
             Optional<ContainerDetails> details = cri.container(old.id());
             cri.removeContainer(old.id());
-            details.ifPresent(found -> PodLogs.remove(found.log()));
+            details.ifPresent(containerDetails -> PodLogs.remove(containerDetails.log()));
             var _ = PodConfigs.terminationLog(node.directory().of(pod), old.name(), old.attempt())
                     .toFile()
                     .delete();
@@ -306,13 +306,13 @@ final class RunningPod implements AutoCloseable {
                 .toList();
     }
 
-    State look(Pod pod, Container container, ContainerStatus reported, Instant now) {
-        String id = CriRuntime.bare(reported.getContainerID());
+    State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
+        String id = CriRuntime.stripRuntimePrefix(reported.getContainerID());
         ContainerDetails details = Optional.ofNullable(justStarted.remove(id))
                 .or(() -> cri.container(id))
                 .orElse(null);
         if (details == null || details.phase() == Phase.EXITED) {
-            return ended(pod, container, id, details, now);
+            return terminatedState(pod, container, id, details, now);
         }
         RunningContainer run = running(pod, container, id);
         if (details.phase() == Phase.UNKNOWN) {
@@ -324,21 +324,23 @@ final class RunningPod implements AutoCloseable {
     }
 
     /** Stops the container. While it is still running, the result has a time in the future. */
-    Ended stop(Pod pod, Container container, String id, Instant deadline) {
+    Exited stop(Pod pod, Container container, String id, Instant deadline) {
         Instant now = node.cluster().now();
         ContainerDetails details = cri.container(id).orElse(null);
         if (details == null || details.phase() == Phase.EXITED) {
-            return ended(pod, container, id, details, deadline.isBefore(now) ? deadline : now.minusSeconds(1));
+            return terminatedState(
+                    pod, container, id, details, deadline.isBefore(now) ? deadline : now.minusSeconds(1));
         }
         running(pod, container, id).stop("Stopping container " + container.getName(), deadline);
-        return Ended.with(KILLED, now.plusSeconds(10));
+        return Exited.with(SIGKILL_EXIT_CODE, now.plusSeconds(10));
     }
 
-    private Ended ended(Pod pod, Container container, String id, @Nullable ContainerDetails details, Instant noticed) {
+    private Exited terminatedState(
+            Pod pod, Container container, String id, @Nullable ContainerDetails details, Instant noticed) {
         Optional.ofNullable(running.remove(id)).ifPresent(RunningContainer::close);
         if (details == null) {
-            return new Ended(
-                    KILLED,
+            return new Exited(
+                    SIGKILL_EXIT_CODE,
                     "ContainerStatusUnknown",
                     noticed,
                     Optional.of("The container could not be located when the pod was terminated"));
@@ -347,14 +349,14 @@ final class RunningPod implements AutoCloseable {
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(": "));
         PodSpec spec = pod.getSpec();
-        int share = LONGEST_MESSAGES_OF_POD
+        int share = MAX_POD_MESSAGE_BYTES
                 / (spec.getContainers().size()
                         + spec.getInitContainers().size()
                         + spec.getEphemeralContainers().size());
         String reason = details.reason().isEmpty()
-                ? Ended.with(details.exitCode(), noticed).reason()
+                ? Exited.with(details.exitCode(), noticed).reason()
                 : details.reason();
-        return new Ended(
+        return new Exited(
                 details.exitCode(),
                 reason,
                 details.finished(),
@@ -365,12 +367,12 @@ final class RunningPod implements AutoCloseable {
     private String terminationMessage(Pod pod, Container container, ContainerDetails details) {
         Path file = PodConfigs.terminationLog(node.directory().of(pod), container.getName(), details.attempt());
         try (InputStream in = Files.newInputStream(file)) {
-            in.skipNBytes(Math.max(0, Files.size(file) - LONGEST_MESSAGE));
-            String written = new String(in.readNBytes(LONGEST_MESSAGE), UTF_8);
+            in.skipNBytes(Math.max(0, Files.size(file) - MAX_MESSAGE_LENGTH));
+            String written = new String(in.readNBytes(MAX_MESSAGE_LENGTH), UTF_8);
             boolean fromLog = written.isEmpty()
                     && details.exitCode() != 0
                     && "FallbackToLogsOnError".equals(container.getTerminationMessagePolicy());
-            return fromLog ? new CriLogFile(details.log()).end() : written;
+            return fromLog ? new CriLogFile(details.log()).tail() : written;
         } catch (IOException e) {
             return "";
         }

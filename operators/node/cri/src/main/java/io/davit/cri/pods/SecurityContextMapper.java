@@ -88,7 +88,7 @@ public final class SecurityContextMapper {
             throw new NodeException("hostUsers: false is not supported by this node");
         }
         boolean privileged = Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
-                .anyMatch(each -> Boolean.TRUE.equals(own(each).getPrivileged()));
+                .anyMatch(each -> Boolean.TRUE.equals(contextOf(each).getPrivileged()));
         var context = LinuxSandboxSecurityContext.newBuilder()
                 .setNamespaceOptions(namespaces(""))
                 .addAllSupplementalGroups(groups())
@@ -123,9 +123,9 @@ public final class SecurityContextMapper {
      * @throws NodeException if the container would violate {@code runAsNonRoot}
      */
     public LinuxContainerSecurityContext of(Container container, CriClient.Image image, String target) {
-        SecurityContext own = own(container);
-        Long user = either(own.getRunAsUser(), shared.getRunAsUser());
-        if (Boolean.TRUE.equals(either(own.getRunAsNonRoot(), shared.getRunAsNonRoot()))) {
+        SecurityContext containerContext = contextOf(container);
+        Long user = firstNonNull(containerContext.getRunAsUser(), shared.getRunAsUser());
+        if (Boolean.TRUE.equals(firstNonNull(containerContext.getRunAsNonRoot(), shared.getRunAsNonRoot()))) {
             requireNonRoot(
                     user,
                     image,
@@ -135,18 +135,19 @@ public final class SecurityContextMapper {
         if (user == null && image.userName().isEmpty()) {
             user = image.uid().orElse(0L);
         }
-        Long group = either(own.getRunAsGroup(), shared.getRunAsGroup());
-        boolean asInImage = group == null && own.getRunAsUser() == null && shared.getRunAsUser() == null;
-        Capabilities capabilities = Objects.requireNonNullElseGet(own.getCapabilities(), Capabilities::new);
-        SeccompProfile seccomp = either(own.getSeccompProfile(), shared.getSeccompProfile());
-        AppArmorProfile appArmor = either(own.getAppArmorProfile(), shared.getAppArmorProfile());
+        Long group = firstNonNull(containerContext.getRunAsGroup(), shared.getRunAsGroup());
+        boolean asInImage = group == null && containerContext.getRunAsUser() == null && shared.getRunAsUser() == null;
+        Capabilities capabilities =
+                Objects.requireNonNullElseGet(containerContext.getCapabilities(), Capabilities::new);
+        SeccompProfile seccomp = firstNonNull(containerContext.getSeccompProfile(), shared.getSeccompProfile());
+        AppArmorProfile appArmor = firstNonNull(containerContext.getAppArmorProfile(), shared.getAppArmorProfile());
         var context = LinuxContainerSecurityContext.newBuilder()
-                .setPrivileged(Boolean.TRUE.equals(own.getPrivileged()))
+                .setPrivileged(Boolean.TRUE.equals(containerContext.getPrivileged()))
                 .setNamespaceOptions(namespaces(target))
-                .setReadonlyRootfs(Boolean.TRUE.equals(own.getReadOnlyRootFilesystem()))
+                .setReadonlyRootfs(Boolean.TRUE.equals(containerContext.getReadOnlyRootFilesystem()))
                 .addAllSupplementalGroups(groups())
                 .setSupplementalGroupsPolicy("Strict".equals(shared.getSupplementalGroupsPolicy()) ? 1 : 0)
-                .setNoNewPrivs(Boolean.FALSE.equals(own.getAllowPrivilegeEscalation()))
+                .setNoNewPrivs(Boolean.FALSE.equals(containerContext.getAllowPrivilegeEscalation()))
                 .addAllMaskedPaths(MASKED)
                 .addAllReadonlyPaths(READ_ONLY)
                 .setSeccomp(
@@ -156,7 +157,8 @@ public final class SecurityContextMapper {
         context.getCapabilitiesBuilder()
                 .addAllAddCapabilities(capabilities.getAdd())
                 .addAllDropCapabilities(capabilities.getDrop());
-        selinux(either(own.getSeLinuxOptions(), shared.getSeLinuxOptions())).ifPresent(context::setSelinuxOptions);
+        selinux(firstNonNull(containerContext.getSeLinuxOptions(), shared.getSeLinuxOptions()))
+                .ifPresent(context::setSelinuxOptions);
         if (!asInImage && user != null) {
             context.getRunAsUserBuilder().setValue(user);
         } else if (!asInImage) {
@@ -171,26 +173,27 @@ public final class SecurityContextMapper {
         return context.build();
     }
 
-    private static void requireNonRoot(@Nullable Long user, CriClient.Image image, String where) {
+    private static void requireNonRoot(@Nullable Long user, CriClient.Image image, String location) {
         if (user != null && user == 0) {
-            throw new NodeException("container's runAsUser breaks non-root policy" + where);
+            throw new NodeException("container's runAsUser breaks non-root policy" + location);
         }
         if (user == null && !image.userName().isEmpty()) {
             throw new NodeException(
                     "container has runAsNonRoot and image has non-numeric user (%s), cannot verify user is non-root"
                                     .formatted(image.userName())
-                            + where);
+                            + location);
         }
         if (user == null && image.uid().orElse(0L) == 0) {
-            throw new NodeException("container has runAsNonRoot and image will run as root" + where);
+            throw new NodeException("container has runAsNonRoot and image will run as root" + location);
         }
     }
 
     private NamespaceOption.Builder namespaces(String target) {
-        int own = Boolean.TRUE.equals(spec.getShareProcessNamespace()) ? POD : target.isEmpty() ? CONTAINER : TARGET;
+        int pidMode =
+                Boolean.TRUE.equals(spec.getShareProcessNamespace()) ? POD : target.isEmpty() ? CONTAINER : TARGET;
         return NamespaceOption.newBuilder()
                 .setNetwork(Boolean.TRUE.equals(spec.getHostNetwork()) ? NODE : POD)
-                .setPid(Boolean.TRUE.equals(spec.getHostPID()) ? NODE : own)
+                .setPid(Boolean.TRUE.equals(spec.getHostPID()) ? NODE : pidMode)
                 .setIpc(Boolean.TRUE.equals(spec.getHostIPC()) ? NODE : POD)
                 .setTargetId(target);
     }
@@ -223,11 +226,11 @@ public final class SecurityContextMapper {
                         .build());
     }
 
-    private static SecurityContext own(Container container) {
+    private static SecurityContext contextOf(Container container) {
         return Objects.requireNonNullElseGet(container.getSecurityContext(), SecurityContext::new);
     }
 
-    private static <T> @Nullable T either(@Nullable T own, @Nullable T shared) {
-        return own != null ? own : shared;
+    private static <T> @Nullable T firstNonNull(@Nullable T preferred, @Nullable T shared) {
+        return preferred != null ? preferred : shared;
     }
 }

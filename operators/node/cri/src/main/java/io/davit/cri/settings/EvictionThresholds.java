@@ -8,34 +8,34 @@ import java.util.Set;
 /**
  * Hard eviction thresholds, in the format of kubelet's {@code --eviction-hard}.
  *
- * @param least the minimum available quantity or percentage, by eviction signal
+ * @param min the minimum available quantity or percentage, by eviction signal
  */
-public record EvictionThresholds(Map<String, String> least) {
+public record EvictionThresholds(Map<String, String> min) {
 
     public static final String MEMORY = "memory.available";
     public static final String DISK = "nodefs.available";
-    public static final String USUAL = MEMORY + "<100Mi," + DISK + "<10%";
+    public static final String DEFAULT = MEMORY + "<100Mi," + DISK + "<10%";
 
     /**
      * @throws IllegalArgumentException if the thresholds are invalid
      */
     public static EvictionThresholds parse(String text) {
-        Map<String, String> least = new HashMap<>();
+        Map<String, String> min = new HashMap<>();
         for (String each : text.isBlank() ? new String[0] : text.split(",")) {
             String[] parts = each.strip().split("<", 2);
             if (parts.length != 2
                     || !Set.of(MEMORY, DISK).contains(parts[0])
                     || !parts[1].matches("(100|\\d{1,2}(\\.\\d+)?)%|\\d{1,15}|\\d{1,6}([KMGT]i|[kMGT])")) {
-                throw new IllegalArgumentException("must be like " + USUAL + ", not \"" + each + "\"");
+                throw new IllegalArgumentException("must be like " + DEFAULT + ", not \"" + each + "\"");
             }
-            least.put(parts[0], parts[1]);
+            min.put(parts[0], parts[1]);
         }
-        return new EvictionThresholds(Map.copyOf(least));
+        return new EvictionThresholds(Map.copyOf(min));
     }
 
     /** Returns how many bytes of the capacity must remain available. */
     public long bytes(String signal, long capacity) {
-        String amount = least.getOrDefault(signal, "0");
+        String amount = min.getOrDefault(signal, "0");
         return amount.endsWith("%")
                 ? (long) (capacity * Double.parseDouble(amount.substring(0, amount.length() - 1)) / 100)
                 : new Quantity(amount).getNumericalAmount().longValue();

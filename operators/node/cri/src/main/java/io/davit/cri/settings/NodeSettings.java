@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param address the node's IPv4 address
  * @param directory the absolute path of the directory for pod files
  * @param socket the container runtime's socket
- * @param listening the address at which the API server reaches the agent
+ * @param listenAddress the address at which the API server reaches the agent
  * @param resolvConf the file that lists the upstream DNS servers
  * @param cgroupRoot the parent of the {@code kubepods} cgroup
  * @param staticPods a directory of static pod manifests
@@ -20,7 +20,7 @@ public record NodeSettings(
         String address,
         Path directory,
         Path socket,
-        InetSocketAddress listening,
+        InetSocketAddress listenAddress,
         Path resolvConf,
         String cgroupRoot,
         int maxPods,

@@ -65,15 +65,15 @@ public final class PodVolumes {
     }
 
     /** Sets up all volumes except the injected service account token volume, which rarely fails. */
-    public void setUpOwn(Pod pod, Instant now) {
+    public void setUpDeclared(Pod pod, Instant now) {
         setUp(pod, volume -> !volume.getName().startsWith(API_ACCESS), now);
     }
 
-    private synchronized void setUp(Pod pod, Predicate<Volume> which, Instant now) {
+    private synchronized void setUp(Pod pod, Predicate<Volume> filter, Instant now) {
         VolumeSourceCache sources = new VolumeSourceCache(api);
         for (Volume volume : pod.getSpec().getVolumes()) {
             try {
-                if (which.test(volume) && !ready.containsKey(volume.getName())) {
+                if (filter.test(volume) && !ready.containsKey(volume.getName())) {
                     ready.put(volume.getName(), setUp(pod, volume, sources, now));
                 }
             } catch (IOException e) {
@@ -112,20 +112,20 @@ public final class PodVolumes {
      * @param slot a name for this mount that is unique within the pod
      */
     public Source source(Pod pod, String volume, String subPath, String slot) {
-        Source whole = ready.get(volume);
-        if (whole == null) {
+        Source volumeSource = ready.get(volume);
+        if (volumeSource == null) {
             throw new NodeException("cannot find volume \"" + volume + "\" to mount");
         }
         if (subPath.isEmpty()) {
-            return whole;
+            return volumeSource;
         }
         Path target = node.of(pod).resolve("subpaths").resolve(slot);
         try {
-            Mounts.bindBeneath(whole.path(), Path.of(subPath), target);
+            Mounts.bindBeneath(volumeSource.path(), Path.of(subPath), target);
         } catch (IOException e) {
             throw NodeException.of("failed to prepare subPath for volumeMount \"" + volume + "\"", e);
         }
-        return new Source(target, whole.readOnly());
+        return new Source(target, volumeSource.readOnly());
     }
 
     private static String failure(Volume volume) {
@@ -133,42 +133,44 @@ public final class PodVolumes {
     }
 
     private Source setUp(Pod pod, Volume volume, VolumeSourceCache sources, Instant now) throws IOException {
-        Path own = node.of(pod).resolve("volumes").resolve(volume.getName());
+        Path volumeDirectory = node.of(pod).resolve("volumes").resolve(volume.getName());
         Optional<ProjectedVolumeSource> projected = ProjectedFiles.of(volume);
         if (projected.isPresent()) {
             Map<String, Content> files = new ProjectedFiles(
-                            pod, sources, wanted -> tokens.of(pod, wanted, now), allocatable)
+                            pod, sources, desired -> tokens.of(pod, desired, now), allocatable)
                     .files(projected.get());
             if (!files.equals(written.get(volume.getName()))) {
-                Mounts.tmpfs(Files.createDirectories(own), 0); // secrets never reach the disk
-                AtomicWriter.write(own, files, fsGroup(pod), now);
+                Mounts.tmpfs(Files.createDirectories(volumeDirectory), 0); // secrets never reach the disk
+                AtomicWriter.write(volumeDirectory, files, fsGroup(pod), now);
                 written.put(volume.getName(), files);
             }
-            return new Source(own, true);
+            return new Source(volumeDirectory, true);
         }
         if (volume.getEmptyDir() != null) {
-            Files.createDirectories(own);
+            Files.createDirectories(volumeDirectory);
             if ("Memory".equals(volume.getEmptyDir().getMedium())) {
                 Quantity size = volume.getEmptyDir().getSizeLimit();
-                Mounts.tmpfs(own, size == null ? 0 : size.getNumericalAmount().longValue());
+                Mounts.tmpfs(
+                        volumeDirectory,
+                        size == null ? 0 : size.getNumericalAmount().longValue());
             }
-            return new Source(share(own, pod), false);
+            return new Source(share(volumeDirectory, pod), false);
         }
         if (volume.getHostPath() != null) {
             return new Source(hostPath(volume.getHostPath()), false);
         }
         if (volume.getPersistentVolumeClaim() != null) {
             PersistentVolumeClaimVolumeSource claim = volume.getPersistentVolumeClaim();
-            return new Source(claimed(pod, claim.getClaimName()), Boolean.TRUE.equals(claim.getReadOnly()));
+            return new Source(claimPath(pod, claim.getClaimName()), Boolean.TRUE.equals(claim.getReadOnly()));
         }
         if (volume.getEphemeral() != null) {
-            return new Source(claimed(pod, pod.getMetadata().getName() + "-" + volume.getName()), false);
+            return new Source(claimPath(pod, pod.getMetadata().getName() + "-" + volume.getName()), false);
         }
         throw new NodeException(
                 "this node supports only configMap, secret, downwardAPI, projected, emptyDir, hostPath and PVC volumes");
     }
 
-    private Path claimed(Pod pod, String claim) throws IOException {
+    private Path claimPath(Pod pod, String claim) throws IOException {
         PersistentVolumeSpec spec = api.get(
                         PersistentVolumeClaim.class, pod.getMetadata().getNamespace(), claim)
                 .map(found -> found.getSpec().getVolumeName())
@@ -191,7 +193,7 @@ public final class PodVolumes {
         }
         Long group = fsGroup(pod);
         if (group != null) {
-            giveToGroup(path, group.intValue());
+            applyFsGroup(path, group.intValue());
         }
         return path;
     }
@@ -200,7 +202,7 @@ public final class PodVolumes {
      * Applies {@code fsGroup} as with {@code fsGroupChangePolicy: OnRootMismatch}. The root is changed last, so an
      * interrupted change is repeated.
      */
-    private static void giveToGroup(Path volume, int group) throws IOException {
+    private static void applyFsGroup(Path volume, int group) throws IOException {
         if (Files.getAttribute(volume, "unix:gid").equals(group)
                 && ((int) Files.getAttribute(volume, "unix:mode") & SETGID) != 0) {
             return;

@@ -16,7 +16,7 @@ import java.util.Map;
  */
 final class TokenCache {
 
-    private static final Duration LONGEST_USE = Duration.ofDays(1);
+    private static final Duration MAX_TOKEN_AGE = Duration.ofDays(1);
 
     private record Token(String text, Instant renewal) {}
 
@@ -27,21 +27,22 @@ final class TokenCache {
         this.api = api;
     }
 
-    String of(Pod pod, ServiceAccountTokenProjection wanted, Instant now) {
-        Token token = tokens.get(wanted);
+    String of(Pod pod, ServiceAccountTokenProjection desired, Instant now) {
+        Token token = tokens.get(desired);
         if (token == null || now.isAfter(token.renewal())) {
-            token = request(pod, wanted, now);
-            tokens.put(wanted, token);
+            token = request(pod, desired, now);
+            tokens.put(desired, token);
         }
         return token.text();
     }
 
-    private Token request(Pod pod, ServiceAccountTokenProjection wanted, Instant now) {
-        JsonNode status = PodTokens.request(api, pod, wanted);
+    private Token request(Pod pod, ServiceAccountTokenProjection desired, Instant now) {
+        JsonNode status = PodTokens.request(api, pod, desired);
         Duration use = Duration.between(
                         now, Instant.parse(status.path("expirationTimestamp").asText()))
                 .multipliedBy(4)
                 .dividedBy(5);
-        return new Token(status.path("token").asText(), now.plus(use.compareTo(LONGEST_USE) < 0 ? use : LONGEST_USE));
+        return new Token(
+                status.path("token").asText(), now.plus(use.compareTo(MAX_TOKEN_AGE) < 0 ? use : MAX_TOKEN_AGE));
     }
 }

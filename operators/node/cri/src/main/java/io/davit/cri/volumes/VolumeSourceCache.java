@@ -23,26 +23,26 @@ public final class VolumeSourceCache {
     }
 
     Optional<Map<String, byte[]>> configMap(String namespace, String name) {
-        return once(
+        return getOrLoad(
                 "configmap/" + namespace + "/" + name,
-                () -> api.get(ConfigMap.class, namespace, name).map(found -> {
-                    Map<String, byte[]> all = decoded(found.getBinaryData());
-                    found.getData().forEach((key, value) -> all.put(key, value.getBytes(UTF_8)));
+                () -> api.get(ConfigMap.class, namespace, name).map(configMap -> {
+                    Map<String, byte[]> all = decode(configMap.getBinaryData());
+                    configMap.getData().forEach((key, value) -> all.put(key, value.getBytes(UTF_8)));
                     return all;
                 }));
     }
 
     Optional<Map<String, byte[]>> secret(String namespace, String name) {
-        return once(
+        return getOrLoad(
                 "secret/" + namespace + "/" + name,
-                () -> api.get(Secret.class, namespace, name).map(found -> decoded(found.getData())));
+                () -> api.get(Secret.class, namespace, name).map(secret -> decode(secret.getData())));
     }
 
-    private Optional<Map<String, byte[]>> once(String key, Supplier<Optional<Map<String, byte[]>>> request) {
+    private Optional<Map<String, byte[]>> getOrLoad(String key, Supplier<Optional<Map<String, byte[]>>> request) {
         return read.computeIfAbsent(key, any -> request.get());
     }
 
-    private static Map<String, byte[]> decoded(Map<String, String> base64) {
+    private static Map<String, byte[]> decode(Map<String, String> base64) {
         Map<String, byte[]> all = new HashMap<>();
         base64.forEach((key, value) -> all.put(key, Base64.getDecoder().decode(value)));
         return all;

@@ -18,34 +18,34 @@ import org.junit.jupiter.api.Test;
 
 class GrpcConnectionTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @Test
-    void aProbeAsksTheHealthServiceForItsName() throws Exception {
+    void aProbeSendsTheServiceNameToTheHealthService() throws Exception {
         var check = GrpcCalls.method(
                 "grpc.health.v1.Health/Check",
                 HealthCheckRequest.getDefaultInstance(),
                 HealthCheckResponse.getDefaultInstance());
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(ServerServiceDefinition.builder("grpc.health.v1.Health")
-                        .addMethod(check, ServerCalls.asyncUnaryCall((request, answer) -> {
+                        .addMethod(check, ServerCalls.asyncUnaryCall((request, response) -> {
                             boolean broken = request.getService().equals("broken");
-                            answer.onNext(HealthCheckResponse.newBuilder()
+                            response.onNext(HealthCheckResponse.newBuilder()
                                     .setStatus(broken ? ServingStatus.NOT_SERVING : ServingStatus.SERVING)
                                     .build());
-                            answer.onCompleted();
+                            response.onCompleted();
                         }))
                         .build())
                 .build()
                 .start();
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getPort());
         try {
-            assertThat(GrpcConnection.isServing(address, null, PATIENCE)).isTrue();
-            assertThat(GrpcConnection.isServing(address, "broken", PATIENCE)).isFalse();
+            assertThat(GrpcConnection.isServing(address, null, TIMEOUT)).isTrue();
+            assertThat(GrpcConnection.isServing(address, "broken", TIMEOUT)).isFalse();
         } finally {
             server.shutdownNow().awaitTermination();
         }
-        assertThatThrownBy(() -> GrpcConnection.isServing(address, null, PATIENCE))
+        assertThatThrownBy(() -> GrpcConnection.isServing(address, null, TIMEOUT))
                 .isInstanceOf(CriException.class);
     }
 }

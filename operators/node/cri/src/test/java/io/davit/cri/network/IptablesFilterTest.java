@@ -41,7 +41,7 @@ class IptablesFilterTest {
     }
 
     @Test
-    void leavesNothingOfItsOwnWhenNothingIsWanted() {
+    void removesAllItsRulesForAnEmptyState() {
         assertThat(IptablesFilter.script(Map.of(), SAVED).lines())
                 .containsExactly(
                         "*nat",

@@ -60,7 +60,7 @@ class CriLogFileTest {
     }
 
     @Test
-    void keepsPartsAndWaitsForTheEndOfAnEntry() throws Exception {
+    void buffersPartialEntries() throws Exception {
         Path file = folder.resolve("0.log");
 
         assertThat(follow(
@@ -71,12 +71,12 @@ class CriLogFileTest {
     }
 
     @Test
-    void tellsALastLineWithoutAnEnd() throws Exception {
+    void emitsAnUnterminatedLastLine() throws Exception {
         Path file = folder.resolve("0.log");
         append(file, TIME + "stdout F first\n" + TIME + "stdout P <h1>Ahoy</h1>\n");
 
         assertThat(follow(new CriLogFile(file), () -> {})).containsExactly("first\n", "<h1>Ahoy</h1>");
-        assertThat(new CriLogFile(file).end()).isEqualTo("first\n<h1>Ahoy</h1>");
+        assertThat(new CriLogFile(file).tail()).isEqualTo("first\n<h1>Ahoy</h1>");
     }
 
     @Test

@@ -79,7 +79,7 @@ class HttpProbeTest {
         "/301?http://localhost/, WARNING",
         "/unfinished?20000, SUCCESS"
     })
-    void judgesTheLastResponseOfTheSameHost(String path, ProbeResult.Status status) throws Exception {
+    void evaluatesTheLastResponseFromTheSameHost(String path, ProbeResult.Status status) throws Exception {
         assertThat(probe(path).run(TIMEOUT).status()).isEqualTo(status);
     }
 

@@ -19,7 +19,7 @@ class PodDnsSettingsTest {
     }
 
     @Test
-    void theClustersNamesComeFirstAndDnsConfigAddsToThem() {
+    void clusterSearchDomainsPrecedeDnsConfig() {
         assertThat(names("dnsConfig: {searches: [more.example], options: [{name: ndots, value: '2'}]}")
                         .resolver("10.244.0.1", NODE))
                 .isEqualTo(new ResolvConf(
@@ -34,7 +34,7 @@ class PodDnsSettingsTest {
     }
 
     @Test
-    void onlyPodsInTheNodesNetworkAskItsLoopback() {
+    void onlyHostNetworkPodsUseALoopbackResolver() {
         assertThat(names("hostNetwork: true").resolver("10.244.0.1", NODE)).isEqualTo(NODE);
         assertThat(names("dnsPolicy: Default").resolver("10.244.0.1", NODE).servers())
                 .containsExactly("10.244.0.1");

@@ -40,7 +40,7 @@ class AtomicWriterTest {
     }
 
     @Test
-    void refusesPathsThatLeaveTheVolume() {
+    void rejectsPathsThatLeaveTheVolume() {
         assertThatThrownBy(() -> AtomicWriter.write(volume, Map.of("a/../../b", text("1")), null, Instant.EPOCH))
                 .hasMessageContaining("invalid path");
     }

@@ -25,5 +25,5 @@ public interface ClusterView {
     Instant now();
 
     /** Requeues a pod because the state of one of its containers changed. */
-    void changed(Pod pod);
+    void requeue(Pod pod);
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
  * One instance of a container, from its start to its termination.
  *
  * @param id the runtime's container ID
- * @param ended empty while it is running
+ * @param finishedAt empty while it is running
  */
-public record ContainerInstance(Pod pod, Container container, String id, Instant started, Optional<Instant> ended) {}
+public record ContainerInstance(
+        Pod pod, Container container, String id, Instant started, Optional<Instant> finishedAt) {}

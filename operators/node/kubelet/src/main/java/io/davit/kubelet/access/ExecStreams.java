@@ -23,6 +23,6 @@ public record ExecStreams(
     /** A terminal size in characters. */
     public record Size(int width, int height) {
 
-        public static final Size USUAL = new Size(80, 24);
+        public static final Size DEFAULT = new Size(80, 24);
     }
 }

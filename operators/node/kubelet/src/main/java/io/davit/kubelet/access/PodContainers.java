@@ -30,7 +30,7 @@ public final class PodContainers {
         return Stream.of(
                         pod.getSpec().getContainers().stream(),
                         pod.getSpec().getInitContainers().stream(),
-                        pod.getSpec().getEphemeralContainers().stream().map(PodContainers::plain))
+                        pod.getSpec().getEphemeralContainers().stream().map(PodContainers::toContainer))
                 .flatMap(all -> all)
                 .filter(each -> each.getName().equals(name))
                 .findFirst();
@@ -50,7 +50,7 @@ public final class PodContainers {
     }
 
     /** Converts an ephemeral container to a regular one, dropping only its target. */
-    public static Container plain(EphemeralContainer debugging) {
+    public static Container toContainer(EphemeralContainer debugging) {
         return new ContainerBuilder()
                 .withName(debugging.getName())
                 .withImage(debugging.getImage())

@@ -19,23 +19,23 @@ import java.util.stream.Stream;
 /**
  * Checks whether another pod fits a node with its admitted pods, as kubelet does. Only the first reason is reported.
  */
-record NodeFit(Node node, Collection<PodFootprint> present) {
+record NodeFit(Node node, Collection<PodFootprint> admitted) {
 
     private static final String PODS = "pods";
     private static final List<String> FIRST = List.of(CPU, MEMORY, "ephemeral-storage");
     private static final String SYSTEM = "kubernetes.io/os";
 
-    Optional<Rejection> lack(PodSpec pod, PodFootprint wanted) {
-        return system(pod).or(() -> resources(wanted)).or(() -> others(pod, wanted));
+    Optional<Rejection> findRejection(PodSpec pod, PodFootprint desired) {
+        return system(pod).or(() -> resources(desired)).or(() -> checkPlacement(pod, desired));
     }
 
     /** Returns the shortfall by resource, or an empty map if the pod is also rejected for another reason. */
-    Map<String, Long> missing(PodSpec pod, PodFootprint wanted) {
+    Map<String, Long> missing(PodSpec pod, PodFootprint desired) {
         Map<String, Long> missing = new TreeMap<>();
-        if (system(pod).or(() -> others(pod, wanted)).isEmpty()) {
+        if (system(pod).or(() -> checkPlacement(pod, desired)).isEmpty()) {
             Map<String, Long> capacity = PodRequests.amounts(node.getStatus().getAllocatable());
-            missing.put(PODS, present.size() + 1 - capacity.getOrDefault(PODS, 0L));
-            wanted.requests().forEach((resource, amount) -> {
+            missing.put(PODS, admitted.size() + 1 - capacity.getOrDefault(PODS, 0L));
+            desired.requests().forEach((resource, amount) -> {
                 if (isOfNode(resource, capacity)) {
                     missing.put(resource, amount + used(resource) - capacity.getOrDefault(resource, 0L));
                 }
@@ -49,58 +49,58 @@ record NodeFit(Node node, Collection<PodFootprint> present) {
      * Returns why a pod cannot be resized: {@code Infeasible} if it exceeds the node, {@code Deferred} if other pods
      * are in the way.
      */
-    Optional<Rejection> resize(PodFootprint wanted) {
+    Optional<Rejection> resize(PodFootprint desired) {
         Map<String, Long> capacity = PodRequests.amounts(node.getStatus().getAllocatable());
         return Stream.of(MEMORY, CPU)
-                .filter(resource -> wanted.of(resource) > capacity.getOrDefault(resource, 0L))
+                .filter(resource -> desired.of(resource) > capacity.getOrDefault(resource, 0L))
                 .findFirst()
                 .map(resource -> new Rejection(
                         "Infeasible",
                         "Node didn't have enough capacity: %s, requested: %d, capacity: %d"
-                                .formatted(resource, wanted.of(resource), capacity.getOrDefault(resource, 0L))))
-                .or(() -> resources(wanted).map(lack -> new Rejection("Deferred", lack.message())));
+                                .formatted(resource, desired.of(resource), capacity.getOrDefault(resource, 0L))))
+                .or(() -> resources(desired).map(rejection -> new Rejection("Deferred", rejection.message())));
     }
 
     private long used(String resource) {
-        return present.stream().mapToLong(each -> each.of(resource)).sum();
+        return admitted.stream().mapToLong(each -> each.of(resource)).sum();
     }
 
-    private Optional<Rejection> others(PodSpec pod, PodFootprint wanted) {
+    private Optional<Rejection> checkPlacement(PodSpec pod, PodFootprint desired) {
         return (NodeMatcher.allow(pod, node)
                         ? Optional.<Rejection>empty()
                         : failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector"))
-                .or(() -> ports(wanted))
-                .or(() -> Taints.untolerated(
+                .or(() -> ports(desired))
+                .or(() -> Taints.findUntolerated(
                                 node.getSpec().getTaints(), pod.getTolerations(), List.of(Taints.NO_EXECUTE))
                         .flatMap(any -> failed("TaintToleration", "node(s) had taints that the pod didn't tolerate")));
     }
 
     private Optional<Rejection> system(PodSpec pod) {
-        String present = Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.<String, String>of())
+        String existing = Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.<String, String>of())
                 .getOrDefault(SYSTEM, "linux");
-        return pod.getOs() == null || present.equals(pod.getOs().getName())
+        return pod.getOs() == null || existing.equals(pod.getOs().getName())
                 ? Optional.empty()
                 : Optional.of(new Rejection(
                         "PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS"));
     }
 
-    private Optional<Rejection> resources(PodFootprint wanted) {
+    private Optional<Rejection> resources(PodFootprint desired) {
         Map<String, Long> capacity = PodRequests.amounts(node.getStatus().getAllocatable());
-        long room = capacity.getOrDefault(PODS, 0L);
-        if (present.size() + 1 > room) {
-            return outOf(PODS, 1, present.size(), room);
+        long maxPods = capacity.getOrDefault(PODS, 0L);
+        if (admitted.size() + 1 > maxPods) {
+            return outOf(PODS, 1, admitted.size(), maxPods);
         }
         return Stream.concat(
                         FIRST.stream(),
-                        wanted.requests().keySet().stream()
+                        desired.requests().keySet().stream()
                                 .filter(resource -> !FIRST.contains(resource))
                                 .sorted())
-                .filter(resource -> wanted.of(resource) > 0 && isOfNode(resource, capacity))
+                .filter(resource -> desired.of(resource) > 0 && isOfNode(resource, capacity))
                 .flatMap(resource -> {
                     long used = used(resource);
                     long all = capacity.getOrDefault(resource, 0L);
-                    return wanted.of(resource) > all - used
-                            ? outOf(resource, wanted.of(resource), used, all).stream()
+                    return desired.of(resource) > all - used
+                            ? outOf(resource, desired.of(resource), used, all).stream()
                             : Stream.empty();
                 })
                 .findFirst();
@@ -121,16 +121,16 @@ record NodeFit(Node node, Collection<PodFootprint> present) {
                         .formatted(resource, requested, used, capacity)));
     }
 
-    private Optional<Rejection> ports(PodFootprint wanted) {
-        boolean taken = wanted.ports().stream()
+    private Optional<Rejection> ports(PodFootprint desired) {
+        boolean portInUse = desired.ports().stream()
                 .anyMatch(port ->
-                        present.stream().flatMap(each -> each.ports().stream()).anyMatch(port::collides));
-        return taken
+                        admitted.stream().flatMap(each -> each.ports().stream()).anyMatch(port::collides));
+        return portInUse
                 ? failed("NodePorts", "node(s) didn't have free ports for the requested pod ports")
                 : Optional.empty();
     }
 
-    private static Optional<Rejection> failed(String check, String why) {
-        return Optional.of(new Rejection(check, "Predicate %s failed: %s".formatted(check, why)));
+    private static Optional<Rejection> failed(String check, String reason) {
+        return Optional.of(new Rejection(check, "Predicate %s failed: %s".formatted(check, reason)));
     }
 }

@@ -26,24 +26,25 @@ public final class PodAdmitter {
     public PodAdmitter(Cache<Pod> pods, Cache<Node> nodes) {
         this.pods = pods;
         this.nodes = nodes;
-        pods.onChange(this::changed);
+        pods.onChange(this::onChange);
     }
 
     /** Admits the pod and reserves its resources, or returns why it is rejected. Idempotent for an admitted pod. */
     public synchronized Optional<Rejection> check(Pod pod) {
         if (!complete) {
-            pods.all().stream().filter(PodAdmitter::hasBegun).forEach(this::accept);
+            pods.all().stream().filter(PodAdmitter::hasStarted).forEach(this::accept);
             complete = true;
         }
-        if (hasBegun(pod) || pod.getMetadata().getDeletionTimestamp() != null || isAccepted(pod)) {
+        if (hasStarted(pod) || pod.getMetadata().getDeletionTimestamp() != null || isAccepted(pod)) {
             return Optional.empty();
         }
-        PodFootprint wanted = PodFootprint.of(pod.getSpec());
+        PodFootprint desired = PodFootprint.of(pod.getSpec());
         Optional<Rejection> rejection = nodes.get(new Key(null, pod.getSpec().getNodeName()))
-                .flatMap(node ->
-                        new NodeFit(node, on(node.getMetadata().getName()).values()).lack(pod.getSpec(), wanted));
+                .flatMap(node -> new NodeFit(
+                                node, podsOn(node.getMetadata().getName()).values())
+                        .findRejection(pod.getSpec(), desired));
         if (rejection.isEmpty() && isAlive(pod)) {
-            on(pod.getSpec().getNodeName()).put(pod.getMetadata().getUid(), wanted);
+            podsOn(pod.getSpec().getNodeName()).put(pod.getMetadata().getUid(), desired);
         }
         return rejection;
     }
@@ -52,16 +53,16 @@ public final class PodAdmitter {
     public synchronized Optional<Rejection> resize(Pod pod) {
         String uid = pod.getMetadata().getUid();
         String node = pod.getSpec().getNodeName();
-        PodFootprint wanted = PodFootprint.of(pod.getSpec());
-        if (wanted.equals(on(node).getOrDefault(uid, wanted))) {
+        PodFootprint desired = PodFootprint.of(pod.getSpec());
+        if (desired.equals(podsOn(node).getOrDefault(uid, desired))) {
             return Optional.empty();
         }
-        Map<String, PodFootprint> others = new HashMap<>(on(node));
+        Map<String, PodFootprint> others = new HashMap<>(podsOn(node));
         others.remove(uid);
         Optional<Rejection> rejection =
-                nodes.get(new Key(null, node)).flatMap(found -> new NodeFit(found, others.values()).resize(wanted));
+                nodes.get(new Key(null, node)).flatMap(found -> new NodeFit(found, others.values()).resize(desired));
         if (rejection.isEmpty()) {
-            on(node).put(uid, wanted);
+            podsOn(node).put(uid, desired);
         }
         return rejection;
     }
@@ -72,7 +73,8 @@ public final class PodAdmitter {
      */
     public synchronized Map<String, Long> missing(Pod pod) {
         return nodes.get(new Key(null, pod.getSpec().getNodeName()))
-                .map(node -> new NodeFit(node, on(node.getMetadata().getName()).values())
+                .map(node -> new NodeFit(
+                                node, podsOn(node.getMetadata().getName()).values())
                         .missing(pod.getSpec(), PodFootprint.of(pod.getSpec())))
                 .orElse(Map.of());
     }
@@ -83,7 +85,7 @@ public final class PodAdmitter {
      */
     private boolean isAlive(Pod pod) {
         return pods.get(Key.of(pod))
-                .filter(now -> isSame(now, pod) && !hasEnded(now))
+                .filter(now -> isSame(now, pod) && !isTerminal(now))
                 .isPresent();
     }
 
@@ -91,17 +93,17 @@ public final class PodAdmitter {
         return one.getMetadata().getUid().equals(other.getMetadata().getUid());
     }
 
-    private Map<String, PodFootprint> on(String node) {
+    private Map<String, PodFootprint> podsOn(String node) {
         return accepted.computeIfAbsent(node, any -> new HashMap<>());
     }
 
     private boolean isAccepted(Pod pod) {
-        return on(pod.getSpec().getNodeName()).containsKey(pod.getMetadata().getUid());
+        return podsOn(pod.getSpec().getNodeName()).containsKey(pod.getMetadata().getUid());
     }
 
     private void accept(Pod pod) {
-        if (!hasEnded(pod) && pod.getSpec().getNodeName() != null) {
-            on(pod.getSpec().getNodeName())
+        if (!isTerminal(pod) && pod.getSpec().getNodeName() != null) {
+            podsOn(pod.getSpec().getNodeName())
                     .put(
                             pod.getMetadata().getUid(),
                             PodFootprint.of(AllocatedResources.applyTo(pod).getSpec()));
@@ -109,18 +111,18 @@ public final class PodAdmitter {
     }
 
     /** Returns whether the node has reported a status for the pod. */
-    private static boolean hasBegun(Pod pod) {
+    private static boolean hasStarted(Pod pod) {
         return pod.getStatus() != null && pod.getStatus().getStartTime() != null;
     }
 
-    private static boolean hasEnded(Pod pod) {
+    private static boolean isTerminal(Pod pod) {
         String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
 
-    private synchronized void changed(ObjectChange<Pod> change) {
+    private synchronized void onChange(ObjectChange<Pod> change) {
         Pod pod = change.object();
-        if (change.after() == null || hasEnded(pod)) {
+        if (change.after() == null || isTerminal(pod)) {
             release(pod);
         }
         if (change.before() != null && !isSame(change.before(), pod)) {
@@ -130,7 +132,7 @@ public final class PodAdmitter {
 
     private void release(Pod pod) {
         if (accepted.containsKey(pod.getSpec().getNodeName())) {
-            on(pod.getSpec().getNodeName()).remove(pod.getMetadata().getUid());
+            podsOn(pod.getSpec().getNodeName()).remove(pod.getMetadata().getUid());
         }
     }
 }

@@ -25,12 +25,12 @@ public interface ConfigSources {
             @Override
             public Optional<Set<String>> configMap(String name) {
                 return api.get(ConfigMap.class, namespace, name)
-                        .map(found -> keys(found.getData(), found.getBinaryData()));
+                        .map(configMap -> keys(configMap.getData(), configMap.getBinaryData()));
             }
 
             @Override
             public Optional<Set<String>> secret(String name) {
-                return api.get(Secret.class, namespace, name).map(found -> keys(found.getData(), null));
+                return api.get(Secret.class, namespace, name).map(secret -> keys(secret.getData(), null));
             }
         };
     }

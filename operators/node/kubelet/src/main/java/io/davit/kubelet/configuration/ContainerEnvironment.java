@@ -45,7 +45,7 @@ public final class ContainerEnvironment {
     private final Container container;
     private final Map<String, Quantity> allocatable;
     private final Map<String, String> services = new LinkedHashMap<>();
-    private final Map<String, String> own = new LinkedHashMap<>();
+    private final Map<String, String> declared = new LinkedHashMap<>();
 
     private ContainerEnvironment(ClusterClient api, Pod pod, Container container, Map<String, Quantity> allocatable) {
         this.allocatable = allocatable;
@@ -74,7 +74,7 @@ public final class ContainerEnvironment {
 
     public Map<String, String> variables() {
         Map<String, String> all = new LinkedHashMap<>(services);
-        all.putAll(own);
+        all.putAll(declared);
         return all;
     }
 
@@ -85,7 +85,7 @@ public final class ContainerEnvironment {
                     ? expand(Objects.requireNonNullElse(each.getValue(), ""))
                     : value(each.getValueFrom());
             if (value != null) {
-                own.put(each.getName(), value);
+                declared.put(each.getName(), value);
             }
         }
     }
@@ -93,11 +93,12 @@ public final class ContainerEnvironment {
     private void addAll(EnvFromSource source) {
         String prefix = Objects.requireNonNullElse(source.getPrefix(), "");
         if (source.getConfigMapRef() != null) {
-            texts(api, pod, source.getConfigMapRef().getName()).forEach((key, value) -> own.put(prefix + key, value));
+            texts(api, pod, source.getConfigMapRef().getName())
+                    .forEach((key, value) -> declared.put(prefix + key, value));
         }
         if (source.getSecretRef() != null) {
             secrets(api, pod, source.getSecretRef().getName())
-                    .forEach((key, value) -> own.put(prefix + key, new String(value, StandardCharsets.UTF_8)));
+                    .forEach((key, value) -> declared.put(prefix + key, new String(value, StandardCharsets.UTF_8)));
         }
     }
 
@@ -124,7 +125,7 @@ public final class ContainerEnvironment {
      * escapes a dollar sign.
      */
     public String expand(String text) {
-        return expand(text, own, services);
+        return expand(text, declared, services);
     }
 
     /** Expands references in a probe's command. As in the kubelet, a variable with {@code valueFrom} is empty there. */
@@ -134,14 +135,14 @@ public final class ContainerEnvironment {
         return command.stream().map(word -> expand(word, values, Map.of())).toList();
     }
 
-    private static String expand(String text, Map<String, String> own, Map<String, String> services) {
+    private static String expand(String text, Map<String, String> declared, Map<String, String> services) {
         return REFERENCE
                 .matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        found.group(1) == null
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        match.group(1) == null
                                 ? "$"
-                                : own.getOrDefault(
-                                        found.group(1), services.getOrDefault(found.group(1), found.group()))));
+                                : declared.getOrDefault(
+                                        match.group(1), services.getOrDefault(match.group(1), match.group()))));
     }
 
     /**

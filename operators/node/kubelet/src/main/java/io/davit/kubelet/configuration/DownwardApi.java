@@ -35,7 +35,7 @@ public final class DownwardApi {
             case "metadata.uid" -> pod.getMetadata().getUid();
             case "metadata.labels", "metadata.annotations" ->
                 map(pod, path.substring("metadata.".length())).entrySet().stream()
-                        .map(each -> each.getKey() + "=\"" + quoted(each.getValue()) + "\"")
+                        .map(each -> each.getKey() + "=\"" + quote(each.getValue()) + "\"")
                         .sorted()
                         .collect(Collectors.joining("\n"));
             case "spec.nodeName" -> pod.getSpec().getNodeName();
@@ -46,13 +46,13 @@ public final class DownwardApi {
         };
     }
 
-    private static String quoted(String value) {
+    private static String quote(String value) {
         return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }
 
-    private static Map<String, String> map(Pod pod, String which) {
+    private static Map<String, String> map(Pod pod, String field) {
         return Objects.requireNonNullElse(
-                which.equals("labels")
+                field.equals("labels")
                         ? pod.getMetadata().getLabels()
                         : pod.getMetadata().getAnnotations(),
                 Map.of());
@@ -62,12 +62,12 @@ public final class DownwardApi {
      * Resolves a resource field, rounded up to the divisor. Unset limits default to the node's allocatable resources.
      */
     public static String resource(
-            Pod pod, Container container, ResourceFieldSelector wanted, Map<String, Quantity> allocatable) {
+            Pod pod, Container container, ResourceFieldSelector desired, Map<String, Quantity> allocatable) {
         Container of = pod.getSpec().getContainers().stream()
-                .filter(each -> each.getName().equals(wanted.getContainerName()))
+                .filter(each -> each.getName().equals(desired.getContainerName()))
                 .findFirst()
                 .orElse(container);
-        String[] parts = wanted.getResource().split("\\.", 2);
+        String[] parts = desired.getResource().split("\\.", 2);
         Map<String, Quantity> amounts = of.getResources() == null
                 ? Map.of()
                 : parts[0].equals("limits")
@@ -77,9 +77,9 @@ public final class DownwardApi {
         Quantity none = new Quantity("0");
         Quantity amount = Objects.requireNonNullElse(amounts, Map.<String, Quantity>of())
                 .getOrDefault(name, parts[0].equals("limits") ? allocatable.getOrDefault(name, none) : none);
-        BigDecimal divisor = wanted.getDivisor() == null
+        BigDecimal divisor = desired.getDivisor() == null
                 ? BigDecimal.ONE
-                : wanted.getDivisor().getNumericalAmount();
+                : desired.getDivisor().getNumericalAmount();
         return amount.getNumericalAmount()
                 .divide(divisor.signum() == 0 ? BigDecimal.ONE : divisor, 0, RoundingMode.CEILING)
                 .toPlainString();

@@ -14,15 +14,15 @@ public final class PodTokens {
     private PodTokens() {}
 
     /** Returns the status of the TokenRequest. */
-    public static JsonNode request(ClusterClient api, Pod pod, ServiceAccountTokenProjection wanted) {
+    public static JsonNode request(ClusterClient api, Pod pod, ServiceAccountTokenProjection desired) {
         ObjectNode request = JsonNodeFactory.instance.objectNode();
         request.put("apiVersion", "authentication.k8s.io/v1").put("kind", "TokenRequest");
         ObjectNode spec = request.putObject("spec");
-        if (wanted.getAudience() != null) {
-            spec.putArray("audiences").add(wanted.getAudience());
+        if (desired.getAudience() != null) {
+            spec.putArray("audiences").add(desired.getAudience());
         }
-        if (wanted.getExpirationSeconds() != null) {
-            spec.put("expirationSeconds", wanted.getExpirationSeconds());
+        if (desired.getExpirationSeconds() != null) {
+            spec.put("expirationSeconds", desired.getExpirationSeconds());
         }
         ObjectMeta meta = pod.getMetadata();
         spec.putObject("boundObjectRef")

@@ -28,14 +28,14 @@ public record RequiredReferences(String namespace, ConfigSources sources, boolea
             + Simulation.USE_REAL_NODES;
 
     /** The root CA ConfigMap, which every namespace gets automatically. */
-    private static final String AUTHORITY = "kube-root-ca.crt";
+    private static final String ROOT_CA_CONFIG_MAP = "kube-root-ca.crt";
 
     /** Returns a message for each missing source of the pod's volumes. */
     public List<String> volumes(Pod pod) {
         return pod.getSpec().getVolumes().stream()
                 .flatMap(volume -> volume(volume)
-                        .map(lack ->
-                                "MountVolume.SetUp failed for volume \"%s\" : %s".formatted(volume.getName(), lack))
+                        .map(missing ->
+                                "MountVolume.SetUp failed for volume \"%s\" : %s".formatted(volume.getName(), missing))
                         .stream())
                 .toList();
     }
@@ -64,18 +64,19 @@ public record RequiredReferences(String namespace, ConfigSources sources, boolea
     }
 
     private Optional<String> configMap(String name, List<KeyToPath> items, @Nullable Boolean optional) {
-        return name.equals(AUTHORITY) || Boolean.TRUE.equals(optional)
+        return name.equals(ROOT_CA_CONFIG_MAP) || Boolean.TRUE.equals(optional)
                 ? Optional.empty()
-                : lack("configmap", name, sources.configMap(name), items, "configmap references non-existent config");
+                : findMissing(
+                        "configmap", name, sources.configMap(name), items, "configmap references non-existent config");
     }
 
     private Optional<String> secret(String name, List<KeyToPath> items, @Nullable Boolean optional) {
         return Boolean.TRUE.equals(optional)
                 ? Optional.empty()
-                : lack("secret", name, sources.secret(name), items, "references non-existent secret");
+                : findMissing("secret", name, sources.secret(name), items, "references non-existent secret");
     }
 
-    private Optional<String> lack(
+    private Optional<String> findMissing(
             String kind, String name, Optional<Set<String>> keys, List<KeyToPath> items, String problem) {
         return keys.isEmpty()
                 ? Optional.of(notFound(kind, name))

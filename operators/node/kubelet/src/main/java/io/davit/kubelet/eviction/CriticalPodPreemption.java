@@ -22,8 +22,8 @@ public final class CriticalPodPreemption {
         this.missing = missing;
     }
 
-    public static TerminationReason end() {
-        return TerminationReason.FOR_A_CRITICAL_POD;
+    public static TerminationReason terminationReason() {
+        return TerminationReason.PREEMPTED;
     }
 
     /**
@@ -38,13 +38,13 @@ public final class CriticalPodPreemption {
                 .filter(pod -> !CriticalPods.is(pod) || CriticalPods.priority(pod) < CriticalPods.priority(critical))
                 .toList();
         CriticalPodPreemption preemption = new CriticalPodPreemption(missing);
-        return preemption.left(lesser).isEmpty() ? preemption.fewest(lesser) : List.of();
+        return preemption.left(lesser).isEmpty() ? preemption.minimalVictims(lesser) : List.of();
     }
 
     /** Returns the remaining shortfall after these pods are removed. */
-    private Map<String, Long> left(Collection<Pod> gone) {
+    private Map<String, Long> left(Collection<Pod> evicted) {
         Map<String, Long> left = new TreeMap<>(missing);
-        gone.forEach(pod -> left.replaceAll((resource, amount) -> amount - share(pod, resource)));
+        evicted.forEach(pod -> left.replaceAll((resource, amount) -> amount - share(pod, resource)));
         left.values().removeIf(amount -> amount <= 0);
         return left;
     }
@@ -56,7 +56,7 @@ public final class CriticalPodPreemption {
     }
 
     /** Selects from each QoS class only what the lower classes together cannot free. */
-    private List<Pod> fewest(List<Pod> lesser) {
+    private List<Pod> minimalVictims(List<Pod> lesser) {
         List<Pod> victims = new ArrayList<>();
         for (String quality : CLASSES) {
             List<Pod> others = new ArrayList<>(victims);

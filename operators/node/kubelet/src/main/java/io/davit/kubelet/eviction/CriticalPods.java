@@ -14,7 +14,7 @@ import java.util.Objects;
 public final class CriticalPods {
 
     /** The priority of {@code system-cluster-critical}, the lowest that makes a pod critical. */
-    private static final int LOWEST = 2_000_000_000;
+    private static final int MIN_CRITICAL_PRIORITY = 2_000_000_000;
 
     private CriticalPods() {}
 
@@ -25,7 +25,7 @@ public final class CriticalPods {
                 || !annotations
                         .getOrDefault("kubernetes.io/config.source", "api")
                         .equals("api")
-                || priority(pod) >= LOWEST;
+                || priority(pod) >= MIN_CRITICAL_PRIORITY;
     }
 
     static int priority(Pod pod) {

@@ -72,12 +72,12 @@ public record ResourcePressure(String resource, Optional<String> threshold) {
     }
 
     /** Returns the eviction reason and messages for the victim. */
-    public TerminationReason end(Pod victim, ResourceUsage usage) {
-        return end(victim, usage, "0");
+    public TerminationReason terminationReason(Pod victim, ResourceUsage usage) {
+        return terminationReason(victim, usage, "0");
     }
 
     /** Returns the eviction reason and messages, including the amount still available. */
-    public TerminationReason end(Pod victim, ResourceUsage usage, String available) {
+    public TerminationReason terminationReason(Pod victim, ResourceUsage usage, String available) {
         StringBuilder message = new StringBuilder("The node was low on resource: %s. ".formatted(resource));
         threshold.ifPresent(
                 amount -> message.append("Threshold quantity: %s, available: %s. ".formatted(amount, available)));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TerminationReason(String reason, String message, String disruption) {
 
-    static final TerminationReason FOR_A_CRITICAL_POD = new TerminationReason(
+    static final TerminationReason PREEMPTED = new TerminationReason(
             "Preempting",
             "Preempted in order to admit critical pod",
             "Pod was preempted by Kubelet to accommodate a critical pod.");

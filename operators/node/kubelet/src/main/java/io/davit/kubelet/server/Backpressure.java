@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Applies backpressure: counts a connection's unread bytes, and pauses reading while there are too many. */
 final class Backpressure {
 
-    private static final int MOST = 256 * 1024;
+    private static final int MAX_PENDING_BYTES = 256 * 1024;
 
     private final Channel channel;
     private final AtomicInteger bytes = new AtomicInteger();
@@ -16,13 +16,13 @@ final class Backpressure {
     }
 
     void grow(int by) {
-        if (bytes.addAndGet(by) > MOST) {
+        if (bytes.addAndGet(by) > MAX_PENDING_BYTES) {
             channel.config().setAutoRead(false);
         }
     }
 
     void shrink(int by) {
-        if (bytes.addAndGet(-by) <= MOST / 2) {
+        if (bytes.addAndGet(-by) <= MAX_PENDING_BYTES / 2) {
             channel.config().setAutoRead(true);
         }
     }

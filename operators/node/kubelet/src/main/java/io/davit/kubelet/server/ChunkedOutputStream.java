@@ -6,13 +6,13 @@ import java.io.OutputStream;
 /** An output stream that splits writes into messages of bounded size. */
 final class ChunkedOutputStream extends OutputStream {
 
-    private static final int LARGEST = 32 * 1024;
+    private static final int MAX_CHUNK_SIZE = 32 * 1024;
 
     private final Sender sender;
 
     /** Sends a byte array, which it may retain. */
     interface Sender {
-        void send(byte[] piece) throws IOException;
+        void send(byte[] chunk) throws IOException;
     }
 
     ChunkedOutputStream(Sender sender) {
@@ -27,10 +27,10 @@ final class ChunkedOutputStream extends OutputStream {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
         for (int sent = 0; sent < length; ) {
-            byte[] piece = new byte[Math.min(LARGEST, length - sent)];
-            System.arraycopy(bytes, offset + sent, piece, 0, piece.length);
-            sender.send(piece);
-            sent += piece.length;
+            byte[] chunk = new byte[Math.min(MAX_CHUNK_SIZE, length - sent)];
+            System.arraycopy(bytes, offset + sent, chunk, 0, chunk.length);
+            sender.send(chunk);
+            sent += chunk.length;
         }
     }
 }

@@ -20,32 +20,33 @@ final class ContainerLookup {
     private ContainerLookup() {}
 
     /** Returns the instance whose log to show: the current or last one, or the previous one if requested. */
-    static ContainerInstance printed(Pod pod, String name, boolean previous) {
-        String what = "container \"%s\" in pod \"%s\""
+    static ContainerInstance print(Pod pod, String name, boolean previous) {
+        String description = "container \"%s\" in pod \"%s\""
                 .formatted(name, pod.getMetadata().getName());
         Container container = PodContainers.find(pod, name)
                 .orElseThrow(() -> HttpStatusException.notFound("container \"%s\" not found in pod \"%s\""
                         .formatted(name, pod.getMetadata().getName())));
         ContainerStatus status = PodContainers.status(pod, name)
-                .orElseThrow(() -> HttpStatusException.badRequest(what + " is not available"));
+                .orElseThrow(() -> HttpStatusException.badRequest(description + " is not available"));
         ContainerState state = Objects.requireNonNullElseGet(status.getState(), ContainerState::new);
         Optional<ContainerStateTerminated> last =
                 Optional.ofNullable(status.getLastState()).map(ContainerState::getTerminated);
         if (previous) {
-            return last.map(end -> ended(pod, container, end))
-                    .orElseThrow(() -> HttpStatusException.badRequest("previous terminated " + what + " not found"));
+            return last.map(end -> terminatedInstance(pod, container, end))
+                    .orElseThrow(
+                            () -> HttpStatusException.badRequest("previous terminated " + description + " not found"));
         }
         if (state.getRunning() != null) {
             return running(pod, container, status);
         }
         return Stream.concat(Stream.ofNullable(state.getTerminated()), last.stream())
                 .findFirst()
-                .map(end -> ended(pod, container, end))
-                .orElseThrow(
-                        () -> HttpStatusException.badRequest(what + " is waiting to start" + why(state.getWaiting())));
+                .map(end -> terminatedInstance(pod, container, end))
+                .orElseThrow(() -> HttpStatusException.badRequest(
+                        description + " is waiting to start" + reason(state.getWaiting())));
     }
 
-    private static String why(@Nullable ContainerStateWaiting waiting) {
+    private static String reason(@Nullable ContainerStateWaiting waiting) {
         String reason = waiting == null ? "" : Objects.requireNonNullElse(waiting.getReason(), "");
         return switch (reason) {
             case "" -> " - no logs yet";
@@ -69,7 +70,7 @@ final class ContainerLookup {
     }
 
     /** Finds the same instance in the pod's current status; empty if the status no longer lists it. */
-    static Optional<ContainerInstance> again(Pod pod, ContainerInstance run) {
+    static Optional<ContainerInstance> refresh(Pod pod, ContainerInstance run) {
         return PodContainers.status(pod, run.container().getName()).flatMap(status -> {
             if (status.getState().getRunning() != null && run.id().equals(status.getContainerID())) {
                 return Optional.of(running(pod, run.container(), status));
@@ -79,7 +80,7 @@ final class ContainerLookup {
                     .map(ContainerState::getTerminated)
                     .filter(end -> end != null && run.id().equals(end.getContainerID()))
                     .findFirst()
-                    .map(end -> ended(pod, run.container(), end));
+                    .map(end -> terminatedInstance(pod, run.container(), end));
         });
     }
 
@@ -92,7 +93,7 @@ final class ContainerLookup {
                 Optional.empty());
     }
 
-    private static ContainerInstance ended(Pod pod, Container container, ContainerStateTerminated end) {
+    private static ContainerInstance terminatedInstance(Pod pod, Container container, ContainerStateTerminated end) {
         if (end.getStartedAt() == null) {
             throw HttpStatusException.badRequest("container \"%s\" in pod \"%s\" is terminated"
                     .formatted(container.getName(), pod.getMetadata().getName()));

@@ -13,10 +13,10 @@ final class InboundStream extends InputStream {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final Deque<byte[]> pieces = new ArrayDeque<>();
+    private final Deque<byte[]> chunks = new ArrayDeque<>();
     private final Backpressure backlog;
-    private int taken;
-    private boolean ended;
+    private int consumed;
+    private boolean finished;
 
     /**
      * @param backlog the backpressure of the stream's connection
@@ -26,12 +26,12 @@ final class InboundStream extends InputStream {
     }
 
     /** Appends data without blocking. */
-    void add(byte[] piece) {
+    void add(byte[] chunk) {
         lock.lock();
         try {
-            if (!ended && piece.length > 0) {
-                pieces.add(piece);
-                backlog.grow(piece.length);
+            if (!finished && chunk.length > 0) {
+                chunks.add(chunk);
+                backlog.grow(chunk.length);
                 changed.signalAll();
             }
         } finally {
@@ -40,10 +40,10 @@ final class InboundStream extends InputStream {
     }
 
     /** Signals the end of the stream. */
-    void end() {
+    void finish() {
         lock.lock();
         try {
-            ended = true;
+            finished = true;
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -55,9 +55,9 @@ final class InboundStream extends InputStream {
     public void close() {
         lock.lock();
         try {
-            ended = true;
-            pieces.forEach(piece -> backlog.shrink(piece.length));
-            pieces.clear();
+            finished = true;
+            chunks.forEach(chunk -> backlog.shrink(chunk.length));
+            chunks.clear();
         } finally {
             lock.unlock();
         }
@@ -76,20 +76,20 @@ final class InboundStream extends InputStream {
         }
         lock.lock();
         try {
-            while (pieces.isEmpty()) {
-                if (ended) {
+            while (chunks.isEmpty()) {
+                if (finished) {
                     return -1;
                 }
                 changed.await();
             }
-            byte[] piece = pieces.element();
-            int count = Math.min(length, piece.length - taken);
-            System.arraycopy(piece, taken, to, offset, count);
-            taken += count;
-            if (taken == piece.length) {
-                pieces.remove();
-                taken = 0;
-                backlog.shrink(piece.length);
+            byte[] chunk = chunks.element();
+            int count = Math.min(length, chunk.length - consumed);
+            System.arraycopy(chunk, consumed, to, offset, count);
+            consumed += count;
+            if (consumed == chunk.length) {
+                chunks.remove();
+                consumed = 0;
+                backlog.shrink(chunk.length);
             }
             return count;
         } catch (InterruptedException e) {
@@ -104,7 +104,7 @@ final class InboundStream extends InputStream {
     public int available() {
         lock.lock();
         try {
-            return pieces.isEmpty() ? 0 : pieces.element().length - taken;
+            return chunks.isEmpty() ? 0 : chunks.element().length - consumed;
         } finally {
             lock.unlock();
         }

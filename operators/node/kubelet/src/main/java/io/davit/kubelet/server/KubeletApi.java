@@ -15,27 +15,27 @@ import java.util.function.Function;
 /** Serves the kubelet API. */
 public final class KubeletApi {
 
-    private static final LogOptions FROM_NOW_ON =
+    private static final LogOptions FOLLOW_NEW_LINES =
             new LogOptions(true, false, false, OptionalLong.of(0), OptionalLong.empty(), OptionalLong.empty(), "");
 
-    private final ClusterView around;
+    private final ClusterView cluster;
     private final PodAccess access;
 
     private final Function<KubeletExchange, String> nodes;
 
     /** Creates a handler for several nodes that share a port. */
-    public KubeletApi(ClusterView around, PodAccess access) {
-        this(around, access, KubeletApi::node);
+    public KubeletApi(ClusterView cluster, PodAccess access) {
+        this(cluster, access, KubeletApi::node);
     }
 
     /** Creates a handler for one node. */
-    public KubeletApi(ClusterView around, PodAccess access, String node) {
-        this(around, access, any -> node);
+    public KubeletApi(ClusterView cluster, PodAccess access, String node) {
+        this(cluster, access, any -> node);
     }
 
-    private KubeletApi(ClusterView around, PodAccess access, Function<KubeletExchange, String> nodes) {
+    private KubeletApi(ClusterView cluster, PodAccess access, Function<KubeletExchange, String> nodes) {
         this.nodes = nodes;
-        this.around = around;
+        this.cluster = cluster;
         this.access = access;
     }
 
@@ -45,7 +45,7 @@ public final class KubeletApi {
             return;
         }
         String node = nodes.apply(request);
-        KubeletAuth.check(request, node, around.api(node));
+        KubeletAuth.check(request, node, cluster.api(node));
         List<String> path = request.segments();
         switch (path.isEmpty() ? "" : path.getFirst()) {
             case "containerLogs" -> logs(request, pod(path), part(path, 3));
@@ -56,7 +56,7 @@ public final class KubeletApi {
                 request.respond(
                         200,
                         "application/json",
-                        StatsSummary.of(node, around, access.usage()).toString());
+                        StatsSummary.of(node, cluster, access.usage()).toString());
             case "metrics" -> {
                 if (!part(path, 1).equals("resource")) {
                     throw missing();
@@ -64,7 +64,7 @@ public final class KubeletApi {
                 request.respond(
                         200,
                         ResourceMetrics.CONTENT_TYPE,
-                        ResourceMetrics.of(StatsSummary.of(node, around, access.usage())));
+                        ResourceMetrics.of(StatsSummary.of(node, cluster, access.usage())));
             }
             default -> throw missing();
         }
@@ -88,7 +88,7 @@ public final class KubeletApi {
 
     private Pod pod(List<String> path) {
         String name = part(path, 2);
-        return around.pod(part(path, 1), name)
+        return cluster.pod(part(path, 1), name)
                 .orElseThrow(() -> HttpStatusException.notFound("pod \"" + name + "\" not found"));
     }
 
@@ -103,7 +103,7 @@ public final class KubeletApi {
 
     private void logs(KubeletExchange request, Pod pod, String container) throws IOException, InterruptedException {
         LogOptions options = LogOptions.of(request);
-        ContainerInstance run = ContainerLookup.printed(pod, container, options.previous());
+        ContainerInstance run = ContainerLookup.print(pod, container, options.previous());
         try (OutputStream body = request.stream()) {
             access.logs(run, lines(options, run, body));
         } catch (LogWriter.LimitReached e) {
@@ -112,7 +112,7 @@ public final class KubeletApi {
     }
 
     private LogWriter lines(LogOptions options, ContainerInstance run, OutputStream to) {
-        return new LogWriter(options, () -> now(run), around::now, to);
+        return new LogWriter(options, () -> now(run), cluster::now, to);
     }
 
     private void exec(KubeletExchange request, ContainerInstance run) throws IOException, InterruptedException {
@@ -125,20 +125,20 @@ public final class KubeletApi {
 
     private void attach(KubeletExchange request, ContainerInstance run) throws IOException, InterruptedException {
         RemoteCommandHandler.join(request, streams -> {
-            access.attach(run, streams, lines(FROM_NOW_ON, run, streams.out()));
+            access.attach(run, streams, lines(FOLLOW_NEW_LINES, run, streams.out()));
             return 0;
         });
     }
 
     /** Returns the current state of the container instance, which counts as terminated if its pod is deleted. */
     private ContainerInstance now(ContainerInstance run) {
-        return run.ended().isPresent()
+        return run.finishedAt().isPresent()
                 ? run
-                : around.pod(
+                : cluster.pod(
                                 run.pod().getMetadata().getNamespace(),
                                 run.pod().getMetadata().getName())
-                        .flatMap(pod -> ContainerLookup.again(pod, run))
+                        .flatMap(pod -> ContainerLookup.refresh(pod, run))
                         .orElseGet(() -> new ContainerInstance(
-                                run.pod(), run.container(), run.id(), run.started(), Optional.of(around.now())));
+                                run.pod(), run.container(), run.id(), run.started(), Optional.of(cluster.now())));
     }
 }

@@ -72,7 +72,7 @@ final class KubeletAuth {
     }
 
     private static User user(KubeletExchange request, ClusterClient api) {
-        User certified = certified(request);
+        User certified = userFromCertificate(request);
         if (certified != null) {
             return certified;
         }
@@ -80,13 +80,13 @@ final class KubeletAuth {
         if (!authorization.startsWith("Bearer ")) {
             throw HttpStatusException.unauthorized();
         }
-        TokenReview asked = new TokenReviewBuilder()
+        TokenReview tokenReview = new TokenReviewBuilder()
                 .withNewSpec()
                 .withToken(authorization.substring("Bearer ".length()).strip())
                 .endSpec()
                 .build();
         TokenReview review =
-                api.send("POST", "/apis/authentication.k8s.io/v1/tokenreviews", JSON, asked, TokenReview.class);
+                api.send("POST", "/apis/authentication.k8s.io/v1/tokenreviews", JSON, tokenReview, TokenReview.class);
         if (!Boolean.TRUE.equals(review.getStatus().getAuthenticated())) {
             throw HttpStatusException.unauthorized();
         }
@@ -94,13 +94,14 @@ final class KubeletAuth {
         return new User(user.getUsername(), user.getGroups());
     }
 
-    private static @Nullable User certified(KubeletExchange request) {
+    private static @Nullable User userFromCertificate(KubeletExchange request) {
         SslHandler tls = request.outlet().channel().pipeline().get(SslHandler.class);
         try {
-            X509Certificate shown = (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
+            X509Certificate certificate =
+                    (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
             String name = "";
             List<String> groups = new ArrayList<>();
-            for (Rdn part : new LdapName(shown.getSubjectX500Principal().getName()).getRdns()) {
+            for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
                 if (part.getType().equalsIgnoreCase("CN")) {
                     name = part.getValue().toString();
                 } else if (part.getType().equalsIgnoreCase("O")) {

@@ -119,7 +119,7 @@ final class KubeletExchange {
         Body(BlockingChannelWriter writer) {
             this.writer = writer;
             this.stream = new ChunkedOutputStream(
-                    piece -> writer.send(new DefaultHttpContent(Unpooled.wrappedBuffer(piece))));
+                    chunk -> writer.send(new DefaultHttpContent(Unpooled.wrappedBuffer(chunk))));
         }
 
         @Override

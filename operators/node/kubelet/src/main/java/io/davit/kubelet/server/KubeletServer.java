@@ -31,27 +31,27 @@ import java.util.concurrent.TimeUnit;
 /** The kubelet HTTPS server, shared by all nodes in this process. */
 public final class KubeletServer implements AutoCloseable {
 
-    private static final int LONGEST_BODY = 64 * 1024;
+    private static final int MAX_BODY_BYTES = 64 * 1024;
 
     private final EventLoopGroup eventLoops =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("nodes", true), NioIoHandler.newFactory());
-    private final Channel listening;
+    private final Channel serverChannel;
     private final String fingerprint;
 
-    private KubeletServer(KubeletApi paths, List<X509Certificate> authorities, InetSocketAddress address) {
-        Credential own = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC())
+    private KubeletServer(KubeletApi paths, List<X509Certificate> caCertificates, InetSocketAddress address) {
+        Credential selfSigned = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC())
                 .serving();
-        this.fingerprint = PinnedCertificate.fingerprint(own.certificate());
+        this.fingerprint = PinnedCertificate.fingerprint(selfSigned.certificate());
         SslContext tls = new JdkSslContext(
-                ClientTls.trusting(authorities, own),
+                ClientTls.trusting(caCertificates, selfSigned),
                 false,
                 null,
                 SupportedCipherSuiteFilter.INSTANCE,
                 ApplicationProtocolConfig.DISABLED,
-                authorities.isEmpty() ? ClientAuth.NONE : ClientAuth.OPTIONAL,
+                caCertificates.isEmpty() ? ClientAuth.NONE : ClientAuth.OPTIONAL,
                 new String[] {"TLSv1.3", "TLSv1.2"},
                 false);
-        this.listening = new ServerBootstrap()
+        this.serverChannel = new ServerBootstrap()
                 .group(eventLoops)
                 .channel(NioServerSocketChannel.class)
                 .childHandler(new ChannelInitializer<SocketChannel>() {
@@ -61,7 +61,7 @@ public final class KubeletServer implements AutoCloseable {
                                 .addLast(
                                         tls.newHandler(channel.alloc()),
                                         new HttpServerCodec(),
-                                        new HttpObjectAggregator(LONGEST_BODY),
+                                        new HttpObjectAggregator(MAX_BODY_BYTES),
                                         new RequestDispatcher(paths));
                     }
                 })
@@ -73,19 +73,20 @@ public final class KubeletServer implements AutoCloseable {
     /**
      * Starts the server on a free loopback port.
      *
-     * @param authorities the client CAs; other clients authenticate with a token
+     * @param caCertificates the client CAs; other clients authenticate with a token
      */
-    public static KubeletServer start(KubeletApi paths, List<X509Certificate> authorities) {
-        return start(paths, authorities, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    public static KubeletServer start(KubeletApi paths, List<X509Certificate> caCertificates) {
+        return start(paths, caCertificates, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 
     /** Starts the server at the given address. */
-    public static KubeletServer start(KubeletApi paths, List<X509Certificate> authorities, InetSocketAddress address) {
-        return new KubeletServer(paths, authorities, address);
+    public static KubeletServer start(
+            KubeletApi paths, List<X509Certificate> caCertificates, InetSocketAddress address) {
+        return new KubeletServer(paths, caCertificates, address);
     }
 
     public int port() {
-        return ((InetSocketAddress) listening.localAddress()).getPort();
+        return ((InetSocketAddress) serverChannel.localAddress()).getPort();
     }
 
     /** Returns the fingerprint of the serving certificate, for pinning. */
@@ -96,7 +97,7 @@ public final class KubeletServer implements AutoCloseable {
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // the remaining threads exit while shutdown continues
     public void close() {
-        listening.close().syncUninterruptibly();
+        serverChannel.close().syncUninterruptibly();
         eventLoops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 }

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 final class LogWriter implements LogConsumer {
 
     /** The polling interval when following a log. */
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private static final int FULL = 16 * 1024;
+    private static final int FLUSH_THRESHOLD = 16 * 1024;
 
     /** The maximum tail size, which is as much of a log as a node keeps. */
-    private static final int LARGEST_TAIL = 10 << 20;
+    private static final int MAX_TAIL_BYTES = 10 << 20;
 
     private static final DateTimeFormatter TIME =
             new DateTimeFormatterBuilder().appendInstant(9).toFormatter();
@@ -36,7 +36,7 @@ final class LogWriter implements LogConsumer {
     private final InstantSource clock;
     private final OutputStream to;
     private final Deque<Entry> tail = new ArrayDeque<>();
-    private final ByteArrayOutputStream waiting = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private final Instant since;
     private long left;
     private int tailBytes;
@@ -77,7 +77,7 @@ final class LogWriter implements LogConsumer {
             return;
         }
         if (past && options.tailLines().isPresent()) {
-            keep(new Entry(time, content), options.tailLines().getAsLong());
+            addToTail(new Entry(time, content), options.tailLines().getAsLong());
             return;
         }
         if (options.timestamps() && atLineStart) {
@@ -87,31 +87,31 @@ final class LogWriter implements LogConsumer {
         append(content);
     }
 
-    private void keep(Entry entry, long most) {
+    private void addToTail(Entry entry, long max) {
         tail.add(entry);
         tailBytes += entry.content().length;
-        while (tail.size() > most || tailBytes > LARGEST_TAIL) {
+        while (tail.size() > max || tailBytes > MAX_TAIL_BYTES) {
             tailBytes -= tail.remove().content().length;
         }
     }
 
     private void append(byte[] line) throws IOException {
         int length = (int) Math.min(left, line.length);
-        waiting.write(line, 0, length);
+        buffer.write(line, 0, length);
         left -= length;
         if (left == 0) {
             flush();
             throw new LimitReached();
         }
-        if (waiting.size() >= FULL) {
+        if (buffer.size() >= FLUSH_THRESHOLD) {
             flush();
         }
     }
 
     private void flush() throws IOException {
-        if (waiting.size() > 0) {
-            to.write(waiting.toByteArray());
-            waiting.reset();
+        if (buffer.size() > 0) {
+            to.write(buffer.toByteArray());
+            buffer.reset();
         }
     }
 
@@ -127,9 +127,9 @@ final class LogWriter implements LogConsumer {
             if (last || !options.follow()) {
                 return Optional.empty();
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         }
-        Optional<Instant> end = run.get().ended();
+        Optional<Instant> end = run.get().finishedAt();
         last = end.isPresent();
         told = end.orElseGet(clock::instant);
         return Optional.of(told);

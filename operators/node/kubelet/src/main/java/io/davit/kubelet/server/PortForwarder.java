@@ -64,7 +64,7 @@ final class PortForwarder {
         try {
             Map<String, SpdyStreams.Stream> waiting = new HashMap<>();
             while (true) {
-                SpdyStreams.Stream next = streams.take();
+                SpdyStreams.Stream next = streams.accept();
                 SpdyStreams.Stream other = waiting.remove(next.header("requestid"));
                 if (other == null) {
                     waiting.put(next.header("requestid"), next);

@@ -27,8 +27,8 @@ final class ProtocolUpgrade {
 
     private static final String VERSION = "X-Stream-Protocol-Version";
     private static final String SPDY = "SPDY/3.1";
-    private static final int LARGEST_FRAME = 1 << 20;
-    private static final long PATIENCE_SECONDS = 5;
+    private static final int MAX_FRAME_BYTES = 1 << 20;
+    private static final long TIMEOUT_SECONDS = 5;
 
     private final KubeletExchange request;
     private final Channel channel;
@@ -44,10 +44,10 @@ final class ProtocolUpgrade {
 
     /** Returns whether the client offers this WebSocket subprotocol. */
     boolean offers(String protocol) {
-        return offered(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL).contains(protocol);
+        return offeredProtocols(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL).contains(protocol);
     }
 
-    private List<String> offered(CharSequence header) {
+    private List<String> offeredProtocols(CharSequence header) {
         return request.headers().getAll(header).stream()
                 .flatMap(value -> Arrays.stream(value.split(",")))
                 .map(String::strip)
@@ -62,7 +62,7 @@ final class ProtocolUpgrade {
      */
     void toWebSocket(List<String> protocols, ChannelHandler... handlers) throws InterruptedException {
         WebSocketServerHandshaker handshaker = new WebSocketServerHandshakerFactory(
-                        request.path(), best(protocols), false, LARGEST_FRAME)
+                        request.path(), best(protocols), false, MAX_FRAME_BYTES)
                 .newHandshaker(request.request());
         if (handshaker == null) {
             throw HttpStatusException.badRequest("unsupported WebSocket version");
@@ -83,18 +83,18 @@ final class ProtocolUpgrade {
         if (!request.header(HttpHeaderNames.UPGRADE).equalsIgnoreCase(SPDY)) {
             throw HttpStatusException.badRequest("unable to upgrade: missing upgrade headers in request");
         }
-        String chosen = protocols.stream()
-                .filter(offered(VERSION)::contains)
+        String selected = protocols.stream()
+                .filter(offeredProtocols(VERSION)::contains)
                 .findFirst()
                 .orElseThrow(() -> HttpStatusException.forbidden(
-                        "unable to upgrade: unable to negotiate protocol: client supports " + offered(VERSION)
+                        "unable to upgrade: unable to negotiate protocol: client supports " + offeredProtocols(VERSION)
                                 + ", server accepts " + protocols));
         DefaultFullHttpResponse response =
                 new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
         response.headers()
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE)
                 .set(HttpHeaderNames.UPGRADE, SPDY)
-                .set(VERSION, chosen);
+                .set(VERSION, selected);
         onEventLoop(() -> {
             channel.writeAndFlush(response);
             channel.pipeline().remove(HttpObjectAggregator.class);
@@ -114,7 +114,7 @@ final class ProtocolUpgrade {
     /** Closes a connection once the client has, or after a short timeout. Closing earlier could lose data in flight. */
     static void awaitEnd(Channel channel) {
         try {
-            channel.closeFuture().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            channel.closeFuture().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

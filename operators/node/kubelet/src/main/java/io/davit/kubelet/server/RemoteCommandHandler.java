@@ -28,50 +28,50 @@ final class RemoteCommandHandler {
 
     static void join(KubeletExchange request, Running process) throws IOException, InterruptedException {
         boolean terminal = request.flag("tty");
-        Set<String> wanted = new HashSet<>(Set.of("error"));
-        want(request, "input", "stdin", wanted);
-        want(request, "output", "stdout", wanted);
+        Set<String> desired = new HashSet<>(Set.of("error"));
+        want(request, "input", "stdin", desired);
+        want(request, "output", "stdout", desired);
         if (terminal) {
-            wanted.add("resize");
+            desired.add("resize");
         } else {
-            want(request, "error", "stderr", wanted);
+            want(request, "error", "stderr", desired);
         }
-        if (wanted.stream().noneMatch(name -> name.startsWith("std"))) {
+        if (desired.stream().noneMatch(name -> name.startsWith("std"))) {
             throw HttpStatusException.badRequest("you must specify at least 1 of stdin, stdout, stderr");
         }
         ProtocolUpgrade upgrade = new ProtocolUpgrade(request);
         try (ExecChannels channels = upgrade.isWebSocket()
                 ? WebSocketChannels.open(request, upgrade)
-                : SpdyChannels.open(request, upgrade, wanted)) {
-            ExecStreams streams = streams(channels, wanted, terminal);
+                : SpdyChannels.open(request, upgrade, desired)) {
+            ExecStreams streams = streams(channels, desired, terminal);
             channels.out("error").write(JSON.writeValueAsBytes(outcome(process, streams)));
         }
     }
 
-    private static void want(KubeletExchange request, String flag, String name, Set<String> wanted) {
+    private static void want(KubeletExchange request, String flag, String name, Set<String> desired) {
         if (request.flag(flag)) {
-            wanted.add(name);
+            desired.add(name);
         }
     }
 
-    private static ExecStreams streams(ExecChannels channels, Set<String> wanted, boolean terminal) {
-        OutputStream out = wanted.contains("stdout") ? channels.out("stdout") : OutputStream.nullOutputStream();
-        AtomicReference<Size> size = new AtomicReference<>(Size.USUAL);
+    private static ExecStreams streams(ExecChannels channels, Set<String> desired, boolean terminal) {
+        OutputStream out = desired.contains("stdout") ? channels.out("stdout") : OutputStream.nullOutputStream();
+        AtomicReference<Size> size = new AtomicReference<>(Size.DEFAULT);
         if (terminal) {
             InputStream sizes = channels.in("resize");
-            Thread.ofVirtual().name("terminal-size").start(() -> follow(sizes, size));
+            Thread.ofVirtual().name("terminal-size").start(() -> applyResizes(sizes, size));
         }
         return new ExecStreams(
-                wanted.contains("stdin") ? channels.in("stdin") : InputStream.nullInputStream(),
+                desired.contains("stdin") ? channels.in("stdin") : InputStream.nullInputStream(),
                 out,
-                terminal ? out : wanted.contains("stderr") ? channels.out("stderr") : OutputStream.nullOutputStream(),
+                terminal ? out : desired.contains("stderr") ? channels.out("stderr") : OutputStream.nullOutputStream(),
                 terminal,
                 size::get,
-                wanted.contains("stdin"));
+                desired.contains("stdin"));
     }
 
     /** Applies terminal resize messages until the connection closes. */
-    private static void follow(InputStream sizes, AtomicReference<Size> size) {
+    private static void applyResizes(InputStream sizes, AtomicReference<Size> size) {
         try (MappingIterator<JsonNode> all = JSON.readerFor(JsonNode.class).readValues(sizes)) {
             while (all.hasNextValue()) {
                 JsonNode next = all.nextValue();

@@ -19,7 +19,7 @@ final class RequestDispatcher extends SimpleChannelInboundHandler<FullHttpReques
     private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
 
     private final KubeletApi paths;
-    private @Nullable Thread answering;
+    private @Nullable Thread handlerThread;
 
     RequestDispatcher(KubeletApi paths) {
         this.paths = paths;
@@ -28,18 +28,18 @@ final class RequestDispatcher extends SimpleChannelInboundHandler<FullHttpReques
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
         // requests have no body, and the received buffer is returned to its pool
-        FullHttpRequest kept = new DefaultFullHttpRequest(
+        FullHttpRequest retained = new DefaultFullHttpRequest(
                 request.protocolVersion(),
                 request.method(),
                 request.uri(),
                 Unpooled.EMPTY_BUFFER,
                 request.headers(),
                 request.trailingHeaders());
-        KubeletExchange exchange = new KubeletExchange(kept, context.channel());
-        answering = Thread.ofVirtual().name("node-request").start(() -> answer(exchange));
+        KubeletExchange exchange = new KubeletExchange(retained, context.channel());
+        handlerThread = Thread.ofVirtual().name("node-request").start(() -> handle(exchange));
     }
 
-    private void answer(KubeletExchange exchange) {
+    private void handle(KubeletExchange exchange) {
         try {
             try {
                 paths.handle(exchange);
@@ -56,8 +56,8 @@ final class RequestDispatcher extends SimpleChannelInboundHandler<FullHttpReques
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        if (answering != null) {
-            answering.interrupt();
+        if (handlerThread != null) {
+            handlerThread.interrupt();
         }
         context.fireChannelInactive();
     }

@@ -33,13 +33,13 @@ final class ResourceMetrics {
                 metrics.usage("pod", "{" + labels + "}", pod);
             }
             for (JsonNode container : pod.path("containers")) {
-                String own =
+                String containerLabels =
                         "{container=\"%s\",%s}".formatted(container.path("name").asText(), labels);
-                metrics.usage("container", own, container);
+                metrics.usage("container", containerLabels, container);
                 metrics.add(
                         "container_start_time_seconds",
                         "gauge",
-                        own,
+                        containerLabels,
                         Instant.parse(container.path("startTime").asText()).getEpochSecond());
             }
         }

@@ -12,7 +12,7 @@ import java.util.Set;
 final class SpdyChannels implements ExecChannels {
 
     private static final List<String> PROTOCOLS = List.of("v4.channel.k8s.io");
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private final KubeletExchange request;
     private final Map<String, SpdyStreams.Stream> streams = new HashMap<>();
@@ -28,7 +28,7 @@ final class SpdyChannels implements ExecChannels {
         upgrade.toSpdy(PROTOCOLS, opened);
         SpdyChannels channels = new SpdyChannels(request);
         while (!channels.streams.keySet().containsAll(names)) {
-            SpdyStreams.Stream next = opened.poll(PATIENCE_SECONDS);
+            SpdyStreams.Stream next = opened.poll(TIMEOUT_SECONDS);
             if (next == null) {
                 throw new IOException("timed out waiting for client to create streams");
             }

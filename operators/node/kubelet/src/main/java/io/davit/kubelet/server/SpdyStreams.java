@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
 
-    private static final int MOST = 2_000;
+    private static final int MAX_STREAMS = 2_000;
 
     private final BlockingChannelWriter writer;
     private final Backpressure backpressure;
@@ -68,7 +68,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
 
         OutputStream out() {
             return new ChunkedOutputStream(
-                    piece -> writer.send(new DefaultSpdyDataFrame(id, Unpooled.wrappedBuffer(piece))));
+                    chunk -> writer.send(new DefaultSpdyDataFrame(id, Unpooled.wrappedBuffer(chunk))));
         }
 
         @Override
@@ -81,7 +81,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
     }
 
     /** Waits for the next stream that the client opens. */
-    Stream take() throws InterruptedException {
+    Stream accept() throws InterruptedException {
         return opened.take();
     }
 
@@ -101,14 +101,14 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
                 if (stream != null) {
                     stream.inboundStream.add(ByteBufUtil.getBytes(data.content()));
                     if (data.isLast()) {
-                        stream.inboundStream.end();
+                        stream.inboundStream.finish();
                     }
                 }
             }
             case SpdyRstStreamFrame reset -> {
                 Stream stream = streams.remove(reset.streamId());
                 if (stream != null) {
-                    stream.inboundStream.end();
+                    stream.inboundStream.finish();
                 }
             }
             case SpdyPingFrame ping -> context.writeAndFlush(new DefaultSpdyPingFrame(ping.id()));
@@ -120,14 +120,14 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
 
     @SuppressWarnings("FutureReturnValueIgnored") // as above
     private void open(ChannelHandlerContext context, SpdySynStreamFrame syn) {
-        if (streams.size() >= MOST || syn.isInvalid()) {
+        if (streams.size() >= MAX_STREAMS || syn.isInvalid()) {
             context.writeAndFlush(new DefaultSpdyRstStreamFrame(syn.streamId(), SpdyStreamStatus.REFUSED_STREAM));
             return;
         }
         Stream stream = new Stream(syn.streamId(), syn.headers());
         streams.put(syn.streamId(), stream);
         if (syn.isLast()) {
-            stream.inboundStream.end();
+            stream.inboundStream.finish();
         }
         SpdySynReplyFrame reply = new DefaultSpdySynReplyFrame(syn.streamId());
         // Clients cannot parse a frame without headers.
@@ -138,7 +138,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        streams.values().forEach(stream -> stream.inboundStream.end());
+        streams.values().forEach(stream -> stream.inboundStream.finish());
         context.fireChannelInactive();
     }
 }

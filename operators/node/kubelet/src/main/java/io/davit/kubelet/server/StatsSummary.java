@@ -15,7 +15,7 @@ import java.time.Instant;
 /** Builds the resource usage of a node and its pods for {@code /stats/summary}. */
 final class StatsSummary {
 
-    private static final Amount NOTHING = new Amount(0, 0);
+    private static final Amount ZERO = new Amount(0, 0);
 
     private final String time;
     private final ResourceUsage usage;
@@ -25,13 +25,13 @@ final class StatsSummary {
         this.usage = usage;
     }
 
-    static ObjectNode of(String node, ClusterView around, ResourceUsage usage) {
-        StatsSummary summary = new StatsSummary(around.now(), usage);
+    static ObjectNode of(String node, ClusterView cluster, ResourceUsage usage) {
+        StatsSummary summary = new StatsSummary(cluster.now(), usage);
         ObjectNode all = JsonNodeFactory.instance.objectNode();
         ObjectNode ofNode = all.putObject("node").put("nodeName", node);
         ArrayNode pods = all.putArray("pods");
-        Amount sum = NOTHING;
-        for (Pod pod : around.pods()) {
+        Amount sum = ZERO;
+        for (Pod pod : cluster.pods()) {
             if (node.equals(pod.getSpec().getNodeName()) && pod.getStatus() != null) {
                 sum = sum.plus(summary.add(pod, pods.addObject()));
             }
@@ -48,7 +48,7 @@ final class StatsSummary {
                 .put("uid", pod.getMetadata().getUid());
         described.put("startTime", pod.getStatus().getStartTime());
         ArrayNode containers = described.putArray("containers");
-        Amount sum = NOTHING;
+        Amount sum = ZERO;
         for (Container each : PodContainers.longRunning(pod).toList()) {
             ContainerStatus status = PodContainers.status(pod, each.getName()).orElse(null);
             if (status == null || status.getState() == null || status.getState().getRunning() == null) {
@@ -58,9 +58,9 @@ final class StatsSummary {
                     .addObject()
                     .put("name", status.getName())
                     .put("startTime", status.getState().getRunning().getStartedAt());
-            Amount own = usage.of(pod, each);
-            use(container, own);
-            sum = sum.plus(own);
+            Amount containerUsage = usage.of(pod, each);
+            use(container, containerUsage);
+            sum = sum.plus(containerUsage);
         }
         use(described, sum);
         return sum;

@@ -30,13 +30,13 @@ final class WebSocketChannels implements ExecChannels {
     static final List<String> PROTOCOLS = List.of("v5.channel.k8s.io", "v4.channel.k8s.io");
 
     private static final List<String> NAMES = List.of("stdin", "stdout", "stderr", "error", "resize");
-    private static final int END = 255;
-    private static final int LARGEST_MESSAGE = 4 << 20;
+    private static final int CLOSE_CHANNEL = 255;
+    private static final int MAX_MESSAGE_BYTES = 4 << 20;
 
     private final BlockingChannelWriter writer;
     private final Backpressure backpressure;
     private final Map<Integer, InboundStream> inboxes = new ConcurrentHashMap<>();
-    private volatile boolean over;
+    private volatile boolean finished;
 
     private WebSocketChannels(BlockingChannelWriter writer) {
         this.writer = writer;
@@ -45,7 +45,7 @@ final class WebSocketChannels implements ExecChannels {
 
     static WebSocketChannels open(KubeletExchange request, ProtocolUpgrade upgrade) throws InterruptedException {
         WebSocketChannels channels = new WebSocketChannels(request.outlet());
-        upgrade.toWebSocket(PROTOCOLS, new WebSocketFrameAggregator(LARGEST_MESSAGE), channels.new Frames());
+        upgrade.toWebSocket(PROTOCOLS, new WebSocketFrameAggregator(MAX_MESSAGE_BYTES), channels.new Frames());
         return channels;
     }
 
@@ -60,8 +60,8 @@ final class WebSocketChannels implements ExecChannels {
 
     private InboundStream inbox(int number) {
         InboundStream inboundStream = inboxes.computeIfAbsent(number, any -> new InboundStream(backpressure));
-        if (over) {
-            inboundStream.end();
+        if (finished) {
+            inboundStream.finish();
         }
         return inboundStream;
     }
@@ -74,7 +74,7 @@ final class WebSocketChannels implements ExecChannels {
     OutputStream out(int number) {
         byte[] prefix = {(byte) number};
         return new ChunkedOutputStream(
-                piece -> writer.send(new BinaryWebSocketFrame(Unpooled.wrappedBuffer(prefix, piece))));
+                chunk -> writer.send(new BinaryWebSocketFrame(Unpooled.wrappedBuffer(prefix, chunk))));
     }
 
     @Override
@@ -96,30 +96,30 @@ final class WebSocketChannels implements ExecChannels {
                 case CloseWebSocketFrame close ->
                     context.writeAndFlush(close.retain()).addListener(ChannelFutureListener.CLOSE);
                 // some clients send input as text frames
-                case BinaryWebSocketFrame ignored -> take(frame.content());
-                case TextWebSocketFrame ignored -> take(frame.content());
+                case BinaryWebSocketFrame ignored -> onMessage(frame.content());
+                case TextWebSocketFrame ignored -> onMessage(frame.content());
                 default -> {
                     // ignores unsolicited pongs
                 }
             }
         }
 
-        private void take(ByteBuf content) {
+        private void onMessage(ByteBuf content) {
             if (!content.isReadable()) {
                 return;
             }
             int number = content.readUnsignedByte();
-            if (number != END) {
+            if (number != CLOSE_CHANNEL) {
                 inbox(number).add(ByteBufUtil.getBytes(content));
             } else if (content.isReadable()) {
-                inbox(content.readUnsignedByte()).end();
+                inbox(content.readUnsignedByte()).finish();
             }
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            over = true;
-            inboxes.values().forEach(InboundStream::end);
+            finished = true;
+            inboxes.values().forEach(InboundStream::finish);
             context.fireChannelInactive();
         }
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 final class CommandReplay extends OutputStream implements ShellEnvironment {
 
-    private static final int LONGEST_LINE = 16 * 1024;
+    private static final int MAX_LINE_LENGTH = 16 * 1024;
 
     private final ShellEnvironment network;
     private final LogConsumer lines;
@@ -81,7 +81,7 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
         if (single == '\n') {
             lines.line(time, line.toString(StandardCharsets.UTF_8));
             line.reset();
-        } else if (line.size() < LONGEST_LINE) {
+        } else if (line.size() < MAX_LINE_LENGTH) {
             line.write(single);
         }
     }

@@ -1,6 +1,6 @@
 package io.davit.kubelet.simulation;
 
-import io.davit.kubelet.ContainerRuntime.Ended;
+import io.davit.kubelet.ContainerRuntime.Exited;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -35,12 +35,12 @@ record ContainerBehavior(
         Duration stopAfter,
         boolean tooLarge) {
 
-    static final ContainerBehavior STAYS = new ContainerBehavior(
+    static final ContainerBehavior RUNS_FOREVER = new ContainerBehavior(
             Duration.ZERO, Duration.ZERO, Optional.empty(), Optional.empty(), 0, Duration.ZERO, false);
 
     private static final String PREFIX = "simulated.davit.io/";
-    private static final int KILLED = 137;
-    private static final Duration JOB = Duration.ofSeconds(1);
+    private static final int SIGKILL_EXIT_CODE = 137;
+    private static final Duration JOB_DURATION = Duration.ofSeconds(1);
     private static final Pattern TIME = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
 
     /** Thrown for an invalid annotation. The message describes the valid values. */
@@ -59,21 +59,22 @@ record ContainerBehavior(
     static ContainerBehavior of(Pod pod, Container container) {
         Optional<SleepScript> script =
                 MainProcess.isInteractive(container) ? Optional.empty() : SleepScript.of(container);
-        Optional<Duration> usual = isOfJob(pod) || isInit(pod, container) ? Optional.of(JOB) : Optional.empty();
+        Optional<Duration> defaultValue =
+                isOfJob(pod) || isInit(pod, container) ? Optional.of(JOB_DURATION) : Optional.empty();
         Optional<String> code = annotation(pod, container, "exit-code");
         boolean tooLarge = isTooLarge(pod, container);
         Optional<Duration> runs = time(pod, container, "run-for")
-                .or(() -> tooLarge ? Optional.of(JOB) : Optional.empty())
+                .or(() -> tooLarge ? Optional.of(JOB_DURATION) : Optional.empty())
                 .or(() -> script.map(SleepScript::time))
-                .or(() -> code.map(any -> JOB))
-                .or(() -> usual);
+                .or(() -> code.map(any -> JOB_DURATION))
+                .or(() -> defaultValue);
         return new ContainerBehavior(
                 time(pod, container, "start-after").orElse(Duration.ZERO),
                 time(pod, container, "ready-after").orElse(Duration.ZERO),
                 time(pod, container, "unhealthy-after"),
                 runs,
                 tooLarge
-                        ? KILLED
+                        ? SIGKILL_EXIT_CODE
                         : code.map(ContainerBehavior::exitCode)
                                 .or(() -> script.map(SleepScript::exitCode))
                                 .orElse(0),
@@ -82,8 +83,8 @@ record ContainerBehavior(
     }
 
     /** Returns the container's state after it exits on its own. */
-    Ended ended(Instant at) {
-        return tooLarge ? new Ended(exitCode, "OOMKilled", at) : Ended.with(exitCode, at);
+    Exited exitedState(Instant at) {
+        return tooLarge ? new Exited(exitCode, "OOMKilled", at) : Exited.with(exitCode, at);
     }
 
     /** Returns whether the {@code memory} annotation exceeds the container's limit. */
@@ -125,8 +126,8 @@ record ContainerBehavior(
         if (annotations.isEmpty()) {
             return Optional.empty();
         }
-        @Nullable String own = annotations.get(PREFIX + name + "." + container.getName());
-        return Optional.ofNullable(own).or(() -> Optional.ofNullable(annotations.get(PREFIX + name)));
+        @Nullable String containerValue = annotations.get(PREFIX + name + "." + container.getName());
+        return Optional.ofNullable(containerValue).or(() -> Optional.ofNullable(annotations.get(PREFIX + name)));
     }
 
     private static Optional<Duration> time(Pod pod, Container container, String name) {

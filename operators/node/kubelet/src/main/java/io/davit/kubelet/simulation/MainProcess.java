@@ -9,7 +9,7 @@ import java.util.Set;
 final class MainProcess {
 
     /** Images whose default command is a shell. */
-    private static final Set<String> WITH_SHELL =
+    private static final Set<String> SHELL_IMAGES =
             Set.of("busybox", "alpine", "debian", "ubuntu", "bash", "fedora", "centos", "netshoot", "curl");
 
     private MainProcess() {}
@@ -19,7 +19,7 @@ final class MainProcess {
         List<String> words = new ArrayList<>(container.getCommand());
         words.addAll(container.getArgs());
         String image = container.getImage().replaceAll(".*/", "").replaceAll("[:@].*", "");
-        return words.isEmpty() && WITH_SHELL.contains(image) ? List.of("sh") : words;
+        return words.isEmpty() && SHELL_IMAGES.contains(image) ? List.of("sh") : words;
     }
 
     /** Returns whether the process waits for interactive input. */

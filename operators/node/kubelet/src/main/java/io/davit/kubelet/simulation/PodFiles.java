@@ -34,17 +34,17 @@ import org.jspecify.annotations.Nullable;
 /** The files of simulated containers: the volumes that a kubelet would mount, and the files written since. */
 final class PodFiles {
 
-    private static final int USUAL_MODE = 0644;
+    private static final int DEFAULT_MODE = 0644;
 
-    private final ClusterView around;
+    private final ClusterView cluster;
 
     /** The writable disks, by pod UID and then by volume or container. */
-    private final Map<String, Map<String, Disk>> written = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Disk>> writableDisks = new ConcurrentHashMap<>();
 
     private final PvcDisks claims = new PvcDisks();
 
-    PodFiles(ClusterView around) {
-        this.around = around;
+    PodFiles(ClusterView cluster) {
+        this.cluster = cluster;
     }
 
     static String hostname(Pod pod) {
@@ -53,9 +53,11 @@ final class PodFiles {
     }
 
     ContainerFileSystem of(ContainerInstance run) {
-        forgetGonePods();
+        forgetDeletedPods();
         return files(
-                run, written.computeIfAbsent(run.pod().getMetadata().getUid(), any -> new ConcurrentHashMap<>()), true);
+                run,
+                writableDisks.computeIfAbsent(run.pod().getMetadata().getUid(), any -> new ConcurrentHashMap<>()),
+                true);
     }
 
     /** An action on a container's files. */
@@ -64,7 +66,7 @@ final class PodFiles {
     }
 
     /** Runs an action on the files as they were when the container started, and discards its writes. */
-    void forOnce(ContainerInstance run, Use use) throws IOException, InterruptedException {
+    void withTransientFiles(ContainerInstance run, Use use) throws IOException, InterruptedException {
         Map<String, Disk> disks = new HashMap<>();
         try {
             use.with(files(run, disks, false));
@@ -74,19 +76,19 @@ final class PodFiles {
     }
 
     /**
-     * @param lasting whether PVCs contain the files that were written to them
+     * @param persistent whether PVCs contain the files that were written to them
      */
-    private ContainerFileSystem files(ContainerInstance run, Map<String, Disk> disks, boolean lasting) {
+    private ContainerFileSystem files(ContainerInstance run, Map<String, Disk> disks, boolean persistent) {
         Pod pod = run.pod();
-        ClusterClient api = around.api(pod.getSpec().getNodeName());
-        Disk own = disks.computeIfAbsent("container " + run.id(), any -> root(pod, run.started()));
+        ClusterClient api = cluster.api(pod.getSpec().getNodeName());
+        Disk containerDisk = disks.computeIfAbsent("container " + run.id(), any -> root(pod, run.started()));
         Map<String, Disk> mounted = new HashMap<>();
         for (VolumeMount mount : run.container().getVolumeMounts()) {
             pod.getSpec().getVolumes().stream()
                     .filter(volume -> volume.getName().equals(mount.getName()))
                     .findFirst()
                     .ifPresent(volume -> {
-                        if (lasting && volume.getPersistentVolumeClaim() != null) {
+                        if (persistent && volume.getPersistentVolumeClaim() != null) {
                             String claim = volume.getPersistentVolumeClaim().getClaimName();
                             mounted.put(
                                     path(mount),
@@ -96,15 +98,15 @@ final class PodFiles {
                         }
                     });
         }
-        return new ContainerFileSystem(own, mounted);
+        return new ContainerFileSystem(containerDisk, mounted);
     }
 
-    private void forgetGonePods() {
-        Set<String> present = new HashSet<>();
-        around.pods().forEach(pod -> present.add(pod.getMetadata().getUid()));
-        written.forEach((uid, disks) -> {
-            if (!present.contains(uid)) {
-                written.remove(uid);
+    private void forgetDeletedPods() {
+        Set<String> existing = new HashSet<>();
+        cluster.pods().forEach(pod -> existing.add(pod.getMetadata().getUid()));
+        writableDisks.forEach((uid, disks) -> {
+            if (!existing.contains(uid)) {
+                writableDisks.remove(uid);
                 disks.values().forEach(Disk::clear);
             }
         });
@@ -113,7 +115,7 @@ final class PodFiles {
     private static Disk root(Pod pod, Instant time) {
         Disk disk = Disk.writable();
         Shell.programs().forEach(program -> disk.fill("/bin/" + program, 0755, time, () -> new byte[0]));
-        BiConsumer<String, String> files = (path, text) -> disk.fill(path, USUAL_MODE, time, text(text));
+        BiConsumer<String, String> files = (path, text) -> disk.fill(path, DEFAULT_MODE, time, text(text));
         files.accept("/etc/hostname", hostname(pod) + "\n");
         files.accept("/etc/hosts", hosts(pod));
         files.accept("/etc/resolv.conf", resolver(pod));
@@ -167,9 +169,9 @@ final class PodFiles {
         String part = mount.getSubPath();
         files.forEach((name, content) -> {
             if (part == null || part.isEmpty()) {
-                disk.fill("/" + name, USUAL_MODE, source.time(), content);
+                disk.fill("/" + name, DEFAULT_MODE, source.time(), content);
             } else if (name.equals(part)) {
-                disk.fill("", USUAL_MODE, source.time(), content);
+                disk.fill("", DEFAULT_MODE, source.time(), content);
             }
         });
         mounted.put(path, disk);
@@ -218,27 +220,28 @@ final class PodFiles {
         private Map<String, Supplier<byte[]>> texts(String name, List<KeyToPath> items) {
             Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
             ContainerEnvironment.texts(api, pod, name).forEach((key, value) -> all.put(key, text(value)));
-            return chosen(all, items);
+            return selectItems(all, items);
         }
 
         private Map<String, Supplier<byte[]>> secrets(String name, List<KeyToPath> items) {
             Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
             ContainerEnvironment.secrets(api, pod, name).forEach((key, value) -> all.put(key, () -> value));
-            return chosen(all, items);
+            return selectItems(all, items);
         }
 
-        private static Map<String, Supplier<byte[]>> chosen(Map<String, Supplier<byte[]>> all, List<KeyToPath> items) {
+        private static Map<String, Supplier<byte[]>> selectItems(
+                Map<String, Supplier<byte[]>> all, List<KeyToPath> items) {
             if (items.isEmpty()) {
                 return all;
             }
-            Map<String, Supplier<byte[]>> chosen = new LinkedHashMap<>();
+            Map<String, Supplier<byte[]>> selected = new LinkedHashMap<>();
             for (KeyToPath item : items) {
                 Supplier<byte[]> content = all.get(item.getKey());
                 if (content != null) {
-                    chosen.put(item.getPath(), content);
+                    selected.put(item.getPath(), content);
                 }
             }
-            return chosen;
+            return selected;
         }
 
         private Map<String, Supplier<byte[]>> fields(List<DownwardAPIVolumeFile> items) {
@@ -254,8 +257,8 @@ final class PodFiles {
         }
 
         /** Requests a new token, bound to this pod, on every read. */
-        private byte[] token(ServiceAccountTokenProjection wanted) {
-            return PodTokens.request(api, pod, wanted).path("token").asText().getBytes(StandardCharsets.UTF_8);
+        private byte[] token(ServiceAccountTokenProjection desired) {
+            return PodTokens.request(api, pod, desired).path("token").asText().getBytes(StandardCharsets.UTF_8);
         }
     }
 }

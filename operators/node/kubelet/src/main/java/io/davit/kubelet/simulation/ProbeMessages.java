@@ -30,10 +30,10 @@ final class ProbeMessages {
                     ? "https"
                     : "http";
             String path = Objects.requireNonNullElse(probe.getHttpGet().getPath(), "/");
-            return "Get \"%s://%s%s\": %s".formatted(scheme, address, path, refused(address));
+            return "Get \"%s://%s%s\": %s".formatted(scheme, address, path, rejected(address));
         }
         if (probe.getTcpSocket() != null) {
-            return refused(host + ":" + port(container, probe.getTcpSocket().getPort()));
+            return rejected(host + ":" + port(container, probe.getTcpSocket().getPort()));
         }
         if (probe.getGrpc() != null) {
             return listens
@@ -47,7 +47,7 @@ final class ProbeMessages {
         return ""; // The command printed nothing.
     }
 
-    private static String refused(String address) {
+    private static String rejected(String address) {
         return "dial tcp " + address + ": connect: connection refused";
     }
 

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes the probe results over time for one instance of a simulated container.
  *
- * @param answers when probes start to succeed
+ * @param responses when probes start to succeed
  * @param failsFrom when they start to fail again; {@link Instant#MAX} for never
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/probes/">Probes</a>
  */
-record ProbeTimeline(Container container, Instant start, Instant answers, Instant failsFrom) {
+record ProbeTimeline(Container container, Instant start, Instant responses, Instant failsFrom) {
 
     static ProbeTimeline of(Container container, ContainerBehavior behavior, Instant start) {
         return new ProbeTimeline(
@@ -31,13 +31,13 @@ record ProbeTimeline(Container container, Instant start, Instant answers, Instan
     /** Returns when the container counts as started. */
     Instant started() {
         Probe startup = container.getStartupProbe();
-        return startup == null ? start : passes(startup, start, answers);
+        return startup == null ? start : passes(startup, start, responses);
     }
 
     /** Returns when the container becomes ready, unless it fails first. */
     Instant ready() {
         Probe readiness = container.getReadinessProbe();
-        Instant ready = passes(readiness, started(), answers);
+        Instant ready = passes(readiness, started(), responses);
         return readiness == null || ready.isBefore(failsFrom) ? ready : Instant.MAX;
     }
 
@@ -55,7 +55,7 @@ record ProbeTimeline(Container container, Instant start, Instant answers, Instan
         return readiness != null
                 && started()
                         .plus(seconds(readiness.getInitialDelaySeconds(), 0))
-                        .isBefore(answers);
+                        .isBefore(responses);
     }
 
     /** Returns the probe failure for which the container is killed, if any. */
@@ -63,7 +63,7 @@ record ProbeTimeline(Container container, Instant start, Instant answers, Instan
         Probe startup = container.getStartupProbe();
         Optional<Failure> failed = startup == null
                 ? Optional.empty()
-                : lastFailure(startup, start, start, answers).map(at -> new Failure("Startup", startup, at));
+                : lastFailure(startup, start, start, responses).map(at -> new Failure("Startup", startup, at));
         return failed.or(this::livenessFailure);
     }
 
@@ -71,7 +71,7 @@ record ProbeTimeline(Container container, Instant start, Instant answers, Instan
         Probe liveness = container.getLivenessProbe();
         return liveness == null
                 ? Optional.empty()
-                : lastFailure(liveness, started(), start, answers)
+                : lastFailure(liveness, started(), start, responses)
                         .or(() -> lastFailure(liveness, started(), failsFrom, Instant.MAX))
                         .map(at -> new Failure("Liveness", liveness, at));
     }
@@ -79,32 +79,32 @@ record ProbeTimeline(Container container, Instant start, Instant answers, Instan
     /**
      * Returns when a probe reaches its success threshold.
      *
-     * @param begun when probing began
-     * @param answers when the container starts to respond
+     * @param startTime when probing began
+     * @param responses when the container starts to respond
      */
-    private static Instant passes(@Nullable Probe probe, Instant begun, Instant answers) {
+    private static Instant passes(@Nullable Probe probe, Instant startTime, Instant responses) {
         if (probe == null) {
-            return answers.isAfter(begun) ? answers : begun;
+            return responses.isAfter(startTime) ? responses : startTime;
         }
-        int needed = Math.max(1, Objects.requireNonNullElse(probe.getSuccessThreshold(), 1));
-        return after(probe, begun, answers).plus(period(probe).multipliedBy(needed - 1L));
+        int required = Math.max(1, Objects.requireNonNullElse(probe.getSuccessThreshold(), 1));
+        return after(probe, startTime, responses).plus(period(probe).multipliedBy(required - 1L));
     }
 
     /**
      * Returns when a probe that fails during the given period reaches its failure threshold; empty if it never does.
      */
-    private static Optional<Instant> lastFailure(Probe probe, Instant begun, Instant from, Instant until) {
+    private static Optional<Instant> lastFailure(Probe probe, Instant startTime, Instant from, Instant until) {
         if (from.equals(Instant.MAX)) {
             return Optional.empty();
         }
-        Instant last = after(probe, begun, from).plus(period(probe).multipliedBy(threshold(probe) - 1L));
+        Instant last = after(probe, startTime, from).plus(period(probe).multipliedBy(threshold(probe) - 1L));
         return Optional.of(last).filter(time -> time.isBefore(until));
     }
 
     /** Returns the time of the first probe at or after a moment. */
-    private static Instant after(Probe probe, Instant begun, Instant moment) {
-        Instant first = begun.plus(seconds(probe.getInitialDelaySeconds(), 0));
-        long late = Duration.between(first, moment).toMillis();
+    private static Instant after(Probe probe, Instant startTime, Instant time) {
+        Instant first = startTime.plus(seconds(probe.getInitialDelaySeconds(), 0));
+        long late = Duration.between(first, time).toMillis();
         long period = period(probe).toMillis();
         return late <= 0 ? first : first.plusMillis((late + period - 1) / period * period);
     }
@@ -118,7 +118,7 @@ record ProbeTimeline(Container container, Instant start, Instant answers, Instan
         return seconds(probe.getPeriodSeconds(), 10);
     }
 
-    private static Duration seconds(@Nullable Integer seconds, int otherwise) {
-        return Duration.ofSeconds(seconds == null ? otherwise : seconds);
+    private static Duration seconds(@Nullable Integer seconds, int fallback) {
+        return Duration.ofSeconds(seconds == null ? fallback : seconds);
     }
 }

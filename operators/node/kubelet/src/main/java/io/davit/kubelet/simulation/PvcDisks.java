@@ -10,7 +10,7 @@ import java.util.Map;
 /** The in-memory contents of PVCs, which outlive the pods that use them. The least recently used are evicted. */
 final class PvcDisks {
 
-    private static final int MOST = 100;
+    private static final int MAX_DISKS = 100;
 
     /** By the PVC's UID, so that a new PVC with the same name starts empty. */
     private final Map<String, Disk> disks = new LinkedHashMap<>(16, 0.75f, true);
@@ -21,7 +21,7 @@ final class PvcDisks {
                 .orElse(namespace + "/" + name);
         synchronized (disks) {
             Disk disk = disks.computeIfAbsent(uid, any -> Disk.writable());
-            for (Iterator<Disk> oldest = disks.values().iterator(); disks.size() > MOST; ) {
+            for (Iterator<Disk> oldest = disks.values().iterator(); disks.size() > MAX_DISKS; ) {
                 oldest.next().clear();
                 oldest.remove();
             }

@@ -39,42 +39,42 @@ import java.util.stream.Stream;
 final class SimulatedAccess implements PodAccess {
 
     /** The time span of a long log that is held in memory at once. */
-    private static final Duration AT_ONCE = Duration.ofHours(1);
+    private static final Duration BATCH_SPAN = Duration.ofHours(1);
 
-    private final ClusterView around;
-    private final ObjIntConsumer<ContainerInstance> ended;
+    private final ClusterView cluster;
+    private final ObjIntConsumer<ContainerInstance> onExit;
     private final PodFiles files;
     private final SimulatedServers servers;
     private final EndpointSelector endpointSelector = new EndpointSelector();
 
     /**
-     * @param ended receives the exit code of a container's main process
+     * @param onExit receives the exit code of a container's main process
      */
-    SimulatedAccess(ClusterView around, ObjIntConsumer<ContainerInstance> ended) {
-        this.around = around;
-        this.ended = ended;
-        this.files = new PodFiles(around);
-        this.servers = new SimulatedServers(around);
+    SimulatedAccess(ClusterView cluster, ObjIntConsumer<ContainerInstance> onExit) {
+        this.cluster = cluster;
+        this.onExit = onExit;
+        this.files = new PodFiles(cluster);
+        this.servers = new SimulatedServers(cluster);
     }
 
     @Override
     public void logs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
         List<String> command = MainProcess.of(run.container());
-        if (SimulatedLog.isWritten(run) || MainProcess.isInteractive(run.container()) || !Shell.knows(command)) {
-            tell(run, lines);
+        if (SimulatedLog.isWritten(run) || MainProcess.isInteractive(run.container()) || !Shell.supports(command)) {
+            writeLog(run, lines);
         } else {
             replay(run, command, lines);
         }
     }
 
-    private void tell(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
+    private void writeLog(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
         SimulatedLog simulatedLog = SimulatedLog.of(run);
         Instant before = run.started().minusNanos(1);
-        Instant told = lines.since().isAfter(before) ? lines.since().minusNanos(1) : before;
+        Instant writtenUntil = lines.since().isAfter(before) ? lines.since().minusNanos(1) : before;
         for (Optional<Instant> until = lines.next(); until.isPresent(); until = lines.next()) {
-            while (told.isBefore(until.get())) {
-                Instant from = told;
-                Instant to = from.plus(AT_ONCE).isBefore(until.get()) ? from.plus(AT_ONCE) : until.get();
+            while (writtenUntil.isBefore(until.get())) {
+                Instant from = writtenUntil;
+                Instant to = from.plus(BATCH_SPAN).isBefore(until.get()) ? from.plus(BATCH_SPAN) : until.get();
                 List<SimulatedLog.Line> next = Stream.concat(
                                 simulatedLog.between(from, to).stream(), servers.visits(run.id(), from, to).stream())
                         .sorted(SimulatedLog.BY_TIME)
@@ -82,7 +82,7 @@ final class SimulatedAccess implements PodAccess {
                 for (SimulatedLog.Line line : next) {
                     lines.line(line.time(), line.text());
                 }
-                told = to;
+                writtenUntil = to;
             }
         }
     }
@@ -93,8 +93,9 @@ final class SimulatedAccess implements PodAccess {
         try {
             replay.reach(run.started());
             ExecStreams streams =
-                    new ExecStreams(InputStream.nullInputStream(), replay, replay, false, () -> Size.USUAL);
-            files.forOnce(run, found -> shell(run, found, replay, streams).exec(command));
+                    new ExecStreams(InputStream.nullInputStream(), replay, replay, false, () -> Size.DEFAULT);
+            files.withTransientFiles(
+                    run, system -> shell(run, system, replay, streams).exec(command));
             replay.close();
             replay.reach(Instant.MAX);
         } catch (CommandReplay.Stopped e) {
@@ -106,14 +107,14 @@ final class SimulatedAccess implements PodAccess {
 
     @Override
     public ResourceUsage usage() {
-        return new SimulatedUsage(around.pods());
+        return new SimulatedUsage(cluster.pods());
     }
 
     private Shell shell(
-            ContainerInstance run, ContainerFileSystem found, ShellEnvironment shellEnvironment, ExecStreams streams) {
+            ContainerInstance run, ContainerFileSystem system, ShellEnvironment shellEnvironment, ExecStreams streams) {
         Map<String, String> environment = variables(run.pod(), run.container());
         String directory = Objects.requireNonNullElse(run.container().getWorkingDir(), "/");
-        return new Shell(environment, directory, found, shellEnvironment, streams);
+        return new Shell(environment, directory, system, shellEnvironment, streams);
     }
 
     @Override
@@ -123,26 +124,26 @@ final class SimulatedAccess implements PodAccess {
     }
 
     private SimulatedNetwork network(ContainerInstance run) {
-        return new SimulatedNetwork(around, servers, endpointSelector, run.pod());
+        return new SimulatedNetwork(cluster, servers, endpointSelector, run.pod());
     }
 
     @Override
     public void attach(ContainerInstance run, ExecStreams streams, LogConsumer printed)
             throws IOException, InterruptedException {
         List<String> command = MainProcess.of(run.container());
-        if (!MainProcess.isInteractive(run.container()) || !Shell.knows(command)) {
+        if (!MainProcess.isInteractive(run.container()) || !Shell.supports(command)) {
             logs(run, printed);
             return;
         }
         int code = 0;
-        boolean over = Boolean.TRUE.equals(run.container().getStdinOnce());
+        boolean finished = Boolean.TRUE.equals(run.container().getStdinOnce());
         try {
             code = exec(run, command, streams);
-            over = true;
+            finished = true;
         } finally {
-            if (over) {
-                ended.accept(run, code);
-                around.changed(run.pod());
+            if (finished) {
+                onExit.accept(run, code);
+                cluster.requeue(run.pod());
             }
         }
     }
@@ -161,7 +162,7 @@ final class SimulatedAccess implements PodAccess {
 
     /** Returns the environment: the image's variables, then the container's. */
     private Map<String, String> variables(Pod pod, Container container) {
-        ClusterClient api = around.api(pod.getSpec().getNodeName());
+        ClusterClient api = cluster.api(pod.getSpec().getNodeName());
         List<Service> services = new ArrayList<>();
         api.get(Service.class, "default", "kubernetes").ifPresent(services::add);
         api.list(Service.class, pod.getMetadata().getNamespace()).forEach(services::add);

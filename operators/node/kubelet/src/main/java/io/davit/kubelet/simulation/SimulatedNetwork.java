@@ -27,13 +27,13 @@ final class SimulatedNetwork implements ShellEnvironment {
 
     private static final String LOCAL = "127.0.0.1";
 
-    private final ClusterView around;
+    private final ClusterView cluster;
     private final SimulatedServers servers;
     private final EndpointSelector endpointSelector;
     private final Pod pod;
 
-    SimulatedNetwork(ClusterView around, SimulatedServers servers, EndpointSelector endpointSelector, Pod pod) {
-        this.around = around;
+    SimulatedNetwork(ClusterView cluster, SimulatedServers servers, EndpointSelector endpointSelector, Pod pod) {
+        this.cluster = cluster;
         this.servers = servers;
         this.endpointSelector = endpointSelector;
         this.pod = pod;
@@ -41,7 +41,7 @@ final class SimulatedNetwork implements ShellEnvironment {
 
     @Override
     public Instant now() {
-        return around.now();
+        return cluster.now();
     }
 
     @Override
@@ -54,14 +54,14 @@ final class SimulatedNetwork implements ShellEnvironment {
         return name.equals("localhost")
                 ? List.of(LOCAL)
                 : PodResolver.of(pod)
-                        .find(name, new ClusterDnsZone(around.network()))
+                        .find(name, new ClusterDnsZone(cluster.network()))
                         .addresses();
     }
 
     @Override
     public Page get(String host, int port, String path) throws IOException {
-        boolean named = Ip.lenient(host) == null;
-        List<String> addresses = named ? resolve(host) : List.of(host);
+        boolean isHostName = Ip.lenient(host) == null;
+        List<String> addresses = isHostName ? resolve(host) : List.of(host);
         if (addresses.isEmpty()) {
             throw unknown(host);
         }
@@ -69,26 +69,26 @@ final class SimulatedNetwork implements ShellEnvironment {
         if (address.equals(LOCAL) || IpAddresses.of(pod).contains(address)) {
             return connect(pod, host, port, path);
         }
-        Way way = way(host, port);
-        Optional<Way.Branch> taken = endpointSelector.next(way, now());
-        Optional<Step> end = taken.isPresent() ? taken.get().end() : way.decisive();
-        if (named && end.filter(step -> step.name().equals(Step.DNS)).isPresent()) {
+        Way way = trace(host, port);
+        Optional<Way.Branch> branch = endpointSelector.next(way, now());
+        Optional<Step> end = branch.isPresent() ? branch.get().end() : way.decisive();
+        if (isHostName && end.filter(step -> step.name().equals(Step.DNS)).isPresent()) {
             throw unknown(host);
         }
         if (end.isPresent() && end.get().result() == Step.Result.DROPS) {
             throw failed(host, "Connection timed out");
         }
-        Way.Place place = taken.flatMap(Way.Branch::reached)
+        Way.Place place = branch.flatMap(Way.Branch::reached)
                 .orElseThrow(() -> failed(host, end.isPresent() ? "Connection refused" : "No route to host"));
-        Pod there = around.network().pod(place.podKey()).orElseThrow(() -> failed(host, "Connection refused"));
-        return connect(there, host, place.port(), path);
+        Pod existing = cluster.network().pod(place.podKey()).orElseThrow(() -> failed(host, "Connection refused"));
+        return connect(existing, host, place.port(), path);
     }
 
-    private Way way(String host, int port) throws ConnectException {
-        Pod present = around.network().pod(Key.of(pod)).orElse(pod);
+    private Way trace(String host, int port) throws ConnectException {
+        Pod existing = cluster.network().pod(Key.of(pod)).orElse(pod);
         try {
-            return new Connections(around.network())
-                    .way(present, (host.contains(":") ? "[" + host + "]" : host) + ":" + port);
+            return new Connections(cluster.network())
+                    .way(existing, (host.contains(":") ? "[" + host + "]" : host) + ":" + port);
         } catch (ConnectionException e) {
             throw failed(host, "Connection refused");
         }
@@ -106,7 +106,7 @@ final class SimulatedNetwork implements ShellEnvironment {
         return new IOException("bad address '" + host + "'");
     }
 
-    private static ConnectException failed(String host, String why) {
-        return new ConnectException("can't connect to remote host (" + host + "): " + why);
+    private static ConnectException failed(String host, String reason) {
+        return new ConnectException("can't connect to remote host (" + host + "): " + reason);
     }
 }

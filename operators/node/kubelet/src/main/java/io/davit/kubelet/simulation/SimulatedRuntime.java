@@ -23,30 +23,30 @@ import java.util.stream.Stream;
 public final class SimulatedRuntime implements ContainerRuntime {
 
     /** Registries in this top-level domain never exist. */
-    private static final String NOWHERE = ".invalid";
+    private static final String INVALID_TLD = ".invalid";
 
     /** An image reference: registry, lowercase path, tag and digest. */
     private static final Pattern IMAGE = Pattern.compile("(?:[\\w.-]+(?::\\d+)?/)?[a-z0-9]+(?:[._/-]+[a-z0-9]+)*"
             + "(?::\\w[\\w.-]{0,127})?(?:@[A-Za-z][\\w+.-]*:[0-9a-fA-F]{32,})?");
 
-    private static final int REMEMBERED = 1_000;
+    private static final int CACHE_SIZE = 1_000;
 
     /**
      * The exit states of containers whose main process was an interactive shell, until their pods' statuses report
      * them.
      */
-    private final Map<String, Ended> left = new LinkedHashMap<>() {
+    private final Map<String, Exited> left = new LinkedHashMap<>() {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Ended> eldest) {
-            return size() > REMEMBERED;
+        protected boolean removeEldestEntry(Map.Entry<String, Exited> eldest) {
+            return size() > CACHE_SIZE;
         }
     };
 
     @Override
-    public PodAccess access(ClusterView around) {
-        return new SimulatedAccess(around, (run, code) -> {
+    public PodAccess access(ClusterView cluster) {
+        return new SimulatedAccess(cluster, (run, code) -> {
             synchronized (left) {
-                left.put(run.id(), Ended.with(code, around.now()));
+                left.put(run.id(), Exited.with(code, cluster.now()));
             }
         });
     }
@@ -65,14 +65,14 @@ public final class SimulatedRuntime implements ContainerRuntime {
                             .formatted(container.getImage(), container.getImage()));
         }
         String registry = container.getImage().split("/", 2)[0].split(":", 2)[0];
-        if (registry.endsWith(NOWHERE)) {
+        if (registry.endsWith(INVALID_TLD)) {
             return new StartFailed(
                     "ErrImagePull",
                     "failed to pull and unpack image \"%s\": failed to resolve reference: lookup %s: no such host"
                             .formatted(container.getImage(), registry));
         }
         try {
-            Instant start = begin(pod)
+            Instant start = startTime(pod)
                     .orElse(now)
                     .plus(ContainerBehavior.of(pod, container).startAfter());
             return start.isAfter(now)
@@ -91,11 +91,11 @@ public final class SimulatedRuntime implements ContainerRuntime {
         try {
             return ContainerBehavior.of(pod, container);
         } catch (ContainerBehavior.InvalidAnnotationException e) {
-            return ContainerBehavior.STAYS;
+            return ContainerBehavior.RUNS_FOREVER;
         }
     }
 
-    private static Optional<Instant> begin(Pod pod) {
+    private static Optional<Instant> startTime(Pod pod) {
         return pod.getStatus() == null
                 ? Optional.empty()
                 : Optional.ofNullable(pod.getStatus().getStartTime()).map(Instant::parse);
@@ -104,9 +104,9 @@ public final class SimulatedRuntime implements ContainerRuntime {
     @Override
     public State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
         synchronized (left) {
-            Ended ended = left.get(reported.getContainerID());
-            if (ended != null) {
-                return ended;
+            Exited exited = left.get(reported.getContainerID());
+            if (exited != null) {
+                return exited;
             }
         }
         ContainerBehavior behavior = behaviour(pod, container);
@@ -117,11 +117,11 @@ public final class SimulatedRuntime implements ContainerRuntime {
                 .failure()
                 .filter(failed -> end.isEmpty() || failed.at().isBefore(end.get()));
         if (failure.isEmpty() && end.isPresent() && !end.get().isAfter(now)) {
-            return behavior.ended(end.get());
+            return behavior.exitedState(end.get());
         }
         if (failure.isPresent() && !failure.get().at().isAfter(now)) {
             ProbeTimeline.Failure failed = failure.get();
-            boolean listens = !failed.at().isBefore(probeTimeline.answers());
+            boolean listens = !failed.at().isBefore(probeTimeline.responses());
             return new Unhealthy(
                     failed.name(),
                     failed.probe(),
@@ -141,20 +141,21 @@ public final class SimulatedRuntime implements ContainerRuntime {
         return new Running(
                 !probeTimeline.started().isAfter(now),
                 ready,
-                ready ? Optional.empty() : complaint(pod, container, probeTimeline, now),
+                ready ? Optional.empty() : probeFailure(pod, container, probeTimeline, now),
                 change);
     }
 
-    private static Optional<String> complaint(Pod pod, Container container, ProbeTimeline probeTimeline, Instant now) {
-        boolean listens = !probeTimeline.answers().isAfter(now);
+    private static Optional<String> probeFailure(
+            Pod pod, Container container, ProbeTimeline probeTimeline, Instant now) {
+        boolean listens = !probeTimeline.responses().isAfter(now);
         return container.getReadinessProbe() != null && (listens || probeTimeline.isSlow())
                 ? Optional.of(ProbeMessages.of(pod, container, container.getReadinessProbe(), listens))
                 : Optional.empty();
     }
 
     @Override
-    public Ended stop(Pod pod, Container container, Instant asked, Instant deadline) {
-        Instant end = asked.plus(behaviour(pod, container).stopAfter());
-        return end.isAfter(deadline) ? new Ended(137, "Error", deadline) : Ended.with(0, end);
+    public Exited stop(Pod pod, Container container, Instant requestedAt, Instant deadline) {
+        Instant end = requestedAt.plus(behaviour(pod, container).stopAfter());
+        return end.isAfter(deadline) ? new Exited(137, "Error", deadline) : Exited.with(0, end);
     }
 }

@@ -31,27 +31,27 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedServers {
 
     private static final String ANNOTATION = "page";
-    private static final int REMEMBERED = 1_000;
+    private static final int MAX_ENTRIES = 1_000;
 
-    private final ClusterView around;
+    private final ClusterView cluster;
 
     /** The most recent requests by container, for the access log. */
     private final Map<String, Deque<SimulatedLog.Line>> visits = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Deque<SimulatedLog.Line>> eldest) {
-            return size() > REMEMBERED;
+            return size() > MAX_ENTRIES;
         }
     };
 
-    SimulatedServers(ClusterView around) {
-        this.around = around;
+    SimulatedServers(ClusterView cluster) {
+        this.cluster = cluster;
     }
 
     /** Returns the container that listens on a port. */
     Container connect(Pod pod, int port) throws ConnectException {
         return pod.getSpec().getContainers().stream()
                 .filter(each -> listens(each, port))
-                .filter(each -> answers(pod, each))
+                .filter(each -> isServing(pod, each))
                 .findFirst()
                 .orElseThrow(() -> new ConnectException("Connection refused"));
     }
@@ -66,20 +66,20 @@ final class SimulatedServers {
                 .orElseGet(() -> "%s in pod %s answers %s%n"
                         .formatted(container.getImage(), pod.getMetadata().getName(), path));
         PodContainers.status(pod, container.getName())
-                .ifPresent(status -> remember(status.getContainerID(), "GET " + path + " 200"));
+                .ifPresent(status -> appendLog(status.getContainerID(), "GET " + path + " 200"));
         return new Page(200, page);
     }
 
     /** Returns whether the container is running and its readiness delay has passed. */
-    private boolean answers(Pod pod, Container container) {
+    private boolean isServing(Pod pod, Container container) {
         return health(pod, container)
-                .filter(probeTimeline -> !probeTimeline.answers().isAfter(around.now()))
+                .filter(probeTimeline -> !probeTimeline.responses().isAfter(cluster.now()))
                 .isPresent();
     }
 
     private boolean isUnhealthy(Pod pod, Container container) {
         return health(pod, container)
-                .filter(probeTimeline -> !probeTimeline.failsFrom().isAfter(around.now()))
+                .filter(probeTimeline -> !probeTimeline.failsFrom().isAfter(cluster.now()))
                 .isPresent();
     }
 
@@ -97,7 +97,7 @@ final class SimulatedServers {
         Stream.of(container.getStartupProbe(), container.getReadinessProbe(), container.getLivenessProbe())
                 .flatMap(probe -> port(probe).stream())
                 .forEach(ports::add);
-        return ports.isEmpty() ? !Shell.knows(MainProcess.of(container)) : ports.contains(port);
+        return ports.isEmpty() ? !Shell.supports(MainProcess.of(container)) : ports.contains(port);
     }
 
     private static Optional<Integer> port(@Nullable Probe probe) {
@@ -111,10 +111,10 @@ final class SimulatedServers {
         return Optional.ofNullable(port).map(IntOrString::getIntVal);
     }
 
-    private synchronized void remember(String container, String line) {
+    private synchronized void appendLog(String container, String line) {
         Deque<SimulatedLog.Line> lines = visits.computeIfAbsent(container, any -> new ArrayDeque<>());
-        lines.add(new SimulatedLog.Line(around.now(), line));
-        if (lines.size() > REMEMBERED) {
+        lines.add(new SimulatedLog.Line(cluster.now(), line));
+        if (lines.size() > MAX_ENTRIES) {
             lines.remove();
         }
     }

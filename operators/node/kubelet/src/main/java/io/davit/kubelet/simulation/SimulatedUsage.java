@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedUsage implements ResourceUsage {
 
     private static final BigDecimal NANO = BigDecimal.valueOf(1_000_000_000);
-    private static final long LITTLE_CPU = 1_000_000;
-    private static final long LITTLE_MEMORY = 1 << 20;
+    private static final long IDLE_CPU = 1_000_000;
+    private static final long IDLE_MEMORY = 1 << 20;
 
     private final Map<String, Group> groups = new HashMap<>();
 
@@ -48,7 +48,7 @@ final class SimulatedUsage implements ResourceUsage {
                     // Pods that were added later may lack the annotation.
                     group.shared = Math.max(
                             group.shared,
-                            annotated(pod, container, "shared-cpu", NANO).orElse(0L));
+                            fromAnnotation(pod, container, "shared-cpu", NANO).orElse(0L));
                 }
             }
         }
@@ -70,14 +70,14 @@ final class SimulatedUsage implements ResourceUsage {
                         && group.shared > 0
                         && !pod.getSpec().getInitContainers().contains(container)
                 ? group.shared / group.pods / pod.getSpec().getContainers().size()
-                : annotated(pod, container, "cpu", NANO).orElseGet(() -> half(container, "cpu", NANO, LITTLE_CPU));
-        long memory = annotated(pod, container, "memory", BigDecimal.ONE)
-                .orElseGet(() -> half(container, "memory", BigDecimal.ONE, LITTLE_MEMORY));
+                : fromAnnotation(pod, container, "cpu", NANO).orElseGet(() -> half(container, "cpu", NANO, IDLE_CPU));
+        long memory = fromAnnotation(pod, container, "memory", BigDecimal.ONE)
+                .orElseGet(() -> half(container, "memory", BigDecimal.ONE, IDLE_MEMORY));
         return new Amount(cpu, memory);
     }
 
     /** Parses an annotation; empty if it is invalid, so that one typo does not hide the usage of other pods. */
-    private static Optional<Long> annotated(Pod pod, Container container, String name, BigDecimal unit) {
+    private static Optional<Long> fromAnnotation(Pod pod, Container container, String name, BigDecimal unit) {
         return ContainerBehavior.annotation(pod, container, name).flatMap(text -> {
             try {
                 return Optional.of(amount(new Quantity(text.strip()), unit));
@@ -87,12 +87,12 @@ final class SimulatedUsage implements ResourceUsage {
         });
     }
 
-    private static long half(Container container, String resource, BigDecimal unit, long otherwise) {
+    private static long half(Container container, String resource, BigDecimal unit, long fallback) {
         Map<String, Quantity> requests = container.getResources() == null
                 ? null
                 : container.getResources().getRequests();
         Quantity request = requests == null ? null : requests.get(resource);
-        return request == null ? otherwise : amount(request, unit) / 2;
+        return request == null ? fallback : amount(request, unit) / 2;
     }
 
     private static long amount(Quantity quantity, BigDecimal unit) {

@@ -33,10 +33,10 @@ public final class LocalVolumeProvisioner implements Controller {
     public static final String DIRECTORY = "davit.io/volume-directory";
 
     /** The provisioner of volumes that are directories on real nodes. */
-    public static final String ON_NODES = "davit.io/local-path";
+    public static final String NODE_PROVISIONER = "davit.io/local-path";
 
     private static final String CLASS = "local";
-    private static final String ASKED = "volume.kubernetes.io/storage-provisioner";
+    private static final String PROVISIONER_ANNOTATION = "volume.kubernetes.io/storage-provisioner";
     private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
     private static final String PROVISIONED = "pv.kubernetes.io/provisioned-by";
     private static final String DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
@@ -56,7 +56,7 @@ public final class LocalVolumeProvisioner implements Controller {
 
     /** Returns the provisioner for real nodes, where a volume is a directory on the node of its first pod. */
     public static LocalVolumeProvisioner onNodes() {
-        return new LocalVolumeProvisioner(ON_NODES);
+        return new LocalVolumeProvisioner(NODE_PROVISIONER);
     }
 
     @Override
@@ -69,15 +69,17 @@ public final class LocalVolumeProvisioner implements Controller {
         Cache<StorageClass> classes = cluster.cache(StorageClass.class);
         Cache<PersistentVolumeClaim> claims = cluster.watch(
                 PersistentVolumeClaim.class,
-                claim -> isAsked(claim, classes) || needsExpansion(claim) ? Key.of(claim) : null);
+                claim -> shouldProvision(claim, classes) || needsExpansion(claim) ? Key.of(claim) : null);
         Cache<PersistentVolume> volumes =
-                cluster.watch(PersistentVolume.class, volume -> isLeft(volume) ? Key.of(volume) : null);
+                cluster.watch(PersistentVolume.class, volume -> shouldDelete(volume) ? Key.of(volume) : null);
         cluster.enqueue(START);
         ControlPlaneCluster.of(cluster)
                 .addStartupCheck(() -> classes.size() > 0 ? Optional.empty() : Optional.of("StorageClass " + CLASS));
         return key -> {
             if (key.namespace() != null) {
-                claims.get(key).filter(claim -> isAsked(claim, classes)).ifPresent(claim -> provide(cluster, claim));
+                claims.get(key)
+                        .filter(claim -> shouldProvision(claim, classes))
+                        .ifPresent(claim -> provide(cluster, claim));
                 claims.get(key)
                         .filter(LocalVolumeProvisioner::needsExpansion)
                         .ifPresent(claim -> expand(cluster, claim, volumes));
@@ -85,7 +87,7 @@ public final class LocalVolumeProvisioner implements Controller {
                 create(cluster, storageClass());
             } else {
                 volumes.get(key)
-                        .filter(this::isLeft)
+                        .filter(this::shouldDelete)
                         .ifPresent(volume -> cluster.api().deleteUnchanged(volume, DeletionPropagation.BACKGROUND));
             }
             return Result.done();
@@ -93,18 +95,18 @@ public final class LocalVolumeProvisioner implements Controller {
     }
 
     /** Returns whether the PVC is ready to be provisioned here. Some wait until a node is selected for their pod. */
-    private boolean isAsked(PersistentVolumeClaim claim, Cache<StorageClass> classes) {
+    private boolean shouldProvision(PersistentVolumeClaim claim, Cache<StorageClass> classes) {
         String volume = claim.getSpec().getVolumeName();
         Map<String, String> annotations =
                 Objects.requireNonNullElse(claim.getMetadata().getAnnotations(), Map.of());
         String storage = claim.getSpec().getStorageClassName();
         return (volume == null || volume.isEmpty())
                 && claim.getMetadata().getDeletionTimestamp() == null
-                && (provisioner.equals(annotations.get(ASKED))
+                && (provisioner.equals(annotations.get(PROVISIONER_ANNOTATION))
                         || (annotations.containsKey(SELECTED_NODE)
                                 && storage != null
                                 && classes.get(new Key(null, storage))
-                                        .filter(found -> provisioner.equals(found.getProvisioner()))
+                                        .filter(storageClass -> provisioner.equals(storageClass.getProvisioner()))
                                         .isPresent()));
     }
 
@@ -125,7 +127,7 @@ public final class LocalVolumeProvisioner implements Controller {
         }
         Optional.ofNullable(claim.getSpec().getVolumeName())
                 .flatMap(name -> volumes.get(new Key(null, name)))
-                .filter(this::isOwn)
+                .filter(this::isProvisionedHere)
                 .ifPresent(volume -> {
                     setCapacity(cluster, volume, "", "spec", size);
                     setCapacity(cluster, claim, "/status", "status", size);
@@ -150,14 +152,14 @@ public final class LocalVolumeProvisioner implements Controller {
                                 Map.of("capacity", Map.of(STORAGE, size))));
     }
 
-    private boolean isOwn(PersistentVolume volume) {
+    private boolean isProvisionedHere(PersistentVolume volume) {
         return volume.getMetadata().getAnnotations() != null
                 && provisioner.equals(volume.getMetadata().getAnnotations().get(PROVISIONED));
     }
 
     /** Returns whether the volume was provisioned here and its PVC is deleted. */
-    private boolean isLeft(PersistentVolume volume) {
-        return isOwn(volume)
+    private boolean shouldDelete(PersistentVolume volume) {
+        return isProvisionedHere(volume)
                 && volume.getStatus() != null
                 && "Released".equals(volume.getStatus().getPhase())
                 && "Delete".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())
@@ -172,7 +174,7 @@ public final class LocalVolumeProvisioner implements Controller {
                 .endMetadata()
                 .withProvisioner(provisioner)
                 .withReclaimPolicy("Delete")
-                .withVolumeBindingMode(provisioner.equals(ON_NODES) ? "WaitForFirstConsumer" : "Immediate")
+                .withVolumeBindingMode(provisioner.equals(NODE_PROVISIONER) ? "WaitForFirstConsumer" : "Immediate")
                 .build();
     }
 
@@ -199,7 +201,7 @@ public final class LocalVolumeProvisioner implements Controller {
                 .endClaimRef()
                 .endSpec()
                 .build();
-        if (provisioner.equals(ON_NODES) && !placeOnNode(cluster, claim, volume)) {
+        if (provisioner.equals(NODE_PROVISIONER) && !pinToNode(cluster, claim, volume)) {
             return;
         }
         if (create(cluster, volume)) {
@@ -209,7 +211,7 @@ public final class LocalVolumeProvisioner implements Controller {
     }
 
     /** Pins the volume to the selected node. Returns false if no node is selected yet. */
-    private static boolean placeOnNode(Cluster cluster, PersistentVolumeClaim claim, PersistentVolume volume) {
+    private static boolean pinToNode(Cluster cluster, PersistentVolumeClaim claim, PersistentVolume volume) {
         String name = claim.getMetadata().getAnnotations().get(SELECTED_NODE);
         if (name == null) {
             return false;

@@ -21,7 +21,7 @@ class NodeFitTest {
             spec: {taints: [%s]}
             status: {allocatable: {cpu: "4", memory: 8Gi, pods: "%d"}}
             """;
-    private static final PodSpec PRESENT = spec("{}", "{cpu: 3900m, memory: 1Gi}", 80);
+    private static final PodSpec ADMITTED = spec("{}", "{cpu: 3900m, memory: 1Gi}", 80);
 
     private static PodSpec spec(String more, String requests, int port) {
         PodSpec spec = YAML.unmarshal("--- " + more, PodSpec.class);
@@ -48,7 +48,7 @@ class NodeFitTest {
                 "2 | {nodeSelector: {disk: hdd}} | {} | NodeAffinity | Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector",
                 "2 | {os: {name: windows}} | {} | PodOSNotSupported | Failed to admit pod as the OS field doesn't match node OS",
             })
-    void theFirstReasonCounts(int room, String more, String requests, String reason, String message) {
+    void reportsTheFirstRejectionReason(int room, String more, String requests, String reason, String message) {
         assertFit("", room, spec(more, requests, 81), reason, message);
     }
 
@@ -61,13 +61,14 @@ class NodeFitTest {
                 "81 | NoSchedule | | ",
                 "81 | NoExecute | TaintToleration | Predicate TaintToleration failed: node(s) had taints that the pod didn't tolerate",
             })
-    void portsAndTaintsKeepPodsAway(int port, String effect, String reason, String message) {
+    void rejectsPodsForPortsAndTaints(int port, String effect, String reason, String message) {
         assertFit("{key: k, effect: " + effect + "}", 2, spec("{}", "{}", port), reason, message);
     }
 
-    private static void assertFit(String taint, int room, PodSpec wanted, String reason, String message) {
+    private static void assertFit(String taint, int room, PodSpec desired, String reason, String message) {
         Node node = YAML.unmarshal(NODE.formatted(taint, room), Node.class);
-        assertThat(new NodeFit(node, List.of(PodFootprint.of(PRESENT))).lack(wanted, PodFootprint.of(wanted)))
+        assertThat(new NodeFit(node, List.of(PodFootprint.of(ADMITTED)))
+                        .findRejection(desired, PodFootprint.of(desired)))
                 .isEqualTo(Optional.ofNullable(reason).map(any -> new Rejection(reason, message)));
     }
 }

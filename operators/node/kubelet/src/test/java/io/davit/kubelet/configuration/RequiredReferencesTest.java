@@ -42,7 +42,7 @@ class RequiredReferencesTest {
                 "projected: {sources: [{configMap: {name: kube-root-ca.crt}}, {secret: {name: gone}}]} | secret \"gone\" not found",
                 "emptyDir: {} | ",
             })
-    void volumes(String source, String lack) {
+    void reportsMissingVolumeSources(String source, String lack) {
         Pod pod = YAML.unmarshal(
                 "--- {kind: Pod, apiVersion: v1, spec: {volumes: [{name: v, %s}]}}".formatted(source), Pod.class);
 
@@ -63,7 +63,7 @@ class RequiredReferencesTest {
                 "env: [{name: A, valueFrom: {secretKeyRef: {name: here, key: x}}}] | couldn't find key x in Secret ns/here",
                 "env: [{name: A, value: b}, {name: B, valueFrom: {secretKeyRef: {name: here, key: k}}}] | ",
             })
-    void variables(String source, String lack) {
+    void reportsMissingEnvironmentSources(String source, String lack) {
         Container container = YAML.unmarshal("--- {name: c, %s}".formatted(source), Container.class);
 
         assertThat(NEEDS.variables(container)).isEqualTo(Optional.ofNullable(lack));

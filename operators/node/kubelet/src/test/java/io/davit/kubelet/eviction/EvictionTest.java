@@ -35,7 +35,7 @@ class EvictionTest {
     }
 
     @Test
-    void aNodeWithoutMemoryEndsThoseThatUseMoreThanTheyAskedFor() {
+    void memoryPressureEvictsPodsOverTheirRequests() {
         List<Pod> running = new ArrayList<>(List.of(
                 pod(900, "Burstable", 2_000_000_000, "memory: 1Mi"),
                 pod(500, "Burstable", 0, "memory: 600Mi"),
@@ -55,16 +55,16 @@ class EvictionTest {
     }
 
     @Test
-    void itSaysWhatThePodHasUsed() {
+    void theEvictionMessageReportsUsage() {
         assertThat(ResourcePressure.ofMemory()
-                        .end(pod(300, "Burstable", 0, "memory: 200Mi"), USAGE)
+                        .terminationReason(pod(300, "Burstable", 0, "memory: 200Mi"), USAGE)
                         .message())
                 .isEqualTo("The node was low on resource: memory. Threshold quantity: 100Mi, available: 0. "
                         + "Container c was using 300Mi, request is 200Mi, has larger consumption of memory. ");
     }
 
     @Test
-    void aCriticalPodTakesTheRoomOfAsFewAsPossible() {
+    void aCriticalPodPreemptsAsFewAsPossible() {
         Pod critical = pod(1, "Burstable", 2_000_001_000, "cpu: 500m");
         List<Pod> running = List.of(
                 pod(1, "Guaranteed", 0, "cpu: 1"),

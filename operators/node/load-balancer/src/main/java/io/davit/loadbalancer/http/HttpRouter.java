@@ -13,7 +13,7 @@ public interface HttpRouter {
     sealed interface Destination permits Rejection, Backend {}
 
     /** The request gets an error response from this server. */
-    record Rejection(int code, String because) implements Destination {}
+    record Rejection(int code, String reason) implements Destination {}
 
     /**
      * The request is proxied.

@@ -43,7 +43,7 @@ public final class ReverseProxy implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReverseProxy.class);
 
-    private static final Duration IDLE = Duration.ofSeconds(60);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(60);
 
     private static final int MAX_REQUEST_LINE_BYTES = 16 * 1024;
     static final int MAX_HEADER_BYTES = 64 * 1024;
@@ -61,7 +61,7 @@ public final class ReverseProxy implements AutoCloseable {
             "upgrade");
 
     private final HttpRouter routes;
-    private final List<DisposableServer> listening = new ArrayList<>();
+    private final List<DisposableServer> servers = new ArrayList<>();
 
     public ReverseProxy(HttpRouter routes) {
         this.routes = routes;
@@ -74,33 +74,34 @@ public final class ReverseProxy implements AutoCloseable {
 
     /** Serves HTTPS, selecting the certificate by SNI. */
     public void listenSecurely(String address, int port) {
-        SslContext own = context(Keyring.inMemory(HostNames.of(List.of("ingress.local")), Clock.systemUTC())
+        SslContext defaultTls = context(Keyring.inMemory(HostNames.of(List.of("ingress.local")), Clock.systemUTC())
                 .serving());
         HttpServer server = HttpServer.create()
-                .secure(spec -> spec.sslContext(own).setSniAsyncMappings((host, found) -> find(host, own, found)));
+                .secure(spec -> spec.sslContext(defaultTls)
+                        .setSniAsyncMappings((host, found) -> find(host, defaultTls, found)));
         bind(server, address, port, true);
     }
 
     private void bind(HttpServer server, String address, int port, boolean secure) {
-        listening.add(server.host(address)
+        servers.add(server.host(address)
                 .port(port)
-                .idleTimeout(IDLE)
+                .idleTimeout(IDLE_TIMEOUT)
                 .httpRequestDecoder(decoder ->
                         decoder.maxInitialLineLength(MAX_REQUEST_LINE_BYTES).maxHeaderSize(MAX_HEADER_BYTES))
-                .handle((request, response) -> answer(request, response, secure))
+                .handle((request, response) -> handle(request, response, secure))
                 .bindNow());
     }
 
     /**
      * @param host null if the client does not use SNI
      */
-    private Future<SslProvider> find(@Nullable String host, SslContext otherwise, Promise<SslProvider> found) {
+    private Future<SslProvider> find(@Nullable String host, SslContext fallback, Promise<SslProvider> found) {
         Thread.ofVirtual().name("ingress-certificate").start(() -> {
             try {
                 SslContext context = Optional.ofNullable(host)
                         .flatMap(routes::certificate)
                         .map(ReverseProxy::context)
-                        .orElse(otherwise);
+                        .orElse(fallback);
                 found.setSuccess(SslProvider.builder().sslContext(context).build());
             } catch (RuntimeException e) {
                 found.setFailure(e);
@@ -119,33 +120,37 @@ public final class ReverseProxy implements AutoCloseable {
         }
     }
 
-    private Mono<Void> answer(HttpServerRequest request, HttpServerResponse response, boolean secure) {
+    private Mono<Void> handle(HttpServerRequest request, HttpServerResponse response, boolean secure) {
         String target = request.uri();
         if (!target.startsWith("/") || target.contains("#")) {
-            return refuse(response, 400, "the request target must be a path");
+            return reject(response, 400, "the request target must be a path");
         }
-        int question = target.indexOf('?');
-        String path = question < 0 ? target : target.substring(0, question);
-        String query = question < 0 ? "" : target.substring(question);
+        int queryStart = target.indexOf('?');
+        String path = queryStart < 0 ? target : target.substring(0, queryStart);
+        String query = queryStart < 0 ? "" : target.substring(queryStart);
         String client =
                 Objects.requireNonNull(request.remoteAddress()).getAddress().getHostAddress();
-        Request asked = new Request(secure, host(request), path);
-        return Mono.fromCallable(() -> routes.of(client, asked))
+        Request ingressRequest = new Request(secure, host(request), path);
+        return Mono.fromCallable(() -> routes.of(client, ingressRequest))
                 .subscribeOn(Schedulers.boundedElastic())
                 .flatMap(destination -> switch (destination) {
-                    case HttpRouter.Rejection rejection -> refuse(response, rejection.code(), rejection.because());
-                    case HttpRouter.Backend backend -> handOn(request, response, secure, backend, query);
+                    case HttpRouter.Rejection rejection -> reject(response, rejection.code(), rejection.reason());
+                    case HttpRouter.Backend backend -> forward(request, response, secure, backend, query);
                 })
                 .onErrorResume(failure -> {
-                    LOG.info("no response for host={} path={} because={}", asked.host(), path, failure.toString());
-                    return response.hasSentHeaders() ? Mono.error(failure) : refuse(response, 502, "Bad Gateway");
+                    LOG.info(
+                            "no response for host={} path={} because={}",
+                            ingressRequest.host(),
+                            path,
+                            failure.toString());
+                    return response.hasSentHeaders() ? Mono.error(failure) : reject(response, 502, "Bad Gateway");
                 });
     }
 
-    private static Mono<Void> refuse(HttpServerResponse response, int code, String because) {
+    private static Mono<Void> reject(HttpServerResponse response, int code, String reason) {
         return response.status(code)
                 .header(HttpHeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8")
-                .sendString(Mono.just(because + "\n"))
+                .sendString(Mono.just(reason + "\n"))
                 .then();
     }
 
@@ -155,7 +160,7 @@ public final class ReverseProxy implements AutoCloseable {
         return host.startsWith("[") ? host.replaceAll("].*|\\[", "") : host.replaceAll(":.*", "");
     }
 
-    private static Mono<Void> handOn(
+    private static Mono<Void> forward(
             HttpServerRequest request,
             HttpServerResponse response,
             boolean secure,
@@ -168,7 +173,7 @@ public final class ReverseProxy implements AutoCloseable {
         String target = (backend.path().startsWith("/") ? "" : "/") + backend.path() + query;
         Consumer<HttpHeaders> forward = headers -> {
             copy(sent, headers);
-            forwarded(request, secure, headers);
+            addForwardedHeaders(request, secure, headers);
         };
         if (WebSocketUpgrade.isRequested(request)) {
             FullHttpRequest handshake = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, request.method(), target);
@@ -187,9 +192,9 @@ public final class ReverseProxy implements AutoCloseable {
                 .request(request.method())
                 .uri(target)
                 .send(body ? request.receive().retain() : Flux.empty())
-                .response((answer, content) -> {
-                    response.status(answer.status());
-                    copy(answer.responseHeaders(), response.responseHeaders());
+                .response((result, content) -> {
+                    response.status(result.status());
+                    copy(result.responseHeaders(), response.responseHeaders());
                     return response.send(content.retain());
                 })
                 .then();
@@ -203,7 +208,7 @@ public final class ReverseProxy implements AutoCloseable {
         });
     }
 
-    private static void forwarded(HttpServerRequest request, boolean secure, HttpHeaders headers) {
+    private static void addForwardedHeaders(HttpServerRequest request, boolean secure, HttpHeaders headers) {
         InetSocketAddress client = Objects.requireNonNull(request.remoteAddress());
         String address = client.getAddress().getHostAddress();
         headers.set("X-Real-IP", address);
@@ -214,7 +219,7 @@ public final class ReverseProxy implements AutoCloseable {
 
     @Override
     public void close() {
-        listening.forEach(DisposableServer::disposeNow);
-        listening.clear();
+        servers.forEach(DisposableServer::disposeNow);
+        servers.clear();
     }
 }

@@ -134,18 +134,18 @@ class ReverseProxyTest {
     }
 
     @Test
-    void requestsGoWhereTheirRouteLeads() throws Exception {
-        HttpResponse<String> answer = send("GET", "/shop/cart?x=%2F", "");
-        assertThat(answer.statusCode()).isEqualTo(201);
-        assertThat(answer.headers().firstValue("X-Seen")).hasValue("yes");
-        assertThat(answer.body()).isEqualTo("GET /cart?x=%2F from 127.0.0.1 by http: ");
+    void routesRequestsToTheirBackend() throws Exception {
+        HttpResponse<String> response = send("GET", "/shop/cart?x=%2F", "");
+        assertThat(response.statusCode()).isEqualTo(201);
+        assertThat(response.headers().firstValue("X-Seen")).hasValue("yes");
+        assertThat(response.body()).isEqualTo("GET /cart?x=%2F from 127.0.0.1 by http: ");
 
         String large = "x".repeat(1_000_000);
         assertThat(send("POST", "/shop/cart", large).body()).endsWith("by http: " + large);
 
-        HttpResponse<String> refused = send("GET", "/elsewhere", "");
-        assertThat(refused.statusCode()).isEqualTo(404);
-        assertThat(refused.body()).isEqualTo("no shop at 127.0.0.1/elsewhere\n");
+        HttpResponse<String> rejected = send("GET", "/elsewhere", "");
+        assertThat(rejected.statusCode()).isEqualTo(404);
+        assertThat(rejected.body()).isEqualTo("no shop at 127.0.0.1/elsewhere\n");
     }
 
     @Test
@@ -213,7 +213,7 @@ class ReverseProxyTest {
     }
 
     @Test
-    void eachHostShowsItsOwnCertificate() throws IOException {
+    void servesACertificatePerHost() throws IOException {
         try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), securePort);
                 SSLSocket secure = (SSLSocket) ClientTls.trusting(List.of(SHOP.authority()), null)
                         .getSocketFactory()

@@ -44,7 +44,7 @@ public final class ClusterDnsZone {
     }
 
     /** Resolves a name, with or without a trailing dot. */
-    public DnsResponse answer(String name, RecordType type) {
+    public DnsResponse resolve(String name, RecordType type) {
         String full = name.toLowerCase(Locale.ROOT) + (name.endsWith(".") ? "" : ".");
         if (ReverseNames.isReverse(full)) {
             return pointers(full, type);
@@ -54,11 +54,11 @@ public final class ClusterDnsZone {
         }
         String rest = full.substring(0, full.length() - ROOT.length());
         List<String> labels = rest.isEmpty() ? List.of() : Arrays.asList(rest.split("\\."));
-        return labels.isEmpty() ? apex(type) : inside(full, labels.reversed(), type);
+        return labels.isEmpty() ? apex(type) : resolveInZone(full, labels.reversed(), type);
     }
 
     private static DnsResponse apex(RecordType type) {
-        return chosen(
+        return filterByType(
                 List.of(
                         new DnsRecord.Zone(ROOT, "ns.dns." + ROOT, "hostmaster." + ROOT),
                         new DnsRecord.Server(ROOT, "ns.dns." + ROOT)),
@@ -68,15 +68,17 @@ public final class ClusterDnsZone {
     /**
      * @param labels the name's labels, from right to left
      */
-    private DnsResponse inside(String name, List<String> labels, RecordType type) {
+    private DnsResponse resolveInZone(String name, List<String> labels, RecordType type) {
         return switch (labels.getFirst()) {
             case "svc" -> ofServices(name, labels, type);
             case "pod" -> ofPods(name, labels, type);
             case "dns-version" ->
-                labels.size() == 1 ? chosen(List.of(new DnsRecord.Text(name, VERSION)), type) : DnsResponse.UNKNOWN;
+                labels.size() == 1
+                        ? filterByType(List.of(new DnsRecord.Text(name, VERSION)), type)
+                        : DnsResponse.UNKNOWN;
             case "dns" ->
                 labels.equals(List.of("dns", "ns"))
-                        ? chosen(
+                        ? filterByType(
                                 network.service(SERVER)
                                         .map(IpAddresses::ofCluster)
                                         .map(ips -> addresses(name, ips))
@@ -91,11 +93,13 @@ public final class ClusterDnsZone {
         if (labels.size() < 3) {
             return labels.size() == 1 || network.hasNamespace(labels.get(1)) ? DnsResponse.EMPTY : DnsResponse.UNKNOWN;
         }
-        Ip ip = labels.size() == 3 && network.hasNamespace(labels.get(1)) ? dashed(labels.get(2)) : null;
-        return ip == null ? DnsResponse.UNKNOWN : chosen(List.of(new DnsRecord.Address(name, ip.toString())), type);
+        Ip ip = labels.size() == 3 && network.hasNamespace(labels.get(1)) ? parseDashedIp(labels.get(2)) : null;
+        return ip == null
+                ? DnsResponse.UNKNOWN
+                : filterByType(List.of(new DnsRecord.Address(name, ip.toString())), type);
     }
 
-    private static @Nullable Ip dashed(String text) {
+    private static @Nullable Ip parseDashedIp(String text) {
         Ip four = Ip.strict(text.replace('-', '.'));
         return four != null ? four : Ip.strict(text.replace('-', ':'));
     }
@@ -118,24 +122,24 @@ public final class ClusterDnsZone {
             return labels.size() == 3 ? alias(name, service, type) : DnsResponse.UNKNOWN;
         }
         String host = labels.size() == 4 ? labels.get(3) : "";
-        PortName wanted =
+        PortName desired =
                 port ? new PortName(labels.get(4).substring(1), labels.get(3).substring(1)) : new PortName("", "");
-        List<Place> places = Frontend.isHeadless(service) || !host.isEmpty()
-                ? endpoints(service, host, wanted)
-                : ports(service, wanted);
-        return places.isEmpty() ? DnsResponse.UNKNOWN : places(name, places, type);
+        List<SrvTarget> targets = Frontend.isHeadless(service) || !host.isEmpty()
+                ? endpoints(service, host, desired)
+                : ports(service, desired);
+        return targets.isEmpty() ? DnsResponse.UNKNOWN : srvTargets(name, targets, type);
     }
 
     private DnsResponse alias(String name, Service service, RecordType type) {
         String target = service.getSpec().getExternalName()
                 + (service.getSpec().getExternalName().endsWith(".") ? "" : ".");
         List<DnsRecord> records = new ArrayList<>(List.of(new DnsRecord.Alias(name, target)));
-        if (!type.wants(records.getFirst())) {
+        if (!type.matches(records.getFirst())) {
             return DnsResponse.EMPTY;
         }
-        boolean again = type != RecordType.CNAME && !target.equalsIgnoreCase(name) && isService(target);
-        if (again) {
-            records.addAll(answer(target, type).records());
+        boolean followAlias = type != RecordType.CNAME && !target.equalsIgnoreCase(name) && isService(target);
+        if (followAlias) {
+            records.addAll(resolve(target, type).records());
         }
         return new DnsResponse(Outcome.KNOWN, records, List.of());
     }
@@ -144,7 +148,7 @@ public final class ClusterDnsZone {
     private boolean isService(String name) {
         return owner(name)
                 .flatMap(network::service)
-                .filter(found -> !Frontend.isAlias(found))
+                .filter(service -> !Frontend.isAlias(service))
                 .isPresent();
     }
 
@@ -159,43 +163,43 @@ public final class ClusterDnsZone {
     }
 
     /** An address and port, with their SRV target name. */
-    private record Place(String host, String address, int port) {}
+    private record SrvTarget(String host, String address, int port) {}
 
-    private static List<Place> ports(Service service, PortName wanted) {
+    private static List<SrvTarget> ports(Service service, PortName desired) {
         String host = fullName(Key.of(service));
-        List<Place> places = new ArrayList<>();
+        List<SrvTarget> targets = new ArrayList<>();
         for (ServicePort port : service.getSpec().getPorts()) {
-            if (wanted.fits(port.getName(), port.getProtocol())) {
-                IpAddresses.ofCluster(service).forEach(ip -> places.add(new Place(host, ip, port.getPort())));
+            if (desired.fits(port.getName(), port.getProtocol())) {
+                IpAddresses.ofCluster(service).forEach(ip -> targets.add(new SrvTarget(host, ip, port.getPort())));
             }
         }
-        return places;
+        return targets;
     }
 
-    private List<Place> endpoints(Service service, String host, PortName wanted) {
-        List<Place> places = new ArrayList<>();
+    private List<SrvTarget> endpoints(Service service, String host, PortName desired) {
+        List<SrvTarget> targets = new ArrayList<>();
         for (EndpointSlice slice : network.slicesOf(Key.of(service))) {
             for (Endpoint endpoint : slice.getEndpoints()) {
                 if (isReady(endpoint)) {
                     endpoint.getAddresses().stream()
                             .filter(ip -> host.isEmpty() || host.equalsIgnoreCase(host(endpoint, ip)))
-                            .forEach(ip -> places.addAll(places(service, slice, endpoint, ip, wanted)));
+                            .forEach(ip -> targets.addAll(srvTargets(service, slice, endpoint, ip, desired)));
                 }
             }
         }
-        return places;
+        return targets;
     }
 
-    private static List<Place> places(
-            Service service, EndpointSlice slice, Endpoint endpoint, String ip, PortName wanted) {
+    private static List<SrvTarget> srvTargets(
+            Service service, EndpointSlice slice, Endpoint endpoint, String ip, PortName desired) {
         String host = host(endpoint, ip) + "." + fullName(Key.of(service));
-        if (slice.getPorts().isEmpty() && wanted.name().isEmpty()) {
-            return List.of(new Place(host, ip, 0));
+        if (slice.getPorts().isEmpty() && desired.name().isEmpty()) {
+            return List.of(new SrvTarget(host, ip, 0));
         }
         return slice.getPorts().stream()
-                .filter(port -> wanted.fits(port.getName(), port.getProtocol()))
+                .filter(port -> desired.fits(port.getName(), port.getProtocol()))
                 .map(EndpointPort::getPort)
-                .map(port -> new Place(host, ip, Objects.requireNonNullElse(port, 0)))
+                .map(port -> new SrvTarget(host, ip, Objects.requireNonNullElse(port, 0)))
                 .toList();
     }
 
@@ -205,23 +209,25 @@ public final class ClusterDnsZone {
     }
 
     private static String host(Endpoint endpoint, String ip) {
-        String given = endpoint.getHostname();
-        return given != null && !given.isEmpty() ? given : ip.replace('.', '-').replace(':', '-');
+        String hostname = endpoint.getHostname();
+        return hostname != null && !hostname.isEmpty()
+                ? hostname
+                : ip.replace('.', '-').replace(':', '-');
     }
 
-    private static DnsResponse places(String name, List<Place> places, RecordType type) {
+    private static DnsResponse srvTargets(String name, List<SrvTarget> targets, RecordType type) {
         if (type != RecordType.SRV) {
             Set<String> ips = new LinkedHashSet<>();
-            places.forEach(place -> ips.add(place.address()));
-            return chosen(addresses(name, ips), type);
+            targets.forEach(target -> ips.add(target.address()));
+            return filterByType(addresses(name, ips), type);
         }
         Set<DnsRecord> records = new LinkedHashSet<>();
         Set<DnsRecord> hosts = new LinkedHashSet<>();
-        int weight = Math.max(1, 100 / places.size());
-        for (Place place : places) {
-            if (place.port() > 0) {
-                records.add(new DnsRecord.Location(name, weight, place.port(), place.host()));
-                hosts.add(new DnsRecord.Address(place.host(), place.address()));
+        int weight = Math.max(1, 100 / targets.size());
+        for (SrvTarget target : targets) {
+            if (target.port() > 0) {
+                records.add(new DnsRecord.Location(name, weight, target.port(), target.host()));
+                hosts.add(new DnsRecord.Address(target.host(), target.address()));
             }
         }
         return new DnsResponse(Outcome.KNOWN, List.copyOf(records), List.copyOf(hosts));
@@ -250,7 +256,7 @@ public final class ClusterDnsZone {
         }
         return records.isEmpty()
                 ? DnsResponse.UNKNOWN
-                : chosen(records.stream().distinct().toList(), type);
+                : filterByType(records.stream().distinct().toList(), type);
     }
 
     private static List<DnsRecord> addresses(String name, Collection<String> ips) {
@@ -259,9 +265,9 @@ public final class ClusterDnsZone {
                 .toList();
     }
 
-    private static DnsResponse chosen(List<DnsRecord> records, RecordType type) {
+    private static DnsResponse filterByType(List<DnsRecord> records, RecordType type) {
         return new DnsResponse(
-                Outcome.KNOWN, records.stream().filter(type::wants).toList(), List.of());
+                Outcome.KNOWN, records.stream().filter(type::matches).toList(), List.of());
     }
 
     /** Returns the Service's fully qualified name, such as {@code db.shop.svc.cluster.local.} */

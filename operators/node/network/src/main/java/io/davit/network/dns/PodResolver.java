@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PodResolver(boolean ofCluster, List<String> searches, int dots) {
 
-    private static final int DOTS = 5;
+    private static final int NDOTS = 5;
 
     public static PodResolver of(Pod pod) {
         String policy = Objects.requireNonNullElse(pod.getSpec().getDnsPolicy(), "ClusterFirst");
@@ -45,16 +45,16 @@ public record PodResolver(boolean ofCluster, List<String> searches, int dots) {
     }
 
     private static int dots(@Nullable PodDNSConfig config, boolean ofCluster) {
-        int usual = ofCluster ? DOTS : 1;
+        int defaultValue = ofCluster ? NDOTS : 1;
         return config == null
-                ? usual
+                ? defaultValue
                 : config.getOptions().stream()
                         .filter(option -> "ndots".equals(option.getName()))
                         .map(PodDNSConfigOption::getValue)
                         .filter(value -> value != null && value.matches("[0-9]{1,3}"))
                         .map(Integer::valueOf)
                         .findFirst()
-                        .orElse(usual);
+                        .orElse(defaultValue);
     }
 
     /** Returns the fully qualified names to try, in order. */
@@ -63,44 +63,44 @@ public record PodResolver(boolean ofCluster, List<String> searches, int dots) {
             return List.of(name);
         }
         Stream<String> searched = searches.stream().map(search -> name + "." + search + ".");
-        Stream<String> itself = Stream.of(name + ".");
+        Stream<String> absolute = Stream.of(name + ".");
         boolean complete = name.chars().filter(each -> each == '.').count() >= dots;
-        return (complete ? Stream.concat(itself, searched) : Stream.concat(searched, itself)).toList();
+        return (complete ? Stream.concat(absolute, searched) : Stream.concat(searched, absolute)).toList();
     }
 
     /**
      * The result of a lookup.
      *
      * @param name the fully qualified name that was found, or the last one tried
-     * @param tried the number of names tried
+     * @param attempts the number of names tried
      * @param target the external CNAME target, or an empty string
      */
-    public record Found(Outcome outcome, String name, int tried, List<String> addresses, String target) {}
+    public record Resolution(Outcome outcome, String name, int attempts, List<String> addresses, String target) {}
 
     /** Resolves a name. External names are only identified as external, not resolved. */
-    public Found find(String name, ClusterDnsZone names) {
+    public Resolution find(String name, ClusterDnsZone names) {
         List<String> candidates = candidates(name);
-        int tried = 0;
-        String elsewhere = "";
+        int attempts = 0;
+        String externalName = "";
         for (String candidate : candidates) {
-            tried++;
-            DnsResponse four = names.answer(candidate, RecordType.A);
+            attempts++;
+            DnsResponse four = names.resolve(candidate, RecordType.A);
             if (four.outcome() == Outcome.ELSEWHERE) {
-                elsewhere = elsewhere.isEmpty() ? candidate : elsewhere;
+                externalName = externalName.isEmpty() ? candidate : externalName;
                 continue;
             }
             List<DnsRecord> records = new ArrayList<>(four.records());
-            records.addAll(names.answer(candidate, RecordType.AAAA).records());
+            records.addAll(names.resolve(candidate, RecordType.AAAA).records());
             if (four.outcome() == Outcome.KNOWN && !records.isEmpty()) {
-                return found(candidate, tried, records);
+                return resolution(candidate, attempts, records);
             }
         }
-        return elsewhere.isEmpty()
-                ? new Found(Outcome.UNKNOWN, candidates.getLast(), tried, List.of(), "")
-                : new Found(Outcome.ELSEWHERE, name.endsWith(".") ? name : name + ".", tried, List.of(), "");
+        return externalName.isEmpty()
+                ? new Resolution(Outcome.UNKNOWN, candidates.getLast(), attempts, List.of(), "")
+                : new Resolution(Outcome.ELSEWHERE, name.endsWith(".") ? name : name + ".", attempts, List.of(), "");
     }
 
-    private static Found found(String name, int tried, List<DnsRecord> records) {
+    private static Resolution resolution(String name, int attempts, List<DnsRecord> records) {
         List<String> addresses = new ArrayList<>();
         String target = "";
         for (DnsRecord record : records) {
@@ -110,6 +110,6 @@ public record PodResolver(boolean ofCluster, List<String> searches, int dots) {
                 target = alias.target();
             }
         }
-        return new Found(Outcome.KNOWN, name, tried, addresses, addresses.isEmpty() ? target : "");
+        return new Resolution(Outcome.KNOWN, name, attempts, addresses, addresses.isEmpty() ? target : "");
     }
 }

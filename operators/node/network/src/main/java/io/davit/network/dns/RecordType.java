@@ -12,7 +12,7 @@ public enum RecordType {
     SOA,
     OTHER;
 
-    boolean wants(DnsRecord record) {
+    boolean matches(DnsRecord record) {
         return switch (record) {
             case DnsRecord.Address address -> this == (address.address().indexOf(':') < 0 ? A : AAAA);
             case DnsRecord.Alias ignored -> this == A || this == AAAA || this == CNAME;

@@ -62,7 +62,7 @@ public final class IngressMatcher {
     }
 
     /** A host and path, with the Ingress that defines them. */
-    private record Place(Ingress ingress, String host, PathRule path, IngressBackend backend) {
+    private record HostPath(Ingress ingress, String host, PathRule path, IngressBackend backend) {
 
         String title() {
             return "rule " + (host.isEmpty() ? "*" : host) + path.path() + " (" + path.type() + ")";
@@ -89,13 +89,13 @@ public final class IngressMatcher {
     }
 
     private IngressRoute match(Request request) {
-        List<Ingress> served = served();
-        List<Place> places = places(served);
+        List<Ingress> served = servedIngresses();
+        List<HostPath> hostPaths = hostPaths(served);
         for (String host : hosts(request.host())) {
-            List<Place> ofHost =
-                    places.stream().filter(each -> each.host().equals(host)).toList();
+            List<HostPath> ofHost =
+                    hostPaths.stream().filter(each -> each.host().equals(host)).toList();
             Optional<IngressRoute> blocked = ofHost.stream()
-                    .map(Place::ingress)
+                    .map(HostPath::ingress)
                     .filter(IngressAnnotations::restrictWholeHosts)
                     .flatMap(each -> blocked(each).stream())
                     .findFirst();
@@ -103,16 +103,16 @@ public final class IngressMatcher {
                 return blocked.get();
             }
             boolean patterns = ofHost.stream().anyMatch(each -> PathRewrite.usesPatterns(each.ingress()));
-            Optional<Place> found = ofHost.stream()
+            Optional<HostPath> found = ofHost.stream()
                     .filter(each -> each.path().matches(request.path(), patterns))
-                    .min(Comparator.comparing(Place::path, PathRule.order(patterns)));
+                    .min(Comparator.comparing(HostPath::path, PathRule.order(patterns)));
             if (found.isPresent()) {
-                Place place = found.get();
+                HostPath hostPath = found.get();
                 return to(
-                        place.ingress(),
-                        place.title(),
-                        place.backend(),
-                        PathRewrite.apply(place.ingress(), place.path(), request.path()));
+                        hostPath.ingress(),
+                        hostPath.title(),
+                        hostPath.backend(),
+                        PathRewrite.apply(hostPath.ingress(), hostPath.path(), request.path()));
             }
             if (!ofHost.isEmpty()) {
                 // A rule owns its host, even for paths that it does not list.
@@ -123,7 +123,7 @@ public final class IngressMatcher {
                 .filter(each -> each.getSpec().getDefaultBackend() != null)
                 .findFirst()
                 .map(each -> to(each, "its default backend", each.getSpec().getDefaultBackend(), request.path()))
-                .orElseGet(() -> new IngressRoute.NoMatch(nothing(request, places)));
+                .orElseGet(() -> new IngressRoute.NoMatch(noMatchMessage(request, hostPaths)));
     }
 
     private IngressRoute to(Ingress ingress, String rule, IngressBackend backend, String path) {
@@ -148,23 +148,23 @@ public final class IngressMatcher {
         return dot < 0 ? List.of(host, "") : List.of(host, "*" + host.substring(dot), "");
     }
 
-    private static List<Place> places(List<Ingress> served) {
-        List<Place> places = new ArrayList<>();
+    private static List<HostPath> hostPaths(List<Ingress> served) {
+        List<HostPath> hostPaths = new ArrayList<>();
         for (Ingress ingress : served) {
             for (IngressRule rule : ingress.getSpec().getRules()) {
                 if (rule.getHttp() != null) {
                     String host = Objects.requireNonNullElse(rule.getHost(), "");
                     for (HTTPIngressPath path : rule.getHttp().getPaths()) {
-                        places.add(new Place(ingress, host, PathRule.of(path), path.getBackend()));
+                        hostPaths.add(new HostPath(ingress, host, PathRule.of(path), path.getBackend()));
                     }
                 }
             }
         }
-        return places;
+        return hostPaths;
     }
 
     /** Returns the matcher's Ingresses, oldest first, because the oldest wins a conflict. */
-    private List<Ingress> served() {
+    private List<Ingress> servedIngresses() {
         return network.ingresses().stream()
                 .filter(this::serves)
                 .sorted(Comparator.comparing(
@@ -196,7 +196,7 @@ public final class IngressMatcher {
                 : ingress.getMetadata().getAnnotations().get(CLASS);
     }
 
-    private String nothing(Request request, List<Place> places) {
+    private String noMatchMessage(Request request, List<HostPath> hostPaths) {
         String unserved = network.ingresses().stream()
                 .filter(this::hasUnknownClass)
                 .filter(each -> each.getSpec().getRules().stream()
@@ -209,7 +209,7 @@ public final class IngressMatcher {
             return unserved;
         }
         List<String> hosts = hosts(request.host());
-        return places.stream().anyMatch(each -> hosts.contains(each.host()))
+        return hostPaths.stream().anyMatch(each -> hosts.contains(each.host()))
                 ? "no Ingress has a path for %s on %s".formatted(request.path(), request.host())
                 : "no Ingress has a rule for the host " + request.host();
     }

@@ -31,21 +31,21 @@ record PathRule(String path, String type) {
     /**
      * @param patterns whether the host's paths are regular expressions, as in ingress-nginx
      */
-    boolean matches(String asked, boolean patterns) {
+    boolean matches(String requestPath, boolean patterns) {
         if (patterns) {
             Pattern pattern = pattern();
-            return pattern != null && pattern.matcher(asked).lookingAt();
+            return pattern != null && pattern.matcher(requestPath).lookingAt();
         }
         return switch (type) {
-            case EXACT -> asked.equals(path);
-            case PREFIX -> isAbove(path.endsWith("/") ? path.substring(0, path.length() - 1) : path, asked);
-            default -> asked.startsWith(path);
+            case EXACT -> requestPath.equals(path);
+            case PREFIX -> isPrefixOf(path.endsWith("/") ? path.substring(0, path.length() - 1) : path, requestPath);
+            default -> requestPath.startsWith(path);
         };
     }
 
     /** Returns whether one path is an element-wise prefix of the other. */
-    private static boolean isAbove(String prefix, String asked) {
-        return asked.equals(prefix) || asked.startsWith(prefix + "/");
+    private static boolean isPrefixOf(String prefix, String requestPath) {
+        return requestPath.equals(prefix) || requestPath.startsWith(prefix + "/");
     }
 
     /** Returns the path as a case-insensitive regular expression, or null if it is not a valid one. */

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  */
 public record AllowedTraffic(Set<String> peers, Set<String> except, String protocol, int firstPort, int lastPort) {
 
-    private static final int LAST = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     /**
      * Returns what {@link NetworkPolicyEvaluator} allows between a pod and peers other than itself and its node.
@@ -53,13 +53,13 @@ public record AllowedTraffic(Set<String> peers, Set<String> except, String proto
                 }
                 for (NetworkPolicyPort port : rule.ports()) {
                     if (port.getPort() == null || port.getPort().getIntVal() != null) {
-                        peers.forEach(each -> all.add(each.on(port)));
+                        peers.forEach(each -> all.add(each.withPort(port)));
                     } else if (direction == Direction.INGRESS) {
-                        peers.forEach(each -> all.addAll(each.onNamed(port, pod)));
+                        peers.forEach(each -> all.addAll(each.withNamedPort(port, pod)));
                     } else {
                         selected.get()
                                 .forEach(other -> all.addAll(
-                                        anyPort(IpAddresses.of(other), Set.of()).onNamed(port, other)));
+                                        anyPort(IpAddresses.of(other), Set.of()).withNamedPort(port, other)));
                     }
                 }
             }
@@ -91,19 +91,19 @@ public record AllowedTraffic(Set<String> peers, Set<String> except, String proto
     }
 
     private static AllowedTraffic anyPort(Set<String> peers, Set<String> except) {
-        return new AllowedTraffic(peers, except, "", 0, LAST);
+        return new AllowedTraffic(peers, except, "", 0, MAX_PORT);
     }
 
-    private AllowedTraffic on(NetworkPolicyPort port) {
+    private AllowedTraffic withPort(NetworkPolicyPort port) {
         if (port.getPort() == null) {
-            return new AllowedTraffic(peers, except, protocol(port), 0, LAST);
+            return new AllowedTraffic(peers, except, protocol(port), 0, MAX_PORT);
         }
         int first = port.getPort().getIntVal();
         return new AllowedTraffic(
                 peers, except, protocol(port), first, Objects.requireNonNullElse(port.getEndPort(), first));
     }
 
-    private List<AllowedTraffic> onNamed(NetworkPolicyPort port, Pod target) {
+    private List<AllowedTraffic> withNamedPort(NetworkPolicyPort port, Pod target) {
         return DestinationPort.declared(target)
                 .filter(each -> port.getPort().getStrVal().equals(each.getName())
                         && DestinationPort.protocol(each).equals(protocol(port)))

@@ -26,9 +26,11 @@ public enum Direction {
      * Returns the policy types with the API server's defaults: always Ingress, and Egress if there are egress rules.
      */
     private static List<String> types(NetworkPolicySpec spec) {
-        List<String> given = spec.getPolicyTypes();
-        if (given != null && !given.isEmpty()) {
-            return given.stream().map(each -> each.toUpperCase(Locale.ROOT)).toList();
+        List<String> policyTypes = spec.getPolicyTypes();
+        if (policyTypes != null && !policyTypes.isEmpty()) {
+            return policyTypes.stream()
+                    .map(each -> each.toUpperCase(Locale.ROOT))
+                    .toList();
         }
         return spec.getEgress() == null || spec.getEgress().isEmpty()
                 ? List.of(INGRESS.name())

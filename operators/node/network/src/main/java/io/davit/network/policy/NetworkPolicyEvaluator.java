@@ -35,7 +35,7 @@ public final class NetworkPolicyEvaluator {
     }
 
     private Verdict evaluate(Pod pod, Direction direction, Peer other, DestinationPort port) {
-        if (other instanceof Peer.OfPod(var itself) && Key.of(itself).equals(Key.of(pod))) {
+        if (other instanceof Peer.OfPod(var self) && Key.of(self).equals(Key.of(pod))) {
             return new Verdict.Exempt("a pod can always reach itself");
         }
         if (other instanceof Peer.OfNode node

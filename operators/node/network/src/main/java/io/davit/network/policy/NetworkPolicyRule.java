@@ -31,21 +31,21 @@ record NetworkPolicyRule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> 
         return list == null || list.isEmpty();
     }
 
-    private static boolean matches(NetworkPolicyPeer wanted, Peer peer, String namespace, NetworkState network) {
-        if (wanted.getIpBlock() != null) {
-            return contains(wanted.getIpBlock(), peer);
+    private static boolean matches(NetworkPolicyPeer desired, Peer peer, String namespace, NetworkState network) {
+        if (desired.getIpBlock() != null) {
+            return contains(desired.getIpBlock(), peer);
         }
         if (!(peer instanceof Peer.OfPod(var pod))) {
             return false;
         }
         String theirs = pod.getMetadata().getNamespace();
-        boolean place = wanted.getNamespaceSelector() == null
+        boolean namespaceMatches = desired.getNamespaceSelector() == null
                 ? theirs.equals(namespace)
-                : LabelSelectors.matches(wanted.getNamespaceSelector(), network.labelsOfNamespace(theirs));
-        return place
-                && (wanted.getPodSelector() == null
+                : LabelSelectors.matches(desired.getNamespaceSelector(), network.labelsOfNamespace(theirs));
+        return namespaceMatches
+                && (desired.getPodSelector() == null
                         || LabelSelectors.matches(
-                                wanted.getPodSelector(), pod.getMetadata().getLabels()));
+                                desired.getPodSelector(), pod.getMetadata().getLabels()));
     }
 
     private static boolean contains(IPBlock block, Peer peer) {
@@ -65,18 +65,18 @@ record NetworkPolicyRule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> 
                                 .noneMatch(each -> each != null && each.contains(ip)));
     }
 
-    private static boolean matches(NetworkPolicyPort wanted, DestinationPort port) {
-        if (!Objects.requireNonNullElse(wanted.getProtocol(), "TCP").equals(port.protocol())) {
+    private static boolean matches(NetworkPolicyPort desired, DestinationPort port) {
+        if (!Objects.requireNonNullElse(desired.getProtocol(), "TCP").equals(port.protocol())) {
             return false;
         }
-        if (wanted.getPort() == null) {
+        if (desired.getPort() == null) {
             return true;
         }
-        Integer first = wanted.getPort().getIntVal();
+        Integer first = desired.getPort().getIntVal();
         if (first == null) {
-            return port.names().contains(wanted.getPort().getStrVal());
+            return port.names().contains(desired.getPort().getStrVal());
         }
-        int last = wanted.getEndPort() == null ? first : wanted.getEndPort();
+        int last = desired.getEndPort() == null ? first : desired.getEndPort();
         return first <= port.number() && port.number() <= last;
     }
 }

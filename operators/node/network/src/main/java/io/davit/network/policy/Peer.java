@@ -84,7 +84,9 @@ public sealed interface Peer {
 
     /** Returns the peer for a pod. A {@code hostNetwork} pod is indistinguishable from its node. */
     static Peer of(Pod pod) {
-        OfPod own = new OfPod(pod);
-        return IpAddresses.sharesNodesNetwork(pod) ? new OfNode(own.node(), own.addresses(), own.toString()) : own;
+        OfPod podPeer = new OfPod(pod);
+        return IpAddresses.sharesNodesNetwork(pod)
+                ? new OfNode(podPeer.node(), podPeer.addresses(), podPeer.toString())
+                : podPeer;
     }
 }

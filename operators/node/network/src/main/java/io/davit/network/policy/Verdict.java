@@ -9,11 +9,11 @@ import java.util.List;
 public sealed interface Verdict {
 
     /** NetworkPolicies do not apply to the connection. */
-    record Exempt(String because) implements Verdict {
+    record Exempt(String reason) implements Verdict {
 
         @Override
         public String toString() {
-            return because;
+            return reason;
         }
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record Frontend(Service service, ServicePort port, boolean six) {
 
     private static final String LOCAL = "Local";
-    private static final int AFFINITY = 10_800;
+    private static final int DEFAULT_AFFINITY_SECONDS = 10_800;
 
     /** Returns the ports that kube-proxy programs; none for a headless or ExternalName Service. */
     public static List<Frontend> of(Service service) {
@@ -127,7 +127,7 @@ public record Frontend(Service service, ServicePort port, boolean six) {
         return settings == null
                         || settings.getClientIP() == null
                         || settings.getClientIP().getTimeoutSeconds() == null
-                ? AFFINITY
+                ? DEFAULT_AFFINITY_SECONDS
                 : settings.getClientIP().getTimeoutSeconds();
     }
 

@@ -27,11 +27,11 @@ final class IptablesRenderer {
 
     static List<String> lines(PortRules port) {
         IptablesRenderer rules = new IptablesRenderer(port);
-        rules.clusterIps();
+        rules.renderClusterIps();
         if (port.hasOuterRules()) {
-            rules.outside();
+            rules.renderExternal();
         }
-        rules.endpoints();
+        rules.renderEndpoints();
         List<String> all = new ArrayList<>();
         all.add("*nat");
         all.addAll(rules.nat);
@@ -46,19 +46,19 @@ final class IptablesRenderer {
         return all;
     }
 
-    private void clusterIps() {
+    private void renderClusterIps() {
         boolean local = frontend.staysOnNodeInside();
         List<ServiceEndpoint> inside = local ? usable.local() : usable.cluster();
         for (String ip : frontend.clusterIps()) {
             if (inside.isEmpty()) {
-                refuse("KUBE-SERVICES", "-d " + ip + bits());
+                reject("KUBE-SERVICES", "-d " + ip + bits());
             } else {
                 nat("KUBE-SERVICES -d " + ip + bits(), "cluster IP", local ? "KUBE-SVL-" : "KUBE-SVC-");
             }
         }
     }
 
-    private void outside() {
+    private void renderExternal() {
         boolean local = frontend.staysOnNodeFromOutside();
         boolean open = !(local ? usable.local() : usable.cluster()).isEmpty();
         boolean used = open || !usable.cluster().isEmpty();
@@ -76,7 +76,7 @@ final class IptablesRenderer {
             }
             if (!open) {
                 filter.add("-A KUBE-EXTERNAL-SERVICES -p %s %s -m addrtype --dst-type LOCAL -m %s --dport %d -j %s"
-                        .formatted(protocol, comment(none()), protocol, frontend.nodePort(), refusal()));
+                        .formatted(protocol, comment(none()), protocol, frontend.nodePort(), rejection()));
             }
         }
         if (used) {
@@ -94,7 +94,7 @@ final class IptablesRenderer {
             nat("KUBE-SERVICES -d " + ip + bits(), kind, chain);
         }
         if (!open) {
-            refuse("KUBE-EXTERNAL-SERVICES", "-d " + ip + bits());
+            reject("KUBE-EXTERNAL-SERVICES", "-d " + ip + bits());
         }
     }
 
@@ -102,16 +102,17 @@ final class IptablesRenderer {
     private void external(boolean local) {
         String chain = "-A KUBE-EXT-" + hashed;
         String service = " -j KUBE-SVC-" + hashed;
-        String what = " " + frontend.name() + " external destinations";
+        String description = " " + frontend.name() + " external destinations";
         if (!local) {
-            nat.add(chain + " " + quoted("masquerade traffic for" + what) + " -j " + MARK);
+            nat.add(chain + " " + quote("masquerade traffic for" + description) + " -j " + MARK);
             nat.add(chain + service);
             return;
         }
-        nat.add(chain + " -s " + RuleFormat.PODS + " " + quoted("pod traffic for" + what) + service);
-        nat.add(chain + " " + quoted("masquerade LOCAL traffic for" + what) + " -m addrtype --src-type LOCAL -j "
+        nat.add(chain + " -s " + RuleFormat.PODS + " " + quote("pod traffic for" + description) + service);
+        nat.add(chain + " " + quote("masquerade LOCAL traffic for" + description) + " -m addrtype --src-type LOCAL -j "
                 + MARK);
-        nat.add(chain + " " + quoted("route LOCAL traffic for" + what) + " -m addrtype --src-type LOCAL" + service);
+        nat.add(chain + " " + quote("route LOCAL traffic for" + description) + " -m addrtype --src-type LOCAL"
+                + service);
         if (!usable.local().isEmpty()) {
             nat.add(chain + " -j KUBE-SVL-" + hashed);
         }
@@ -122,20 +123,19 @@ final class IptablesRenderer {
         for (String range : frontend.sourceRanges()) {
             nat.add(chain + " -s " + range + " " + comment(" loadbalancer IP") + " -j KUBE-EXT-" + hashed);
         }
-        nat.add(chain + " "
-                + quoted("other traffic to " + frontend.name() + " will be dropped by KUBE-PROXY-FIREWALL"));
+        nat.add(chain + " " + quote("other traffic to " + frontend.name() + " will be dropped by KUBE-PROXY-FIREWALL"));
         for (String ip : frontend.balancerIps()) {
             filter.add("-A KUBE-PROXY-FIREWALL -d %s -p %s %s -m %s --dport %d -j DROP"
                     .formatted(
                             ip + bits(),
                             protocol,
-                            quoted(frontend.name() + " traffic not accepted by KUBE-FW-" + hashed),
+                            quote(frontend.name() + " traffic not accepted by KUBE-FW-" + hashed),
                             protocol,
                             frontend.port().getPort()));
         }
     }
 
-    private void endpoints() {
+    private void renderEndpoints() {
         boolean outside = frontend.isReachableFromOutside();
         boolean cluster = !frontend.staysOnNodeInside() || outside;
         boolean local = frontend.staysOnNodeInside() || (outside && frontend.staysOnNodeFromOutside());
@@ -148,7 +148,7 @@ final class IptablesRenderer {
             balance("KUBE-SVL-" + hashed, usable.local());
             used.addAll(usable.local());
         }
-        used.forEach(this::endpoint);
+        used.forEach(this::renderEndpoint);
     }
 
     private void balance(String chain, List<ServiceEndpoint> endpoints) {
@@ -187,11 +187,11 @@ final class IptablesRenderer {
         }
     }
 
-    private void endpoint(ServiceEndpoint each) {
+    private void renderEndpoint(ServiceEndpoint each) {
         String chain = "-A " + chain(each);
-        String remember = frontend.affinity() > 0 ? " -m recent --set --name " + chain(each) + " " + everySource() : "";
+        String affinity = frontend.affinity() > 0 ? " -m recent --set --name " + chain(each) + " " + everySource() : "";
         nat.add(chain + " -s " + each.address() + bits() + " " + comment("") + " -j " + MARK);
-        nat.add(chain + " -p " + protocol + " " + comment("") + remember + " -m " + protocol
+        nat.add(chain + " -p " + protocol + " " + comment("") + affinity + " -m " + protocol
                 + " -j DNAT --to-destination " + each);
     }
 
@@ -205,10 +205,10 @@ final class IptablesRenderer {
         return String.format(Locale.ROOT, "%.11f", Math.round(unit / n) / unit);
     }
 
-    private void nat(String where, String kind, String chain) {
+    private void nat(String location, String kind, String chain) {
         nat.add("-A %s -p %s %s -m %s --dport %d -j %s%s"
                 .formatted(
-                        where,
+                        location,
                         protocol,
                         comment(" " + kind),
                         protocol,
@@ -217,33 +217,33 @@ final class IptablesRenderer {
                         hashed));
     }
 
-    private void refuse(String chain, String where) {
+    private void reject(String chain, String location) {
         filter.add("-A %s %s -p %s %s -m %s --dport %d -j %s"
                 .formatted(
                         chain,
-                        where,
+                        location,
                         protocol,
                         comment(none()),
                         protocol,
                         frontend.port().getPort(),
-                        refusal()));
+                        rejection()));
     }
 
     private String none() {
         return usable.any() ? " has no local endpoints" : " has no endpoints";
     }
 
-    private String refusal() {
+    private String rejection() {
         return usable.any()
                 ? "DROP"
                 : "REJECT --reject-with " + (frontend.six() ? "icmp6-port-unreachable" : "icmp-port-unreachable");
     }
 
     private String comment(String more) {
-        return quoted(frontend.name() + more);
+        return quote(frontend.name() + more);
     }
 
-    private static String quoted(String comment) {
+    private static String quote(String comment) {
         return "-m comment --comment \"" + comment + "\"";
     }
 

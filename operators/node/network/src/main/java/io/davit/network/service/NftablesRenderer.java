@@ -28,16 +28,16 @@ final class NftablesRenderer {
         this.usable = port.usable();
         this.protocol = frontend.protocol().toLowerCase(Locale.ROOT);
         this.family = frontend.six() ? "ip6" : "ip";
-        this.id = named("");
+        this.id = chainSuffix("");
     }
 
     static NftablesRenderer of(PortRules port) {
         NftablesRenderer rules = new NftablesRenderer(port);
-        rules.clusterIps();
+        rules.renderClusterIps();
         if (port.hasOuterRules()) {
-            rules.outside();
+            rules.renderExternal();
         }
-        rules.endpoints();
+        rules.renderEndpoints();
         return rules;
     }
 
@@ -71,19 +71,19 @@ final class NftablesRenderer {
         return all;
     }
 
-    private void clusterIps() {
+    private void renderClusterIps() {
         boolean local = frontend.staysOnNodeInside();
         boolean none = (local ? usable.local() : usable.cluster()).isEmpty();
         for (String ip : frontend.clusterIps()) {
             if (none) {
-                refuse(ip);
+                reject(ip);
             } else {
                 element("service-ips", at(ip) + " : goto " + (local ? "local-" : "service-") + id);
             }
         }
     }
 
-    private void outside() {
+    private void renderExternal() {
         boolean local = frontend.staysOnNodeFromOutside();
         boolean open = !(local ? usable.local() : usable.cluster()).isEmpty();
         boolean used = !usable.cluster().isEmpty() || open;
@@ -94,7 +94,7 @@ final class NftablesRenderer {
                 element("service-ips", at(ip) + " : goto external-" + id);
             }
             if (!open) {
-                refuse(ip);
+                reject(ip);
             }
         }
         if (frontend.nodePort() > 0) {
@@ -103,7 +103,7 @@ final class NftablesRenderer {
                 element("service-nodeports", port + " : goto external-" + id);
             }
             if (!open) {
-                element("no-endpoint-nodeports", port + refusal());
+                element("no-endpoint-nodeports", port + rejection());
             }
         }
         if (!frontend.sourceRanges().isEmpty() && !frontend.balancerIps().isEmpty()) {
@@ -132,7 +132,7 @@ final class NftablesRenderer {
         }
     }
 
-    private void endpoints() {
+    private void renderEndpoints() {
         boolean outside = frontend.isReachableFromOutside();
         Set<ServiceEndpoint> used = new LinkedHashSet<>();
         if (!frontend.staysOnNodeInside() || outside) {
@@ -178,11 +178,11 @@ final class NftablesRenderer {
                                         .collect(joining(", "))));
     }
 
-    private void refuse(String ip) {
-        element("no-endpoint-services", at(ip) + refusal());
+    private void reject(String ip) {
+        element("no-endpoint-services", at(ip) + rejection());
     }
 
-    private String refusal() {
+    private String rejection() {
         return " comment \"" + frontend.name() + "\" : " + (usable.any() ? "drop" : "goto reject-chain");
     }
 
@@ -191,11 +191,11 @@ final class NftablesRenderer {
     }
 
     private String endpoint(ServiceEndpoint endpoint) {
-        return named("__" + endpoint.address().replace(':', '.') + "/" + endpoint.port());
+        return chainSuffix("__" + endpoint.address().replace(':', '.') + "/" + endpoint.port());
     }
 
     /** Returns the part of a chain name after its type: a hash, then the Service port. */
-    private String named(String more) {
+    private String chainSuffix(String more) {
         String name = frontend.key() + "/" + protocol + "/" + frontend.portName() + more;
         return RuleFormat.hash(name, 8) + "-" + name;
     }

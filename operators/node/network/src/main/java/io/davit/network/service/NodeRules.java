@@ -15,7 +15,7 @@ public final class NodeRules {
 
     private final NetworkState network;
     private final Viewpoint node;
-    private final Map<Key, Made> made = new ConcurrentHashMap<>();
+    private final Map<Key, CachedRules> cache = new ConcurrentHashMap<>();
 
     public NodeRules(NetworkState network, Viewpoint node) {
         this.network = network;
@@ -23,7 +23,7 @@ public final class NodeRules {
     }
 
     /** Cached rules, with the objects that they were computed from. */
-    private record Made(Service service, List<EndpointSlice> slices, List<PortRules> rules) {
+    private record CachedRules(Service service, List<EndpointSlice> slices, List<PortRules> rules) {
 
         /**
          * Returns whether the inputs are unchanged. Compares by identity, because a changed object is a new instance.
@@ -44,24 +44,24 @@ public final class NodeRules {
 
     /** Returns the rules for each port and IP family; empty if the Service does not exist. */
     public List<PortRules> of(Key service) {
-        Service present = network.service(service).orElse(null);
-        if (present == null) {
-            made.remove(service);
+        Service existing = network.service(service).orElse(null);
+        if (existing == null) {
+            cache.remove(service);
             return List.of();
         }
         List<EndpointSlice> slices = network.slicesOf(service);
-        Made before = made.get(service);
-        Made now = before != null && before.isOf(present, slices) ? before : make(present, slices);
-        made.put(service, now);
+        CachedRules before = cache.get(service);
+        CachedRules now = before != null && before.isOf(existing, slices) ? before : compute(existing, slices);
+        cache.put(service, now);
         return now.rules();
     }
 
-    private Made make(Service service, List<EndpointSlice> slices) {
+    private CachedRules compute(Service service, List<EndpointSlice> slices) {
         List<PortRules> rules = new ArrayList<>();
         for (Frontend frontend : Frontend.of(service)) {
             rules.add(new PortRules(frontend, UsableEndpoints.of(ServiceEndpoint.of(frontend, slices), node)));
         }
-        return new Made(service, slices, rules);
+        return new CachedRules(service, slices, rules);
     }
 
     /** Renders the rules, for comparison with those of a real node. */
@@ -72,8 +72,8 @@ public final class NodeRules {
     }
 
     @Nullable
-    List<PortRules> remembered(Key service) {
-        Made before = made.get(service);
+    List<PortRules> cachedRules(Key service) {
+        CachedRules before = cache.get(service);
         return before == null ? null : before.rules();
     }
 }

@@ -8,20 +8,20 @@ import org.jspecify.annotations.Nullable;
 /** What kube-proxy does with a connection to a Service port, and why. */
 public sealed interface ProxyDecision {
 
-    String because();
+    String reason();
 
     /**
      * The connection is forwarded to one of these endpoints.
      *
-     * @param masked whether it is masqueraded (SNAT), so that the endpoint sees the node's address
+     * @param masqueraded whether it is masqueraded (SNAT), so that the endpoint sees the node's address
      */
-    record Sent(List<ServiceEndpoint> to, boolean masked, String because) implements ProxyDecision {}
+    record Sent(List<ServiceEndpoint> to, boolean masqueraded, String reason) implements ProxyDecision {}
 
     /** The connection is rejected immediately. */
-    record Rejected(String because) implements ProxyDecision {}
+    record Rejected(String reason) implements ProxyDecision {}
 
     /** The connection is dropped, and the client times out. */
-    record Dropped(String because) implements ProxyDecision {}
+    record Dropped(String reason) implements ProxyDecision {}
 
     /** The types of Service addresses. */
     enum EntryPoint {

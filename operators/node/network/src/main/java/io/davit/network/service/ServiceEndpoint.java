@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node empty if it is not on a node
  * @param ready whether it accepts new connections
- * @param ending whether it is terminating but still serving
+ * @param terminating whether it is terminating but still serving
  * @param forZones its zone hints; empty if it has none
  * @param forNodes its node hints; empty if it has none
  * @param pod null if it is not a pod
@@ -31,7 +31,7 @@ public record ServiceEndpoint(
         int port,
         String node,
         boolean ready,
-        boolean ending,
+        boolean terminating,
         Set<String> forZones,
         Set<String> forNodes,
         @Nullable Key pod) {

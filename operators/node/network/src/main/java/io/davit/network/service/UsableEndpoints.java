@@ -19,16 +19,16 @@ public record UsableEndpoints(List<ServiceEndpoint> cluster, List<ServiceEndpoin
     static UsableEndpoints of(List<ServiceEndpoint> all, Viewpoint from) {
         List<ServiceEndpoint> ready =
                 all.stream().filter(ServiceEndpoint::ready).toList();
-        Predicate<ServiceEndpoint> here =
+        Predicate<ServiceEndpoint> isLocal =
                 each -> !from.node().isEmpty() && each.node().equals(from.node());
-        List<ServiceEndpoint> cluster = readyOrEnding(all, any -> true);
+        List<ServiceEndpoint> cluster = readyOrTerminating(all, any -> true);
         String near = "";
-        if (hinted(ready, ServiceEndpoint::forNodes, from.node())) {
+        if (hintsApply(ready, ServiceEndpoint::forNodes, from.node())) {
             near = "the node " + from.node();
             cluster = ready.stream()
                     .filter(each -> each.forNodes().contains(from.node()))
                     .toList();
-        } else if (hinted(ready, ServiceEndpoint::forZones, from.zone())) {
+        } else if (hintsApply(ready, ServiceEndpoint::forZones, from.zone())) {
             near = "the zone " + from.zone();
             cluster = ready.stream()
                     .filter(each -> each.forZones().contains(from.zone()))
@@ -36,25 +36,29 @@ public record UsableEndpoints(List<ServiceEndpoint> cluster, List<ServiceEndpoin
         }
         return new UsableEndpoints(
                 cluster,
-                readyOrEnding(all, here),
-                !readyOrEnding(all, any -> true).isEmpty(),
+                readyOrTerminating(all, isLocal),
+                !readyOrTerminating(all, any -> true).isEmpty(),
                 near);
     }
 
     /** Returns the ready endpoints or, if there are none, those that are terminating but still serving. */
-    private static List<ServiceEndpoint> readyOrEnding(List<ServiceEndpoint> all, Predicate<ServiceEndpoint> where) {
+    private static List<ServiceEndpoint> readyOrTerminating(
+            List<ServiceEndpoint> all, Predicate<ServiceEndpoint> filter) {
         List<ServiceEndpoint> ready =
-                all.stream().filter(where).filter(ServiceEndpoint::ready).toList();
+                all.stream().filter(filter).filter(ServiceEndpoint::ready).toList();
         return ready.isEmpty()
-                ? all.stream().filter(where).filter(ServiceEndpoint::ending).toList()
+                ? all.stream()
+                        .filter(filter)
+                        .filter(ServiceEndpoint::terminating)
+                        .toList()
                 : ready;
     }
 
     /** Returns whether hints apply: every endpoint must have one, and at least one must match this location. */
-    private static boolean hinted(
-            List<ServiceEndpoint> ready, Function<ServiceEndpoint, Set<String>> hints, String here) {
-        return !here.isEmpty()
+    private static boolean hintsApply(
+            List<ServiceEndpoint> ready, Function<ServiceEndpoint, Set<String>> hints, String location) {
+        return !location.isEmpty()
                 && ready.stream().noneMatch(each -> hints.apply(each).isEmpty())
-                && ready.stream().anyMatch(each -> hints.apply(each).contains(here));
+                && ready.stream().anyMatch(each -> hints.apply(each).contains(location));
     }
 }

@@ -32,12 +32,12 @@ final class IndexedStore<T extends HasMetadata> {
     }
 
     synchronized void put(HasMetadata object) {
-        T present = kind.cast(object);
+        T existing = kind.cast(object);
         Key key = Key.of(object);
-        forget(byKey.put(key, present), key);
-        terms.apply(present)
+        forget(byKey.put(key, existing), key);
+        terms.apply(existing)
                 .forEach(term -> byTerm.computeIfAbsent(term, any -> new ConcurrentHashMap<>())
-                        .put(key, present));
+                        .put(key, existing));
     }
 
     synchronized void remove(Key key) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Extracts the IP addresses of objects, in canonical form. */
 public final class IpAddresses {
 
-    private static final Set<String> OF_NODES = Set.of("InternalIP", "ExternalIP");
+    private static final Set<String> NODE_ADDRESS_TYPES = Set.of("InternalIP", "ExternalIP");
 
     private IpAddresses() {}
 
@@ -38,7 +38,7 @@ public final class IpAddresses {
         return node.getStatus() == null
                 ? Set.of()
                 : canonical(node.getStatus().getAddresses().stream()
-                        .filter(each -> OF_NODES.contains(each.getType()))
+                        .filter(each -> NODE_ADDRESS_TYPES.contains(each.getType()))
                         .map(each -> each.getAddress()));
     }
 
@@ -56,7 +56,7 @@ public final class IpAddresses {
     }
 
     /** Returns whether the pod has succeeded or failed, so that its IP may have been reassigned. */
-    public static boolean hasEnded(Pod pod) {
+    public static boolean isFinished(Pod pod) {
         return pod.getStatus() != null
                 && ("Succeeded".equals(pod.getStatus().getPhase())
                         || "Failed".equals(pod.getStatus().getPhase()));
@@ -96,7 +96,7 @@ public final class IpAddresses {
         return "port " + port;
     }
 
-    static String named(String service) {
+    static String nameKey(String service) {
         return "name " + service;
     }
 
@@ -108,7 +108,7 @@ public final class IpAddresses {
         Set<String> terms = new LinkedHashSet<>(ofCluster(service));
         terms.addAll(external(service));
         terms.addAll(ofBalancer(service));
-        terms.add(named(service.getMetadata().getName()));
+        terms.add(nameKey(service.getMetadata().getName()));
         service.getSpec().getPorts().stream()
                 .map(ServicePort::getNodePort)
                 .filter(port -> port != null && port > 0)
@@ -118,7 +118,7 @@ public final class IpAddresses {
 
     static Set<String> withNamespace(Pod pod) {
         Set<String> terms = new LinkedHashSet<>();
-        if (!hasEnded(pod)) {
+        if (!isFinished(pod)) {
             terms.addAll(
                     sharesNodesNetwork(pod) ? Set.of(onNetworkOf(pod.getSpec().getNodeName())) : of(pod));
         }

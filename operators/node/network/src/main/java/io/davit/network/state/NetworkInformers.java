@@ -14,14 +14,14 @@ import java.util.List;
 public final class NetworkInformers {
 
     private final NetworkState state;
-    private final List<Followed<?>> kinds = new ArrayList<>();
+    private final List<WatchedKind<?>> kinds = new ArrayList<>();
     private boolean used;
 
     private NetworkInformers(NetworkState state) {
         this.state = state;
     }
 
-    private record Followed<T extends HasMetadata>(Class<T> kind, Cache<T> objects) {}
+    private record WatchedKind<T extends HasMetadata>(Class<T> kind, Cache<T> objects) {}
 
     /** Watches all kinds that affect connectivity. Must be called during controller startup. */
     public static NetworkInformers of(Cluster cluster) {
@@ -35,13 +35,13 @@ public final class NetworkInformers {
      */
     public static NetworkInformers of(Cluster cluster, List<Class<? extends HasMetadata>> kinds, NetworkState state) {
         NetworkInformers network = new NetworkInformers(state);
-        kinds.forEach(kind -> network.follow(cluster, kind));
+        kinds.forEach(kind -> network.watch(cluster, kind));
         return network;
     }
 
-    private <T extends HasMetadata> void follow(Cluster cluster, Class<T> kind) {
+    private <T extends HasMetadata> void watch(Cluster cluster, Class<T> kind) {
         Cache<T> objects = cluster.cache(kind);
-        kinds.add(new Followed<>(kind, objects));
+        kinds.add(new WatchedKind<>(kind, objects));
         objects.onChange(change -> apply(kind, change));
     }
 

@@ -83,7 +83,7 @@ public final class NetworkState {
     public Map<String, String> labelsOfNamespace(String name) {
         return namespaces
                 .get(new Key(null, name))
-                .map(found -> found.getMetadata().getLabels())
+                .map(namespace -> namespace.getMetadata().getLabels())
                 .orElse(Map.of());
     }
 
@@ -131,7 +131,7 @@ public final class NetworkState {
 
     /** Returns the namespaces that have a Service with this name. */
     public List<String> namespacesWithService(String name) {
-        return services.find(IpAddresses.named(name)).stream()
+        return services.find(IpAddresses.nameKey(name)).stream()
                 .map(service -> service.getMetadata().getNamespace())
                 .toList();
     }

@@ -44,8 +44,8 @@ class ClusterDnsZoneTest {
         "both, AAAA, fd00::2",
         "_http._tcp.web, A, 10.0.1.1"
     })
-    void servicesHaveAddresses(String name, RecordType type, String addresses) {
-        assertThat(names.answer(name + "." + SHOP, type).records())
+    void resolvesServiceAddresses(String name, RecordType type, String addresses) {
+        assertThat(names.resolve(name + "." + SHOP, type).records())
                 .extracting(each -> ((DnsRecord.Address) each).address())
                 .containsExactlyInAnyOrder(addresses.split(" "));
     }
@@ -65,18 +65,18 @@ class ClusterDnsZoneTest {
         "example.com, ELSEWHERE",
         "notcluster.local, ELSEWHERE"
     })
-    void knowsWhatExists(String name, Outcome outcome) {
-        assertThat(names.answer(name, RecordType.A).outcome()).isEqualTo(outcome);
+    void distinguishesExistingFromUnknownNames(String name, Outcome outcome) {
+        assertThat(names.resolve(name, RecordType.A).outcome()).isEqualTo(outcome);
     }
 
     @Test
-    void portsHaveNames() {
-        DnsResponse answer = names.answer("_http._tcp.web." + SHOP, RecordType.SRV);
-        assertThat(answer.records())
+    void resolvesSrvRecords() {
+        DnsResponse response = names.resolve("_http._tcp.web." + SHOP, RecordType.SRV);
+        assertThat(response.records())
                 .containsExactly(new DnsRecord.Location("_http._tcp.web." + SHOP, 100, 80, "web." + SHOP));
-        assertThat(answer.additional()).containsExactly(new DnsRecord.Address("web." + SHOP, "10.0.1.1"));
+        assertThat(response.additional()).containsExactly(new DnsRecord.Address("web." + SHOP, "10.0.1.1"));
 
-        assertThat(names.answer("_http._tcp.peers." + SHOP, RecordType.SRV).records())
+        assertThat(names.resolve("_http._tcp.peers." + SHOP, RecordType.SRV).records())
                 .containsExactlyInAnyOrder(
                         new DnsRecord.Location("_http._tcp.peers." + SHOP, 50, 8080, "10-1-0-1.peers." + SHOP),
                         new DnsRecord.Location("_http._tcp.peers." + SHOP, 50, 8080, "10-1-0-2.peers." + SHOP));
@@ -84,37 +84,37 @@ class ClusterDnsZoneTest {
 
     @Test
     void aliasesAreFollowedWithinTheCluster() {
-        assertThat(names.answer("mail." + SHOP, RecordType.A).records())
+        assertThat(names.resolve("mail." + SHOP, RecordType.A).records())
                 .containsExactly(new DnsRecord.Alias("mail." + SHOP, "mail.example.com."));
-        assertThat(names.answer("alias." + SHOP, RecordType.A).records())
+        assertThat(names.resolve("alias." + SHOP, RecordType.A).records())
                 .containsExactly(
                         new DnsRecord.Alias("alias." + SHOP, "web." + SHOP),
                         new DnsRecord.Address("web." + SHOP, "10.0.1.1"));
     }
 
     @Test
-    void addressesHaveNames() {
-        assertThat(names.answer("1.1.0.10.in-addr.arpa.", RecordType.PTR).records())
+    void resolvesPtrRecords() {
+        assertThat(names.resolve("1.1.0.10.in-addr.arpa.", RecordType.PTR).records())
                 .containsExactly(new DnsRecord.Pointer("1.1.0.10.in-addr.arpa.", "web." + SHOP));
-        assertThat(names.answer("2.0.1.10.in-addr.arpa.", RecordType.PTR).records())
+        assertThat(names.resolve("2.0.1.10.in-addr.arpa.", RecordType.PTR).records())
                 .contains(new DnsRecord.Pointer("2.0.1.10.in-addr.arpa.", "10-1-0-2.peers." + SHOP));
         String six = "2." + "0.".repeat(27) + "0.0.d.f.ip6.arpa.";
-        assertThat(names.answer(six, RecordType.PTR).records())
+        assertThat(names.resolve(six, RecordType.PTR).records())
                 .containsExactly(new DnsRecord.Pointer(six, "both." + SHOP));
-        assertThat(names.answer("9.9.9.9.in-addr.arpa.", RecordType.PTR).outcome())
+        assertThat(names.resolve("9.9.9.9.in-addr.arpa.", RecordType.PTR).outcome())
                 .isEqualTo(Outcome.UNKNOWN);
     }
 
     @Test
-    void podsAndTheZoneHaveNames() {
-        assertThat(names.answer("10-9-8-7.shop.pod.cluster.local.", RecordType.A)
+    void resolvesPodAndZoneRecords() {
+        assertThat(names.resolve("10-9-8-7.shop.pod.cluster.local.", RecordType.A)
                         .records())
                 .containsExactly(new DnsRecord.Address("10-9-8-7.shop.pod.cluster.local.", "10.9.8.7"));
-        assertThat(names.answer("dns-version.cluster.local.", RecordType.TXT).records())
+        assertThat(names.resolve("dns-version.cluster.local.", RecordType.TXT).records())
                 .containsExactly(new DnsRecord.Text("dns-version.cluster.local.", "1.1.0"));
-        assertThat(names.answer("cluster.local.", RecordType.NS).records())
+        assertThat(names.resolve("cluster.local.", RecordType.NS).records())
                 .containsExactly(new DnsRecord.Server("cluster.local.", "ns.dns.cluster.local."));
-        assertThat(names.answer("ns.dns.cluster.local.", RecordType.A).records())
+        assertThat(names.resolve("ns.dns.cluster.local.", RecordType.A).records())
                 .containsExactly(new DnsRecord.Address("ns.dns.cluster.local.", "10.0.0.10"));
     }
 

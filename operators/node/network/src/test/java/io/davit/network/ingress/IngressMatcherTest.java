@@ -69,7 +69,7 @@ class IngressMatcherTest {
         "b.c.example, /, star",
         "a.b.c.example, /, nothing"
     })
-    void theMostExactRuleWins(String host, String path, String service) {
+    void theMostSpecificRuleWins(String host, String path, String service) {
         NetworkFixture networkFixture = new NetworkFixture()
                 .yaml(ingress(
                         "a",
@@ -109,7 +109,7 @@ class IngressMatcherTest {
     }
 
     @Test
-    void anIngressOfAMissingClassIsNobodys() {
+    void ignoresAnIngressOfAMissingClass() {
         NetworkFixture networkFixture = new NetworkFixture()
                 .yaml(ingress("a", "", "ingressClassName: nginx, " + rule("a.example", path("/", "Prefix", "s"))));
 

@@ -32,7 +32,7 @@ class AllowRulesTest {
     /* The policies name their types: without, a first egress rule would also isolate its pods for egress. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void addingOneNeverClosesAWay(long seed) {
+    void addingARuleNeverBlocksAConnection(long seed) {
         random = new Random(seed);
         NetworkState network = cluster();
         List<NetworkPolicy> policies = new ArrayList<>();
@@ -41,9 +41,9 @@ class AllowRulesTest {
         Set<String> open = open(network);
 
         for (int step = 0; step < 15; step++) {
-            int chosen = random.nextInt(policies.size());
-            NetworkPolicy more = withRule(policies.get(chosen));
-            policies.set(chosen, more);
+            int selected = random.nextInt(policies.size());
+            NetworkPolicy more = withRule(policies.get(selected));
+            policies.set(selected, more);
             network.put(more);
             Set<String> now = open(network);
 

@@ -56,7 +56,7 @@ class NodeRulesTest {
     }
 
     @Test
-    void iptablesKeepsClientsFromOutsideOnTheNode() {
+    void iptablesKeepsExternalTrafficLocal() {
         String text = rules("type: NodePort, externalTrafficPolicy: Local, ports: [{port: 5432, nodePort: 30432}]", TWO)
                 .text(DB, RuleFormat.IPTABLES);
 
@@ -90,7 +90,7 @@ class NodeRulesTest {
     }
 
     @Test
-    void nftablesRemembersClients() {
+    void nftablesImplementsSessionAffinity() {
         String id = RuleFormat.hash("shop/db/tcp/pg", 8) + "-shop/db/tcp/pg";
         String endpoint = RuleFormat.hash("shop/db/tcp/pg__10.1.0.1/5432", 8) + "-shop/db/tcp/pg__10.1.0.1/5432";
 
@@ -139,7 +139,7 @@ class NodeRulesTest {
 
     /* 10,000 Services with 50,000 endpoints. */
     @Test
-    void oneChangeMakesNoOtherRulesAnew() {
+    void aChangeRegeneratesOnlyAffectedRules() {
         NetworkState network = new NetworkState();
         List<Key> services = IntStream.range(0, 10_000)
                 .mapToObj(i -> new Key("shop", "s" + i))

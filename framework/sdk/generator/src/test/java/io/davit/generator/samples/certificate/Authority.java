@@ -17,20 +17,20 @@ import java.util.Map;
 interface Authority {
 
     /** {@code tls.crt} and {@code tls.key} in base 64. */
-    Map<String, String> sign(Certificate.Spec wanted, Secret issuer, Instant from);
+    Map<String, String> sign(Certificate.Spec desired, Secret issuer, Instant from);
 
-    default Secret issue(Certificate.Spec wanted, Secret issuer, Instant from) {
+    default Secret issue(Certificate.Spec desired, Secret issuer, Instant from) {
         return new SecretBuilder()
                 .withNewMetadata()
-                .addToAnnotations("example.com/for", wanted.toString())
+                .addToAnnotations("example.com/for", desired.toString())
                 .endMetadata()
                 .withType("kubernetes.io/tls")
-                .withData(sign(wanted, issuer, from))
+                .withData(sign(desired, issuer, from))
                 .build();
     }
 
-    static boolean isFor(Certificate.Spec wanted, Secret pair) {
-        return wanted.toString().equals(pair.getMetadata().getAnnotations().get("example.com/for"));
+    static boolean isFor(Certificate.Spec desired, Secret pair) {
+        return desired.toString().equals(pair.getMetadata().getAnnotations().get("example.com/for"));
     }
 
     static Instant end(Secret pair) {

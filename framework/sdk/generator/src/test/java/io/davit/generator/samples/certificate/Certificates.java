@@ -28,9 +28,9 @@ class Certificates {
     /** Keeps the current key pair until it is due for renewal or the spec changes. */
     @Desired
     Secret pair(Certificate certificate, Secret issuer, Optional<Secret> pair, Now now) {
-        var wanted = certificate.getSpec();
-        return pair.filter(it -> Authority.isFor(wanted, it) && !now.reached(Authority.renewal(it)))
-                .orElseGet(() -> authority.issue(wanted, issuer, now.instant()));
+        var desired = certificate.getSpec();
+        return pair.filter(it -> Authority.isFor(desired, it) && !now.reached(Authority.renewal(it)))
+                .orElseGet(() -> authority.issue(desired, issuer, now.instant()));
     }
 
     @Reported

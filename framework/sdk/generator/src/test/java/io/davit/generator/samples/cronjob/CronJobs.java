@@ -40,15 +40,15 @@ class CronJobs {
     List<Job> runs(CronJob cron, List<Job> runs, Now now) {
         var spec = cron.getSpec();
         var active = runs.stream().filter(not(CronJobs::finished)).toList();
-        var wanted = new ArrayList<Job>();
-        wanted.addAll(newest(runs, "Complete", spec.successfulJobsHistoryLimit()));
-        wanted.addAll(newest(runs, "Failed", spec.failedJobsHistoryLimit()));
+        var desired = new ArrayList<Job>();
+        desired.addAll(newest(runs, "Complete", spec.successfulJobsHistoryLimit()));
+        desired.addAll(newest(runs, "Failed", spec.failedJobsHistoryLimit()));
 
         var due = spec.suspend() ? Optional.<Instant>empty() : due(cron, runs, now);
         boolean start = due.isPresent() && (active.isEmpty() || spec.concurrencyPolicy() != CronJob.Concurrency.Forbid);
-        if (!start || spec.concurrencyPolicy() == CronJob.Concurrency.Allow) wanted.addAll(active);
-        if (start) wanted.add(run(cron, due.get()));
-        return wanted;
+        if (!start || spec.concurrencyPolicy() == CronJob.Concurrency.Allow) desired.addAll(active);
+        if (start) desired.add(run(cron, due.get()));
+        return desired;
     }
 
     @Reported

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApiClient {
 
-    private static final long PAGE = 500;
+    private static final long PAGE_SIZE = 500;
 
     /** The response size above which a list continues with smaller pages. */
     private static final long PAGE_BYTES = 4 << 20;
@@ -85,7 +85,7 @@ public final class ApiClient {
 
     /** Returns a copy that sends its requests with another client. */
     public ApiClient through(KubernetesClient other) {
-        return new ApiClient(requests.through(other), json, reachability, echoDecoders, cacheManager);
+        return new ApiClient(requests.withClient(other), json, reachability, echoDecoders, cacheManager);
     }
 
     /** Returns the namespace of the pod or of the kubeconfig's context. */
@@ -135,7 +135,7 @@ public final class ApiClient {
         JsonNode metadata = object.path("metadata");
         String path = kind.path(
                 metadata.path("namespace").asText(null), metadata.path("name").asText());
-        String query = "?force=true&fieldManager=" + encoded(manager) + (mode == Mode.DRY_RUN ? "&dryRun=All" : "");
+        String query = "?force=true&fieldManager=" + encode(manager) + (mode == Mode.DRY_RUN ? "&dryRun=All" : "");
         return observed(patch(path + query, APPLY, object, kind), manager);
     }
 
@@ -144,22 +144,22 @@ public final class ApiClient {
         JsonNode metadata = object.path("metadata");
         String path = kind.path(
                 metadata.path("namespace").asText(null), metadata.path("name").asText());
-        String query = "/status?force=true&fieldManager=" + encoded(manager);
+        String query = "/status?force=true&fieldManager=" + encode(manager);
         return observed(patch(path + query, APPLY, object, kind), manager);
     }
 
     /** Sends a JSON merge patch. */
     public <T extends HasMetadata> T merge(Kind<T> kind, ObjectMeta of, ObjectNode patch, String manager) {
-        String path = kind.path(of.getNamespace(), of.getName()) + "?fieldManager=" + encoded(manager);
+        String path = kind.path(of.getNamespace(), of.getName()) + "?fieldManager=" + encode(manager);
         return observed(patch(path, MERGE, patch, kind), manager);
     }
 
     private <T extends HasMetadata> T patch(String path, String contentType, ObjectNode body, Kind<T> kind) {
         EchoDecoder<T> echoes = echoDecoder(kind.type());
         RequestSender.Reading<T> reading =
-                echoes == null ? decoding(kind) : response -> echoes.decode(response, 0, response.length);
+                echoes == null ? bodyDecoder(kind) : response -> echoes.decode(response, 0, response.length);
         Supplier<T> request =
-                () -> requests.parsed("PATCH", path, requests.tell("PATCH", path, contentType, body), reading);
+                () -> requests.parse("PATCH", path, requests.sendForBytes("PATCH", path, contentType, body), reading);
         return echoes == null ? request.get() : echoes.write(request);
     }
 
@@ -174,7 +174,7 @@ public final class ApiClient {
                         observed(decoder(type).decodeForCache(source, offset, length), id.manager())));
     }
 
-    private <T extends HasMetadata> RequestSender.Reading<T> decoding(Kind<T> kind) {
+    private <T extends HasMetadata> RequestSender.Reading<T> bodyDecoder(Kind<T> kind) {
         return body -> decoder(kind.type()).decode(body, 0, body.length);
     }
 
@@ -233,8 +233,8 @@ public final class ApiClient {
      * Returns whether a write failed because the object was deleted or replaced. A conflict alone does not prove that,
      * so this queries the API server.
      */
-    public boolean isGone(HasMetadata object, KubernetesClientException refusal) {
-        return refusal.getCode() == 404 || (refusal.getCode() == 409 && !exists(object));
+    public boolean isGone(HasMetadata object, KubernetesClientException rejection) {
+        return rejection.getCode() == 404 || (rejection.getCode() == 409 && !exists(object));
     }
 
     private boolean exists(HasMetadata object) {
@@ -259,7 +259,7 @@ public final class ApiClient {
             return Optional.empty();
         }
         try {
-            return Optional.of(requests.read(kind.path(namespace, name), JSON, decoding(kind)));
+            return Optional.of(requests.read(kind.path(namespace, name), JSON, bodyDecoder(kind)));
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404) {
                 return Optional.empty();
@@ -293,7 +293,7 @@ public final class ApiClient {
      */
     public <T extends HasMetadata> Listing<T> list(String path, Class<T> type, UnaryOperator<T> reduction) {
         List<T> items = new ArrayList<>();
-        String revision = forEach(path, type, PAGE, (item, source) -> items.add(reduction.apply(item)));
+        String revision = forEach(path, type, PAGE_SIZE, (item, source) -> items.add(reduction.apply(item)));
         return new Listing<>(revision, items);
     }
 
@@ -310,14 +310,14 @@ public final class ApiClient {
         ListPage<T> page;
         do {
             String part = page(path, limit, next);
-            page = requests.read(part, form(type, "List"), body -> ListPage.read(body, json.mapper(), type));
+            page = requests.read(part, acceptHeader(type, "List"), body -> ListPage.read(body, json.mapper(), type));
             long bytes = 1;
             for (int i = 0; i < page.items().size(); i++) {
                 bytes += page.sources().get(i).remaining();
                 action.accept(page.items().get(i), page.sources().get(i));
             }
             if (!page.items().isEmpty()) {
-                limit = Math.clamp(PAGE_BYTES * page.items().size() / bytes, 1, PAGE);
+                limit = Math.clamp(PAGE_BYTES * page.items().size() / bytes, 1, PAGE_SIZE);
             }
             next = Objects.requireNonNullElse(page.metadata().getContinue(), "");
         } while (!next.isEmpty());
@@ -330,7 +330,7 @@ public final class ApiClient {
         String next = "";
         ListMeta metadata;
         do {
-            try (InputStream body = open(page(path, PAGE, next), form(type, "List"))) {
+            try (InputStream body = open(page(path, PAGE_SIZE, next), acceptHeader(type, "List"))) {
                 metadata = ListStream.read(body, json.mapper(), type, action);
             }
             next = Objects.requireNonNullElse(metadata.getContinue(), "");
@@ -339,7 +339,7 @@ public final class ApiClient {
     }
 
     private static String page(String path, long limit, String next) {
-        return with(path, "limit=" + limit + (next.isEmpty() ? "" : "&continue=" + encoded(next)));
+        return with(path, "limit=" + limit + (next.isEmpty() ? "" : "&continue=" + encode(next)));
     }
 
     /**
@@ -350,12 +350,15 @@ public final class ApiClient {
      */
     public <T extends HasMetadata> WatchStream<T> watch(String path, Class<T> type, String revision, Duration time) {
         String query = "watch=true&allowWatchBookmarks=true&resourceVersion=%s&timeoutSeconds=%d"
-                .formatted(encoded(revision), time.toSeconds());
+                .formatted(encode(revision), time.toSeconds());
         return new WatchStream<>(
-                requests.stream(with(path, query), form(type, ""), time), json.mapper(), type, echoDecoder(type));
+                requests.stream(with(path, query), acceptHeader(type, ""), time),
+                json.mapper(),
+                type,
+                echoDecoder(type));
     }
 
-    private static String form(Class<?> type, String suffix) {
+    private static String acceptHeader(Class<?> type, String suffix) {
         return type == PartialObjectMetadata.class
                 ? "application/json;as=PartialObjectMetadata" + suffix + ";g=meta.k8s.io;v=v1,application/json"
                 : JSON;
@@ -376,7 +379,7 @@ public final class ApiClient {
         List<ManagedFieldsEntry> managedFields = meta.getManagedFields();
         if (managedFields != null && !managedFields.isEmpty()) {
             meta.setManagedFields(null); // first, because the digest serializes the object
-            meta.applied(applied.digest(object, managedFields, manager));
+            meta.recordApplied(applied.digest(object, managedFields, manager));
         }
         return object;
     }
@@ -386,8 +389,8 @@ public final class ApiClient {
      *
      * @param accept such as {@code application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1}
      */
-    public <R> R read(String path, String accept, Class<R> answer) {
-        return requests.read(path, accept, body -> json.mapper().readValue(body, answer));
+    public <R> R read(String path, String accept, Class<R> response) {
+        return requests.read(path, accept, body -> json.mapper().readValue(body, response));
     }
 
     /** Sends a GET request and returns the raw response body. */
@@ -401,16 +404,16 @@ public final class ApiClient {
     }
 
     /** Sends an arbitrary mutating request. */
-    public <R> R send(String method, String path, String contentType, @Nullable Object body, Class<R> answer) {
-        return requests.send(method, path, contentType, body, answer);
+    public <R> R send(String method, String path, String contentType, @Nullable Object body, Class<R> response) {
+        return requests.send(method, path, contentType, body, response);
     }
 
     /** Sends a mutating request without parsing the response. */
     public void tell(String method, String path, String contentType, @Nullable Object body) {
-        requests.tell(method, path, contentType, body);
+        requests.sendForBytes(method, path, contentType, body);
     }
 
-    private static String encoded(String text) {
+    private static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

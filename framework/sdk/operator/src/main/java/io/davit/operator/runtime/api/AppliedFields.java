@@ -82,10 +82,10 @@ final class AppliedFields {
         Set<String> keys = new TreeSet<>();
         fields.forEach((path, below) -> {
             if (path.startsWith("k:") || path.startsWith("v:")) {
-                JsonNode named = read(path.substring(2));
-                applied.put(named, (Map<String, Object>) below);
+                JsonNode keyFields = read(path.substring(2));
+                applied.put(keyFields, (Map<String, Object>) below);
                 if (path.startsWith("k:")) {
-                    named.fieldNames().forEachRemaining(keys::add);
+                    keyFields.fieldNames().forEachRemaining(keys::add);
                 }
             }
         });

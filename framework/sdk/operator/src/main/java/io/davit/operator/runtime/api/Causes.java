@@ -29,7 +29,7 @@ public final class Causes {
                 .filter(each -> !wrapsOnly(each))
                 .map(each -> message(each, connecting))
                 .forEach(text -> {
-                    if (messages.stream().noneMatch(earlier -> earlier.contains(text))) {
+                    if (messages.stream().noneMatch(previous -> previous.contains(text))) {
                         messages.add(text);
                     }
                 });
@@ -70,7 +70,7 @@ public final class Causes {
                 : failure.getClass().getSimpleName();
     }
 
-    public static Optional<Throwable> outOfMemory(Throwable failure) {
+    public static Optional<Throwable> findOutOfMemoryError(Throwable failure) {
         return chain(failure).filter(OutOfMemoryError.class::isInstance).findFirst();
     }
 

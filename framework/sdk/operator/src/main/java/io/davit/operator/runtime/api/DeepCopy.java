@@ -25,7 +25,7 @@ public final class DeepCopy {
         if (object.getMetadata() instanceof ObservedMeta observed) {
             ObservedMeta meta = ObservedMeta.of(copy);
             meta.status(observed.conditions(), observed.observedGeneration());
-            meta.applied(observed.appliedDigest());
+            meta.recordApplied(observed.appliedDigest());
         }
         return copy;
     }

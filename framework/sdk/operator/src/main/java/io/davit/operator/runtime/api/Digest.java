@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 /** A 64-bit hash of a JSON value that is independent of field order. */
 public final class Digest {
 
-    private static final long PRIME = 0x100000001b3L;
-    private static final long START = 0xcbf29ce484222325L;
+    private static final long FNV_PRIME = 0x100000001b3L;
+    private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
 
     private Digest() {}
 
@@ -22,7 +22,7 @@ public final class Digest {
     }
 
     private static long object(JsonNode value) {
-        long sum = START;
+        long sum = FNV_OFFSET_BASIS;
         for (var field : value.properties()) {
             sum += spread(text(field.getKey(), 1) ^ spread(of(field.getValue())));
         }
@@ -30,17 +30,17 @@ public final class Digest {
     }
 
     private static long array(JsonNode value) {
-        long hash = START + 2;
+        long hash = FNV_OFFSET_BASIS + 2;
         for (JsonNode item : value) {
-            hash = spread(hash * PRIME ^ of(item));
+            hash = spread(hash * FNV_PRIME ^ of(item));
         }
         return hash;
     }
 
     private static long text(String text, int kind) {
-        long hash = START + kind;
+        long hash = FNV_OFFSET_BASIS + kind;
         for (int i = 0; i < text.length(); i++) {
-            hash = (hash ^ text.charAt(i)) * PRIME;
+            hash = (hash ^ text.charAt(i)) * FNV_PRIME;
         }
         return spread(hash);
     }

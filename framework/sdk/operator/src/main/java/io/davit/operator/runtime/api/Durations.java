@@ -52,13 +52,13 @@ final class Durations {
 
     /** Resolves a unit with fabric8's parser, which supports neither signs nor fractions. */
     private static Duration unit(String name) throws ParseException {
-        String known = switch (name) {
+        String canonical = switch (name) {
             case "μs" -> "us";
             case "hr" -> "h";
             case "wk" -> "w";
             default -> name.replaceFirst("^(nano|micro|milli|sec|min|hour|day|week).*", "$1");
         };
-        return io.fabric8.kubernetes.api.model.Duration.parse("1" + known).getDuration();
+        return io.fabric8.kubernetes.api.model.Duration.parse("1" + canonical).getDuration();
     }
 
     private static Duration times(BigDecimal count, Duration unit) {

@@ -98,9 +98,9 @@ final class Fabric8Overrides extends JacksonAnnotationIntrospector {
         @Override
         public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
             JsonNode tree = context.readTree(parser);
-            try (JsonParser again = tree.traverse(parser.getCodec())) {
-                again.nextToken();
-                return byKind(context).deserialize(again, context);
+            try (JsonParser treeParser = tree.traverse(parser.getCodec())) {
+                treeParser.nextToken();
+                return byKind(context).deserialize(treeParser, context);
             } catch (JsonMappingException e) {
                 return context.readTreeAsValue(tree, GenericKubernetesResource.class);
             }

@@ -16,7 +16,7 @@ public record Kind<T extends HasMetadata>(
         Class<T> type, String apiVersion, String name, String plural, boolean namespaced) {
 
     /** Caches the result of reading each class's annotations. */
-    private static final ClassValue<Kind<?>> KNOWN = new ClassValue<>() {
+    private static final ClassValue<Kind<?>> CACHE = new ClassValue<>() {
         @Override
         protected Kind<?> computeValue(Class<?> type) {
             return read(type.asSubclass(HasMetadata.class));
@@ -25,7 +25,7 @@ public record Kind<T extends HasMetadata>(
 
     @SuppressWarnings("unchecked") // it was read from this class
     public static <T extends HasMetadata> Kind<T> of(Class<T> type) {
-        return (Kind<T>) KNOWN.get(type);
+        return (Kind<T>) CACHE.get(type);
     }
 
     private static <T extends HasMetadata> Kind<T> read(Class<T> type) {

@@ -47,13 +47,13 @@ public final class KubernetesJson {
 
     private static final String CONDITIONS = "conditions";
     static final String GENERATION = "observedGeneration";
-    private static final int BUFFERS = 16;
+    private static final int BUFFER_POOL_SIZE = 16;
     private static final boolean HAS_JACKSON_3 =
             KubernetesJson.class.getResource("/tools/jackson/databind/JsonNode.class") != null;
 
     /** Jackson's default buffer pool is thread-local, and each reconciliation runs in a new thread. */
     private final ObjectMapper mapper = new ObjectMapper(JsonFactory.builder()
-                    .recyclerPool(JsonRecyclerPools.newBoundedPool(BUFFERS))
+                    .recyclerPool(JsonRecyclerPools.newBoundedPool(BUFFER_POOL_SIZE))
                     .build())
             .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL);
 
@@ -194,8 +194,8 @@ public final class KubernetesJson {
             if (!(context.getAttribute(CONDITIONS) instanceof JsonNode found) || !found.isArray()) {
                 return List.of();
             }
-            try (JsonParser again = found.traverse(parser.getCodec())) {
-                return List.copyOf(again.<List<Condition>>readValueAs(LIST));
+            try (JsonParser treeParser = found.traverse(parser.getCodec())) {
+                return List.copyOf(treeParser.<List<Condition>>readValueAs(LIST));
             }
         }
 

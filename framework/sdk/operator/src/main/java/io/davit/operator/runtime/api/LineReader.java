@@ -21,25 +21,25 @@ final class LineReader {
 
     /** Waits for the next line; null at the end of the stream. */
     byte @Nullable [] next() throws IOException {
-        ByteArrayOutputStream begun = null;
+        ByteArrayOutputStream partialLine = null;
         while (true) {
             int start = position;
             while (position < limit) {
                 if (buffer[position++] == '\n') {
-                    if (begun == null) {
+                    if (partialLine == null) {
                         return Arrays.copyOfRange(buffer, start, position);
                     }
-                    begun.write(buffer, start, position - start);
-                    return begun.toByteArray();
+                    partialLine.write(buffer, start, position - start);
+                    return partialLine.toByteArray();
                 }
             }
             if (start < limit) {
-                begun = begun == null ? new ByteArrayOutputStream() : begun;
-                begun.write(buffer, start, limit - start);
+                partialLine = partialLine == null ? new ByteArrayOutputStream() : partialLine;
+                partialLine.write(buffer, start, limit - start);
             }
             int count = source.read(buffer);
             if (count < 0) {
-                if (begun != null) {
+                if (partialLine != null) {
                     throw new EOFException("the stream ended within a line");
                 }
                 return null;

@@ -130,8 +130,9 @@ final class ObjectDecoder<T extends HasMetadata> {
                 if (path.isEmpty()) {
                     break;
                 }
-                boolean whole = path.size() == 1 || attempt >= MAX_ATTEMPTS;
-                boolean smaller = (whole && clear(tree, path.getFirst().getFieldName())) || remove(tree, path);
+                boolean dropTopLevelField = path.size() == 1 || attempt >= MAX_ATTEMPTS;
+                boolean smaller =
+                        (dropTopLevelField && clear(tree, path.getFirst().getFieldName())) || remove(tree, path);
                 if (!smaller || !tree.has("metadata")) {
                     break;
                 }

@@ -53,8 +53,8 @@ public interface ObjectSource {
             }
 
             private <T extends HasMetadata> List<T> items(Class<T> kind, String path) {
-                try (InputStream answer = server.read(path)) {
-                    return ListPage.read(answer.readAllBytes(), json, kind).items();
+                try (InputStream response = server.read(path)) {
+                    return ListPage.read(response.readAllBytes(), json, kind).items();
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

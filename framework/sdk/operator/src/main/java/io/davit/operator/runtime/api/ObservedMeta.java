@@ -40,12 +40,12 @@ public final class ObservedMeta extends ObjectMeta {
 
     /** Returns the object's metadata, first replacing it with an instance of this class if necessary. */
     static ObservedMeta of(HasMetadata object) {
-        if (object.getMetadata() instanceof ObservedMeta known) {
-            return known;
+        if (object.getMetadata() instanceof ObservedMeta observed) {
+            return observed;
         }
-        ObservedMeta made = new ObservedMeta(object.getMetadata());
-        object.setMetadata(made);
-        return made;
+        ObservedMeta created = new ObservedMeta(object.getMetadata());
+        object.setMetadata(created);
+        return created;
     }
 
     /** Conditions of a status whose class has no field for them. */
@@ -66,12 +66,12 @@ public final class ObservedMeta extends ObjectMeta {
         return appliedDigest;
     }
 
-    void status(List<Condition> givenConditions, @Nullable Long generation) {
-        conditions = givenConditions;
+    void status(List<Condition> newConditions, @Nullable Long generation) {
+        conditions = newConditions;
         observedGeneration = generation;
     }
 
-    void applied(long digest) {
+    void recordApplied(long digest) {
         appliedDigest = digest;
     }
 }

@@ -15,35 +15,35 @@ import org.slf4j.LoggerFactory;
 final class Reachability {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reachability.class);
-    private static final int PAUSE = 1_000;
+    private static final int PROBE_INTERVAL_MILLIS = 1_000;
 
-    private final ReentrantLock asking = new ReentrantLock();
-    private long answered = System.nanoTime();
+    private final ReentrantLock probeLock = new ReentrantLock();
+    private long lastResponseTime = System.nanoTime();
 
     /**
      * Blocks until the API server has responded.
      *
      * @param since responses before this {@link System#nanoTime()} are ignored
-     * @param question a cheap probe request
+     * @param probe a cheap probe request
      */
-    void await(long since, Runnable question) throws InterruptedException {
-        asking.lockInterruptibly();
+    void await(long since, Runnable probe) throws InterruptedException {
+        probeLock.lockInterruptibly();
         try {
-            while (answered - since <= 0) {
-                if (answers(question)) {
-                    answered = System.nanoTime();
+            while (lastResponseTime - since <= 0) {
+                if (responds(probe)) {
+                    lastResponseTime = System.nanoTime();
                 } else {
-                    Thread.sleep(ThreadLocalRandom.current().nextInt(PAUSE / 2, PAUSE));
+                    Thread.sleep(ThreadLocalRandom.current().nextInt(PROBE_INTERVAL_MILLIS / 2, PROBE_INTERVAL_MILLIS));
                 }
             }
         } finally {
-            asking.unlock();
+            probeLock.unlock();
         }
     }
 
-    private static boolean answers(Runnable question) throws InterruptedException {
+    private static boolean responds(Runnable probe) throws InterruptedException {
         try {
-            question.run();
+            probe.run();
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() > 0 && e.getCode() < 500) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends requests synchronously. Any failure is thrown as a {@link KubernetesClientException}. */
 record RequestSender(
         KubernetesClient client,
-        HttpClient retriesOnce,
+        HttpClient singleRetryClient,
         ObjectMapper json,
         Duration timeout,
         @Nullable WriteHandler writes) {
@@ -31,10 +31,10 @@ record RequestSender(
     private static final String JSON = "application/json";
 
     RequestSender(KubernetesClient client, ObjectMapper json, Duration timeout) {
-        this(client, retryingOnce(client), json, timeout, null);
+        this(client, withSingleRetry(client), json, timeout, null);
     }
 
-    private static HttpClient retryingOnce(KubernetesClient client) {
+    private static HttpClient withSingleRetry(KubernetesClient client) {
         RequestConfig config = new RequestConfigBuilder(
                         client.getConfiguration().getRequestConfig())
                 .withRequestRetryBackoffLimit(1)
@@ -42,12 +42,12 @@ record RequestSender(
         return client.getHttpClient().newBuilder().tag(config).build();
     }
 
-    RequestSender through(KubernetesClient other) {
-        return new RequestSender(other, retryingOnce(other), json, timeout, writes);
+    RequestSender withClient(KubernetesClient other) {
+        return new RequestSender(other, withSingleRetry(other), json, timeout, writes);
     }
 
     RequestSender writingTo(WriteHandler handler) {
-        return new RequestSender(client, retriesOnce, json, timeout, handler);
+        return new RequestSender(client, singleRetryClient, json, timeout, handler);
     }
 
     byte[] read(String path, String accept) {
@@ -60,29 +60,30 @@ record RequestSender(
     }
 
     <R> R read(String path, String accept, Reading<R> reading) {
-        return parsed("GET", path, read(path, accept), reading);
+        return parse("GET", path, read(path, accept), reading);
     }
 
-    <R> R send(String method, String path, String contentType, @Nullable Object body, Class<R> answer) {
-        return parsed(method, path, tell(method, path, contentType, body), bytes -> json.readValue(bytes, answer));
+    <R> R send(String method, String path, String contentType, @Nullable Object body, Class<R> response) {
+        return parse(
+                method, path, sendForBytes(method, path, contentType, body), bytes -> json.readValue(bytes, response));
     }
 
     /**
      * @return the raw response body
      */
-    byte[] tell(String method, String path, String contentType, @Nullable Object body) {
+    byte[] sendForBytes(String method, String path, String contentType, @Nullable Object body) {
         if (writes != null) {
-            return written(method, path, writes.handle(method, path, contentType, json.valueToTree(body)))
+            return serialize(method, path, writes.handle(method, path, contentType, json.valueToTree(body)))
                     .getBytes(StandardCharsets.UTF_8);
         }
-        HttpRequest.Builder request = request(path, JSON).method(method, contentType, written(method, path, body));
+        HttpRequest.Builder request = request(path, JSON).method(method, contentType, serialize(method, path, body));
         if (contentType.equals(ApiClient.APPLY)) {
             // The client retries each 500 for many seconds, during which an invalid object would hold a worker.
             try {
-                return exchange(retriesOnce, method, path, request);
+                return exchange(singleRetryClient, method, path, request);
             } catch (KubernetesClientException e) {
-                boolean mayPass = e.getCode() == 429 || e.getCode() >= 500 || e.getCause() instanceof IOException;
-                if (!mayPass || ApiClient.isInvalid(e)) {
+                boolean isTransient = e.getCode() == 429 || e.getCode() >= 500 || e.getCause() instanceof IOException;
+                if (!isTransient || ApiClient.isInvalid(e)) {
                     throw e;
                 }
             }
@@ -94,16 +95,21 @@ record RequestSender(
      * Returns the response body as soon as the response starts. The stream fails if it is idle for longer than the
      * given time.
      */
-    InputStream stream(String path, String accept, Duration silence) {
-        HttpResponse<InputStream> response = answer(
-                client.getHttpClient(), "GET", path, request(path, accept), silence.plus(timeout), InputStream.class);
+    InputStream stream(String path, String accept, Duration idleTimeout) {
+        HttpResponse<InputStream> response = awaitResponse(
+                client.getHttpClient(),
+                "GET",
+                path,
+                request(path, accept),
+                idleTimeout.plus(timeout),
+                InputStream.class);
         if (response.isSuccessful()) {
             return response.body();
         }
         try (InputStream body = response.body()) {
-            throw refused("GET", path, response.code(), body.readAllBytes());
+            throw rejected("GET", path, response.code(), body.readAllBytes());
         } catch (IOException e) {
-            throw refused("GET", path, response.code(), new byte[0]);
+            throw rejected("GET", path, response.code(), new byte[0]);
         }
     }
 
@@ -115,7 +121,7 @@ record RequestSender(
                 .header("Accept", accept);
     }
 
-    private String written(String method, String path, @Nullable Object body) {
+    private String serialize(String method, String path, @Nullable Object body) {
         try {
             return body == null ? "" : json.writeValueAsString(body);
         } catch (JsonProcessingException e) {
@@ -124,7 +130,7 @@ record RequestSender(
         }
     }
 
-    <R> R parsed(String method, String path, byte[] body, Reading<R> reading) {
+    <R> R parse(String method, String path, byte[] body, Reading<R> reading) {
         try {
             return reading.read(body);
         } catch (IOException e) {
@@ -134,19 +140,24 @@ record RequestSender(
     }
 
     private byte[] exchange(HttpClient http, String method, String path, HttpRequest.Builder request) {
-        HttpResponse<byte[]> response = answer(http, method, path, request, timeout, byte[].class);
+        HttpResponse<byte[]> response = awaitResponse(http, method, path, request, timeout, byte[].class);
         if (!response.isSuccessful()) {
-            throw refused(method, path, response.code(), response.body());
+            throw rejected(method, path, response.code(), response.body());
         }
         return response.body();
     }
 
-    private <B> HttpResponse<B> answer(
-            HttpClient http, String method, String path, HttpRequest.Builder request, Duration silence, Class<B> body) {
-        CompletableFuture<HttpResponse<B>> answer = http.sendAsync(
-                request.timeout(silence.toMillis(), TimeUnit.MILLISECONDS).build(), body);
+    private <B> HttpResponse<B> awaitResponse(
+            HttpClient http,
+            String method,
+            String path,
+            HttpRequest.Builder request,
+            Duration idleTimeout,
+            Class<B> body) {
+        CompletableFuture<HttpResponse<B>> response = http.sendAsync(
+                request.timeout(idleTimeout.toMillis(), TimeUnit.MILLISECONDS).build(), body);
         try {
-            return answer.get(timeout.toMillis() + 1000, TimeUnit.MILLISECONDS);
+            return response.get(timeout.toMillis() + 1000, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new KubernetesClientException(method + " " + path + " was interrupted", e);
@@ -155,17 +166,17 @@ record RequestSender(
             if (cause instanceof KubernetesClientException rejected && rejected.getCode() > 0) {
                 throw rejected;
             }
-            Causes.outOfMemory(cause).ifPresent(Causes::report);
+            Causes.findOutOfMemoryError(cause).ifPresent(Causes::report);
             throw new KubernetesClientException(method + " " + path + " failed: " + Causes.describe(cause), cause);
         } catch (TimeoutException e) {
             throw new KubernetesClientException(method + " " + path + " timed out after " + timeout, e);
         } finally {
             // Has no effect if the response has arrived.
-            answer.cancel(true);
+            response.cancel(true);
         }
     }
 
-    private KubernetesClientException refused(String method, String path, int code, byte @Nullable [] body) {
+    private KubernetesClientException rejected(String method, String path, int code, byte @Nullable [] body) {
         try {
             Status status = json.readValue(body == null ? new byte[0] : body, Status.class);
             if (status.getMessage() != null) {

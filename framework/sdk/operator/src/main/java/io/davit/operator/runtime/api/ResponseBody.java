@@ -10,7 +10,7 @@ import java.io.InputStream;
  */
 final class ResponseBody extends FilterInputStream {
 
-    private volatile boolean ended;
+    private volatile boolean endOfStream;
 
     ResponseBody(InputStream body) {
         super(body);
@@ -18,24 +18,24 @@ final class ResponseBody extends FilterInputStream {
 
     @Override
     public int read() throws IOException {
-        return noteEnd(in.read());
+        return trackEndOfStream(in.read());
     }
 
     @Override
     public int read(byte[] buffer, int offset, int length) throws IOException {
-        return noteEnd(in.read(buffer, offset, length));
+        return trackEndOfStream(in.read(buffer, offset, length));
     }
 
-    private int noteEnd(int result) {
+    private int trackEndOfStream(int result) {
         if (result < 0) {
-            ended = true;
+            endOfStream = true;
         }
         return result;
     }
 
     @Override
     public void close() throws IOException {
-        if (!ended) {
+        if (!endOfStream) {
             in.close();
         }
     }

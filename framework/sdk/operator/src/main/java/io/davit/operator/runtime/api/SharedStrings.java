@@ -12,23 +12,23 @@ final class SharedStrings extends StringDeserializer {
 
     private static final long serialVersionUID = 1;
 
-    private static final int LONGEST = 48;
+    private static final int MAX_LENGTH = 48;
 
     /** Indexed by hash code. No lock is needed: strings are immutable, and a lost entry is simply recreated. */
     private static final @Nullable String[] RECENT = new String[1 << 10];
 
     @Override
     public String deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-        if (!parser.hasToken(JsonToken.VALUE_STRING) || parser.getTextLength() > LONGEST) {
+        if (!parser.hasToken(JsonToken.VALUE_STRING) || parser.getTextLength() > MAX_LENGTH) {
             return super.deserialize(parser, context);
         }
         String read = parser.getText();
-        int place = read.hashCode() & (RECENT.length - 1);
-        String known = RECENT[place];
-        if (known != null && known.equals(read)) {
-            return known;
+        int slot = read.hashCode() & (RECENT.length - 1);
+        String cached = RECENT[slot];
+        if (cached != null && cached.equals(read)) {
+            return cached;
         }
-        RECENT[place] = read;
+        RECENT[slot] = read;
         return read;
     }
 }

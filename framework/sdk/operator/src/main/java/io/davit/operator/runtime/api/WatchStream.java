@@ -42,7 +42,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
      *
      * @param json the JSON from which it was read
      */
-    public record Present<T extends HasMetadata>(T object, ByteBuffer json) implements Event<T> {
+    public record Upserted<T extends HasMetadata>(T object, ByteBuffer json) implements Event<T> {
 
         @Override
         public String revision() {
@@ -53,7 +53,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     /**
      * @param object its last state before the deletion
      */
-    public record Gone<T extends HasMetadata>(T object) implements Event<T> {
+    public record Deleted<T extends HasMetadata>(T object) implements Event<T> {
 
         @Override
         public String revision() {
@@ -81,7 +81,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     private final Supplier<ObjectReader> objects;
     private final @Nullable EchoDecoder<T> echoes;
     private final ObjectDecoder<T> decoder;
-    private boolean cut;
+    private boolean truncated;
 
     WatchStream(InputStream source, ObjectMapper json, Class<T> kind, @Nullable EchoDecoder<T> echoes) {
         this.source = source;
@@ -116,7 +116,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
         try {
             return lines.next();
         } catch (IOException e) {
-            cut = true;
+            truncated = true;
             throw new IOException("the connection was closed", e);
         }
     }
@@ -142,7 +142,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
             if (start < end
                     && Arrays.equals(line, 0, start, prefix, 0, start)
                     && Arrays.equals(line, end, line.length, SUFFIX, 0, SUFFIX.length)) {
-                return new Present<>(
+                return new Upserted<>(
                         shared.decode(line, start, end - start), ByteBuffer.wrap(line, start, end - start));
             }
         }
@@ -164,9 +164,9 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
                     event = switch (type) {
                         case "ADDED", "MODIFIED" -> {
                             JsonLocation start = from.currentTokenLocation();
-                            yield new Present<>(object.read(), ObjectDecoder.since(start, from, line));
+                            yield new Upserted<>(object.read(), ObjectDecoder.since(start, from, line));
                         }
-                        case "DELETED" -> new Gone<>(object.read());
+                        case "DELETED" -> new Deleted<>(object.read());
                         case "ERROR" -> throw problem(json.readValue(from, Status.class));
                         // Parsed as a tree, so that an idle watch never triggers introspection of the kind's class.
                         default ->
@@ -191,7 +191,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     /** Cancels the watch request if it is still connected. */
     @Override
     public void close() throws IOException {
-        if (!cut) {
+        if (!truncated) {
             source.close();
         }
     }

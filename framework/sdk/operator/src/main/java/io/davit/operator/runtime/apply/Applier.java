@@ -27,15 +27,15 @@ import org.jspecify.annotations.Nullable;
 public final class Applier {
 
     /** A {@code resourceVersion} that no object has, so an apply with it succeeds only if the object does not exist. */
-    private static final String NOTHING_EXISTS = "1";
+    private static final String CREATE_ONLY_VERSION = "1";
 
-    private static final int MOST_WRITES = 20;
+    private static final int MAX_WRITES = 20;
 
     private final ApiClient api;
     private final OwnershipMetadata metadata;
     private final ManifestWriter manifests;
     private final Ownership ownership;
-    private final Map<String, ApplyHistory> settled = new ConcurrentHashMap<>();
+    private final Map<String, ApplyHistory> histories = new ConcurrentHashMap<>();
 
     public Applier(ApiClient api, OwnershipMetadata metadata, Ownership ownership) {
         this.ownership = ownership;
@@ -59,10 +59,10 @@ public final class Applier {
             String method,
             InformerCache<T> informerCache) {
         Kind<T> kind = Kind.of(desired);
-        T present = informerCache.get(key).orElse(null);
-        Manifest manifest = manifests.write(desired, key, resource, settings, present, method);
-        String memory = kind.plural() + "/" + key;
-        if (present == null) {
+        T live = informerCache.get(key).orElse(null);
+        Manifest manifest = manifests.write(desired, key, resource, settings, live, method);
+        String cacheKey = kind.plural() + "/" + key;
+        if (live == null) {
             T created;
             try {
                 created = create(kind, manifest, resource, settings, informerCache);
@@ -74,48 +74,48 @@ public final class Applier {
                 }
                 throw e;
             }
-            remember(memory, manifest.digest(), digestOf(created), true);
+            recordApply(cacheKey, manifest.digest(), digestOf(created), true);
             return new Applied<>(created, Applied.Outcome.CREATED, List.of());
         }
-        requireUsable(present, resource, settings, informerCache);
+        requireUsable(live, resource, settings, informerCache);
 
-        if (isSettled(memory, manifest, present)) {
-            return new Applied<>(present, Applied.Outcome.UNCHANGED, List.of());
+        if (isSettled(cacheKey, manifest, live)) {
+            return new Applied<>(live, Applied.Outcome.UNCHANGED, List.of());
         }
-        ApplyHistory before = settled.get(memory);
-        if (before == null && matchesOnTheServer(kind, manifest, present)) {
-            remember(memory, manifest.digest(), digestOf(present), false);
-            return new Applied<>(present, Applied.Outcome.UNCHANGED, List.of());
+        ApplyHistory before = histories.get(cacheKey);
+        if (before == null && matchesOnTheServer(kind, manifest, live)) {
+            recordApply(cacheKey, manifest.digest(), digestOf(live), false);
+            return new Applied<>(live, Applied.Outcome.UNCHANGED, List.of());
         }
-        List<String> fields = FieldDiff.between(manifest.tree(), api.tree(present));
-        if (before != null && before.isLoop(MOST_WRITES, System.nanoTime())) {
+        List<String> fields = FieldDiff.between(manifest.tree(), api.tree(live));
+        if (before != null && before.isLoop(MAX_WRITES, System.nanoTime())) {
             throw new WriteLoopException(cause(kind, manifest, before, fields, method));
         }
         ObjectNode body =
-                decidedFrom == null ? manifest.onlyFor(present) : manifest.onlyIf(decidedVersion(decidedFrom, present));
-        T answer;
+                decidedFrom == null ? manifest.onlyFor(live) : manifest.onlyIf(decidedVersion(decidedFrom, live));
+        T response;
         try {
-            answer = change(kind, body, present, informerCache);
+            response = change(kind, body, live, informerCache);
         } catch (KubernetesClientException e) {
             Optional<String> strategy = StrategyChange.neededFor(e, manifest);
             if (strategy.isPresent()) {
-                StrategyChange.perform(api, present, strategy.get(), manifest, metadata.operator());
-                answer = change(kind, manifest.onlyFor(present), present, informerCache);
+                StrategyChange.perform(api, live, strategy.get(), manifest, metadata.operator());
+                response = change(kind, manifest.onlyFor(live), live, informerCache);
             } else if (settings.recreate() && Recreation.isForImmutableField(e)) {
                 Manifest replacement = manifests.write(desired, key, resource, settings, null, method);
-                T created = recreate(kind, replacement, present, resource, settings, informerCache);
-                remember(memory, replacement.digest(), digestOf(created), true);
+                T created = recreate(kind, replacement, live, resource, settings, informerCache);
+                recordApply(cacheKey, replacement.digest(), digestOf(created), true);
                 return new Applied<>(created, Applied.Outcome.CREATED, fields);
             } else {
                 throw e;
             }
         }
 
-        boolean same = answer.getMetadata()
+        boolean same = response.getMetadata()
                 .getResourceVersion()
-                .equals(present.getMetadata().getResourceVersion());
-        remember(memory, manifest.digest(), digestOf(answer), !same);
-        return new Applied<>(answer, same ? Applied.Outcome.UNCHANGED : Applied.Outcome.CHANGED, fields);
+                .equals(live.getMetadata().getResourceVersion());
+        recordApply(cacheKey, manifest.digest(), digestOf(response), !same);
+        return new Applied<>(response, same ? Applied.Outcome.UNCHANGED : Applied.Outcome.CHANGED, fields);
     }
 
     /** Deletes an object that is no longer desired, unless it has changed since it was read. */
@@ -126,36 +126,36 @@ public final class Applier {
 
     /** Discards the cached state of a deleted object. */
     public void forget(HasMetadata object) {
-        settled.remove(Kind.of(object).plural() + "/" + Key.of(object));
+        histories.remove(Kind.of(object).plural() + "/" + Key.of(object));
     }
 
     /**
      * Returns the {@code resourceVersion} on which the desired state is based, so that a newer one is not overwritten.
      */
-    private static <T extends HasMetadata> String decidedVersion(List<T> decidedFrom, T present) {
+    private static <T extends HasMetadata> String decidedVersion(List<T> decidedFrom, T live) {
         return decidedFrom.stream()
-                .filter(object -> Key.of(object).equals(Key.of(present)))
+                .filter(object -> Key.of(object).equals(Key.of(live)))
                 .map(object -> object.getMetadata().getResourceVersion())
                 .findFirst()
-                .orElseThrow(() -> new StaleObjectException(Kind.describe(present)));
+                .orElseThrow(() -> new StaleObjectException(Kind.describe(live)));
     }
 
-    private boolean isSettled(String memory, Manifest manifest, HasMetadata present) {
-        long applied = digestOf(present);
+    private boolean isSettled(String cacheKey, Manifest manifest, HasMetadata live) {
+        long applied = digestOf(live);
         if (applied == manifest.digest()) {
             return true;
         }
-        ApplyHistory known = settled.get(memory);
-        return known != null && known.desired() == manifest.digest() && known.applied() == applied;
+        ApplyHistory history = histories.get(cacheKey);
+        return history != null && history.desired() == manifest.digest() && history.appliedDigest() == applied;
     }
 
-    private <T extends HasMetadata> boolean matchesOnTheServer(Kind<T> kind, Manifest manifest, T present) {
+    private <T extends HasMetadata> boolean matchesOnTheServer(Kind<T> kind, Manifest manifest, T live) {
         try {
-            T answer = api.apply(kind, manifest.tree(), metadata.operator(), Mode.DRY_RUN);
-            return digestOf(answer) == digestOf(present)
-                    && answer.getMetadata()
+            T response = api.apply(kind, manifest.tree(), metadata.operator(), Mode.DRY_RUN);
+            return digestOf(response) == digestOf(live)
+                    && response.getMetadata()
                             .getResourceVersion()
-                            .equals(present.getMetadata().getResourceVersion());
+                            .equals(live.getMetadata().getResourceVersion());
         } catch (KubernetesClientException e) {
             if (e.getCode() == 422) {
                 return false; // the write handles it, as it does without a restart
@@ -173,7 +173,7 @@ public final class Applier {
         Key key = manifest.key();
         try {
             return informerCache.write(
-                    key, () -> api.apply(kind, manifest.onlyIf(NOTHING_EXISTS), metadata.operator(), Mode.WRITE));
+                    key, () -> api.apply(kind, manifest.onlyIf(CREATE_ONLY_VERSION), metadata.operator(), Mode.WRITE));
         } catch (KubernetesClientException e) {
             if (e.getCode() != 409) {
                 throw e;
@@ -189,13 +189,13 @@ public final class Applier {
         }
     }
 
-    private <T extends HasMetadata> T change(Kind<T> kind, ObjectNode body, T present, InformerCache<T> informerCache) {
+    private <T extends HasMetadata> T change(Kind<T> kind, ObjectNode body, T live, InformerCache<T> informerCache) {
         try {
-            return informerCache.write(Key.of(present), () -> api.apply(kind, body, metadata.operator(), Mode.WRITE));
+            return informerCache.write(Key.of(live), () -> api.apply(kind, body, metadata.operator(), Mode.WRITE));
         } catch (KubernetesClientException e) {
             boolean replaced = Recreation.causes(e).stream()
                     .anyMatch(cause -> cause.getField().equals("metadata.uid"));
-            throw e.getCode() == 409 || replaced ? new StaleObjectException(Kind.describe(present)) : e;
+            throw e.getCode() == 409 || replaced ? new StaleObjectException(Kind.describe(live)) : e;
         }
     }
 
@@ -206,27 +206,26 @@ public final class Applier {
     private <T extends HasMetadata> T recreate(
             Kind<T> kind,
             Manifest replacement,
-            T present,
+            T live,
             HasMetadata resource,
             ComponentSettings settings,
             InformerCache<T> informerCache) {
         Recreation.validate(api, kind, replacement);
         ownership.confirm(resource);
-        ownership.delete(
-                present, Recreation.propagation(settings, replacement.tree(), api.tree(present)), informerCache);
+        ownership.delete(live, Recreation.propagation(settings, replacement.tree(), api.tree(live)), informerCache);
         try {
             return create(kind, replacement, resource, settings, informerCache);
         } catch (Waiting terminating) {
             throw new Waiting(
-                    "Recreating", Kind.describe(present) + " is being recreated because an immutable field changed");
+                    "Recreating", Kind.describe(live) + " is being recreated because an immutable field changed");
         }
     }
 
     /** Makes the resource wait if the existing object has another owner or is being deleted. */
     private void requireUsable(
-            HasMetadata present, HasMetadata resource, ComponentSettings settings, InformerCache<?> informerCache) {
-        if (!metadata.mayClaim(present, resource, settings)) {
-            String remedy = metadata.resourceOf(present)
+            HasMetadata live, HasMetadata resource, ComponentSettings settings, InformerCache<?> informerCache) {
+        if (!metadata.canAdopt(live, resource, settings)) {
+            String remedy = metadata.resourceOf(live)
                     .map(other -> "it belongs to %s, so choose another name"
                             .formatted(metadata.resource().describe(other.namespace(), other.name())))
                     .orElse("delete it or choose another name");
@@ -234,30 +233,29 @@ public final class Applier {
                     "Exists",
                     "%s already exists and does not belong to %s %s; %s"
                             .formatted(
-                                    Kind.describe(present),
+                                    Kind.describe(live),
                                     resource.getKind(),
                                     resource.getMetadata().getName(),
                                     remedy));
         }
-        if (metadata.isLeftOver(present, resource)) {
-            if (OwnershipMetadata.owners(present).size() == 1 && !metadata.isKept(present, settings)) {
+        if (metadata.isOrphaned(live, resource)) {
+            if (OwnershipMetadata.owners(live).size() == 1 && !metadata.isRetained(live, settings)) {
                 ownership.confirm(resource);
-                delete(present, informerCache);
+                delete(live, informerCache);
             }
             throw new Waiting(
                     "Terminating",
-                    Kind.describe(present)
-                            + " is owned by a former resource of this name and awaits garbage collection");
+                    Kind.describe(live) + " is owned by a former resource of this name and awaits garbage collection");
         }
-        if (present.isMarkedForDeletion()) {
-            throw new Waiting("Terminating", Kind.describe(present) + " is being deleted");
+        if (live.isMarkedForDeletion()) {
+            throw new Waiting("Terminating", Kind.describe(live) + " is being deleted");
         }
     }
 
-    private void remember(String memory, long desired, long applied, boolean written) {
+    private void recordApply(String cacheKey, long desired, long applied, boolean written) {
         long now = System.nanoTime();
-        settled.compute(
-                memory,
+        histories.compute(
+                cacheKey,
                 (any, before) -> before == null
                         ? new ApplyHistory(desired, applied, written ? 1 : 0, now)
                         : before.next(desired, applied, written, now));

@@ -38,11 +38,12 @@ public record ComponentSettings(
      *     was not shortened for its kind
      */
     public Key keyOf(HasMetadata object, HasMetadata resource, Predicate<Key> exists) {
-        ObjectMeta given = object.getMetadata() == null ? new ObjectMeta() : object.getMetadata();
-        String home = given.getNamespace() == null ? resource.getMetadata().getNamespace() : given.getNamespace();
-        String namespace = OperatorPlan.isNamespaced(object.getClass()) ? home : null;
-        if (given.getName() != null) {
-            return new Key(namespace, given.getName());
+        ObjectMeta metadata = object.getMetadata() == null ? new ObjectMeta() : object.getMetadata();
+        String homeNamespace =
+                metadata.getNamespace() == null ? resource.getMetadata().getNamespace() : metadata.getNamespace();
+        String namespace = OperatorPlan.isNamespaced(object.getClass()) ? homeNamespace : null;
+        if (metadata.getName() != null) {
+            return new Key(namespace, metadata.getName());
         }
         Key fitted = new Key(namespace, Resources.name(resource, name, object.getClass()));
         Key plain = new Key(namespace, name.isEmpty() ? Resources.name(resource) : Resources.name(resource, name));

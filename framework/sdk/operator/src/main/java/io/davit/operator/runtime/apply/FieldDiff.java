@@ -10,29 +10,29 @@ import java.util.Map;
  */
 final class FieldDiff {
 
-    private static final int MOST = 5;
+    private static final int MAX_PATHS = 5;
 
     private FieldDiff() {}
 
     /** Returns the first few differing paths, ignoring fields that only the live object has. */
-    static List<String> between(JsonNode desired, JsonNode present) {
+    static List<String> between(JsonNode desired, JsonNode live) {
         List<String> paths = new ArrayList<>();
-        compare("", desired, present, paths);
+        compare("", desired, live, paths);
         return paths;
     }
 
-    private static void compare(String path, JsonNode desired, JsonNode present, List<String> paths) {
-        if (paths.size() == MOST || desired.equals(present)) {
+    private static void compare(String path, JsonNode desired, JsonNode live, List<String> paths) {
+        if (paths.size() == MAX_PATHS || desired.equals(live)) {
             return;
         }
-        if (desired.isObject() && present.isObject()) {
+        if (desired.isObject() && live.isObject()) {
             for (Map.Entry<String, JsonNode> field : desired.properties()) {
-                JsonNode other = present.path(field.getKey());
+                JsonNode other = live.path(field.getKey());
                 compare(path.isEmpty() ? field.getKey() : path + "." + field.getKey(), field.getValue(), other, paths);
             }
-        } else if (desired.isArray() && present.isArray() && desired.size() <= present.size()) {
+        } else if (desired.isArray() && live.isArray() && desired.size() <= live.size()) {
             for (int i = 0; i < desired.size(); i++) {
-                compare(path + "[" + i + "]", desired.get(i), present.get(i), paths);
+                compare(path + "[" + i + "]", desired.get(i), live.get(i), paths);
             }
         } else {
             paths.add(path);

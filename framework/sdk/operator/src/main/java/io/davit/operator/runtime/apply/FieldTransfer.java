@@ -31,24 +31,24 @@ record FieldTransfer(ApiClient api, String operator, String subresource) {
         List<ManagedFieldsEntry> candidates = entries.stream()
                 .filter(entry -> subresource.equals(Objects.requireNonNullElse(entry.getSubresource(), "")))
                 .filter(entry -> entry.getFieldsV1() != null)
-                .filter(entry -> isOurs(entry) || (!operator.equals(entry.getManager()) && former.test(entry)))
+                .filter(entry -> isOwnEntry(entry) || (!operator.equals(entry.getManager()) && former.test(entry)))
                 .toList();
         // Field paths depend on the API version, and an Apply manager has only one entry.
         return candidates.stream()
-                .max(Comparator.comparing(this::isOurs)
+                .max(Comparator.comparing(this::isOwnEntry)
                         .thenComparing(entry -> Objects.requireNonNullElse(entry.getTime(), "")))
                 .map(latest -> candidates.stream()
                         .filter(entry -> Objects.equals(entry.getApiVersion(), latest.getApiVersion()))
                         .toList())
-                .filter(merged -> !merged.stream().allMatch(this::isOurs))
-                .map(merged -> rewritten(entries, merged));
+                .filter(merged -> !merged.stream().allMatch(this::isOwnEntry))
+                .map(merged -> rewrite(entries, merged));
     }
 
-    private boolean isOurs(ManagedFieldsEntry entry) {
+    private boolean isOwnEntry(ManagedFieldsEntry entry) {
         return operator.equals(entry.getManager()) && "Apply".equals(entry.getOperation());
     }
 
-    private ArrayNode rewritten(List<ManagedFieldsEntry> entries, List<ManagedFieldsEntry> merged) {
+    private ArrayNode rewrite(List<ManagedFieldsEntry> entries, List<ManagedFieldsEntry> merged) {
         ArrayNode result = JsonNodeFactory.instance.arrayNode();
         ObjectNode fields = JsonNodeFactory.instance.objectNode();
         for (ManagedFieldsEntry entry : entries) {
@@ -58,7 +58,7 @@ record FieldTransfer(ApiClient api, String operator, String subresource) {
                 continue;
             }
             ObjectNode owned = (ObjectNode) tree.required("fieldsV1");
-            if (!isOurs(entry) && remove(owned, RESTARTED_AT)) {
+            if (!isOwnEntry(entry) && remove(owned, RESTARTED_AT)) {
                 ObjectNode remaining = tree.putObject("fieldsV1");
                 for (String name : RESTARTED_AT) {
                     remaining = remaining.putObject(name);
@@ -87,11 +87,11 @@ record FieldTransfer(ApiClient api, String operator, String subresource) {
     /** Forms the union of two {@code FieldsV1} sets, in which a member is either empty or has the child {@code "."}. */
     private static void addAll(ObjectNode set, JsonNode other) {
         other.properties().forEach(field -> {
-            if (set.get(field.getKey()) instanceof ObjectNode known) {
-                if (known.isEmpty() != field.getValue().isEmpty()) {
-                    known.putObject(".");
+            if (set.get(field.getKey()) instanceof ObjectNode existing) {
+                if (existing.isEmpty() != field.getValue().isEmpty()) {
+                    existing.putObject(".");
                 }
-                addAll(known, field.getValue());
+                addAll(existing, field.getValue());
             } else {
                 set.set(field.getKey(), field.getValue());
             }

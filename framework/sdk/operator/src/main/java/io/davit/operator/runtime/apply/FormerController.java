@@ -54,7 +54,7 @@ final class FormerController {
      */
     static Predicate<ManagedFieldsEntry> entries(ObjectMeta object, HasMetadata resource, Set<String> declared) {
         Predicate<ManagedFieldsEntry> setReference =
-                entry -> ownsReference(entry, resource) && !isSomeoneElse(entry.getManager(), object);
+                entry -> ownsReference(entry, resource) && !isUnrelatedManager(entry.getManager(), object);
         Set<String> names = object.getManagedFields().stream()
                 .filter(setReference)
                 .map(ManagedFieldsEntry::getManager)
@@ -64,7 +64,7 @@ final class FormerController {
     }
 
     /** Users, Kubernetes' own controllers and other Davit operators are still active, so their fields stay theirs. */
-    private static boolean isSomeoneElse(@Nullable String manager, ObjectMeta object) {
+    private static boolean isUnrelatedManager(@Nullable String manager, ObjectMeta object) {
         return manager == null
                 || manager.startsWith("kubectl")
                 || manager.startsWith("kube-")

@@ -42,9 +42,9 @@ record Manifest(ObjectNode tree, long digest) {
     }
 
     /** Returns the body with a UID precondition: the API server rejects it if the object was deleted or replaced. */
-    ObjectNode onlyFor(HasMetadata present) {
+    ObjectNode onlyFor(HasMetadata existing) {
         ObjectNode guarded = copyWithMetadata(tree);
-        guarded.withObjectProperty("metadata").put("uid", present.getMetadata().getUid());
+        guarded.withObjectProperty("metadata").put("uid", existing.getMetadata().getUid());
         return guarded;
     }
 

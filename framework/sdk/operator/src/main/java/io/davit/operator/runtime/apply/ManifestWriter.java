@@ -26,15 +26,15 @@ final class ManifestWriter {
             "managedFields");
 
     private final ApiClient api;
-    private final OwnershipMetadata marks;
+    private final OwnershipMetadata ownershipMetadata;
 
-    ManifestWriter(ApiClient api, OwnershipMetadata marks) {
+    ManifestWriter(ApiClient api, OwnershipMetadata ownershipMetadata) {
         this.api = api;
-        this.marks = marks;
+        this.ownershipMetadata = ownershipMetadata;
     }
 
     /**
-     * @param present the live object, if it exists
+     * @param existing the live object, if it exists
      * @param method the method's name for messages, such as {@code WebPages.html}
      */
     Manifest write(
@@ -42,7 +42,7 @@ final class ManifestWriter {
             Key key,
             HasMetadata resource,
             ComponentSettings settings,
-            @Nullable HasMetadata present,
+            @Nullable HasMetadata existing,
             String method) {
         Kind<?> kind = Kind.of(object);
         ObjectNode tree = api.tree(object).put("apiVersion", kind.apiVersion()).put("kind", kind.name());
@@ -56,10 +56,10 @@ final class ManifestWriter {
         } else {
             metadata.remove("namespace");
         }
-        metadata.withObjectProperty("labels").put(marks.partLabel(), settings.name());
-        annotate(metadata, marks.annotations(key, resource, settings, present));
+        metadata.withObjectProperty("labels").put(ownershipMetadata.partLabel(), settings.name());
+        annotate(metadata, ownershipMetadata.annotations(key, resource, settings, existing));
         if (settings.isOwned()) {
-            metadata.putArray("ownerReferences").add(api.valueTree(marks.ownerReference(resource)));
+            metadata.putArray("ownerReferences").add(api.valueTree(ownershipMetadata.ownerReference(resource)));
         } else if (settings.keep() && metadata.get("ownerReferences") instanceof ArrayNode owners) {
             // An edited copy of the previous result may still have it.
             owners.removeIf(owner -> owner.path("controller").asBoolean()
@@ -69,20 +69,20 @@ final class ManifestWriter {
             }
         }
 
-        encodeTexts(tree);
+        encodeStringData(tree);
         return Manifest.of(tree);
     }
 
     private static String namespace(
             ObjectNode metadata, HasMetadata resource, ComponentSettings settings, String method, Kind<?> kind) {
-        String home = resource.getMetadata().getNamespace();
+        String homeNamespace = resource.getMetadata().getNamespace();
         String namespace =
-                metadata.hasNonNull("namespace") ? metadata.get("namespace").asText() : home;
+                metadata.hasNonNull("namespace") ? metadata.get("namespace").asText() : homeNamespace;
         if (namespace == null) {
             throw new InvalidResultException("%s: %s has no namespace; set one, because the resource is cluster-scoped"
                     .formatted(method, kind.name()));
         }
-        if (home != null && !namespace.equals(home) && !settings.anyNamespace()) {
+        if (homeNamespace != null && !namespace.equals(homeNamespace) && !settings.anyNamespace()) {
             String name = metadata.get("name").asText();
             throw new InvalidResultException(
                     "%s: %s is in another namespace; set anyNamespace = true if that is intended"
@@ -109,7 +109,7 @@ final class ManifestWriter {
      * Moves {@code stringData} to {@code data} as the API server does. Otherwise the desired and live objects would
      * always differ.
      */
-    static void encodeTexts(ObjectNode tree) {
+    static void encodeStringData(ObjectNode tree) {
         if (tree.remove("stringData") instanceof ObjectNode texts) {
             ObjectNode data = tree.withObjectProperty("data");
             texts.properties()

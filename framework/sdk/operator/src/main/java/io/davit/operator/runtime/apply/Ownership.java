@@ -23,14 +23,14 @@ import java.util.Set;
 public final class Ownership {
 
     private final ApiClient api;
-    private final OwnershipMetadata marks;
+    private final OwnershipMetadata ownershipMetadata;
     private final Set<String> formerManagers;
 
     /** @param formerManagers the field managers of the implementation that this operator replaces */
-    public Ownership(ApiClient api, OwnershipMetadata marks, Set<String> formerManagers) {
+    public Ownership(ApiClient api, OwnershipMetadata ownershipMetadata, Set<String> formerManagers) {
         this.formerManagers = formerManagers;
         this.api = api;
-        this.marks = marks;
+        this.ownershipMetadata = ownershipMetadata;
     }
 
     /**
@@ -39,53 +39,55 @@ public final class Ownership {
      * @throws StaleObjectException if it is not
      */
     public void confirm(HasMetadata resource) {
-        ObjectMeta known = resource.getMetadata();
-        boolean current = LiveMetadata.of(api, marks.resource(), known.getNamespace(), known.getName())
-                .filter(live -> live.getUid().equals(known.getUid()) && live.getDeletionTimestamp() == null)
-                .filter(live ->
-                        live.getResourceVersion().equals(known.getResourceVersion()) || differInStatusOnly(live, known))
+        ObjectMeta ownerMetadata = resource.getMetadata();
+        boolean current = LiveMetadata.of(
+                        api, ownershipMetadata.resource(), ownerMetadata.getNamespace(), ownerMetadata.getName())
+                .filter(live -> live.getUid().equals(ownerMetadata.getUid()) && live.getDeletionTimestamp() == null)
+                .filter(live -> live.getResourceVersion().equals(ownerMetadata.getResourceVersion())
+                        || differInStatusOnly(live, ownerMetadata))
                 .isPresent();
         if (!current) {
             throw new StaleObjectException(Kind.describe(resource));
         }
     }
 
-    private static boolean differInStatusOnly(ObjectMeta live, ObjectMeta known) {
+    private static boolean differInStatusOnly(ObjectMeta live, ObjectMeta ownerMetadata) {
         return live.getGeneration() != null
-                && live.getGeneration().equals(known.getGeneration())
-                && Objects.equals(live.getLabels(), known.getLabels())
-                && Objects.equals(live.getAnnotations(), known.getAnnotations());
+                && live.getGeneration().equals(ownerMetadata.getGeneration())
+                && Objects.equals(live.getLabels(), ownerMetadata.getLabels())
+                && Objects.equals(live.getAnnotations(), ownerMetadata.getAnnotations());
     }
 
     /**
-     * Gives an object that the resource {@linkplain OwnershipMetadata#mayClaim may claim} the label, annotations and owner reference of its part.
+     * Gives an object that the resource {@linkplain OwnershipMetadata#canAdopt may claim} the label, annotations and owner reference of its part.
      * An object of a {@link FormerController} has that controller's fields transferred in the same request.
      *
      * @return whether the object was changed
      */
     public <T extends HasMetadata> boolean claim(
             T object, HasMetadata resource, ComponentSettings settings, InformerCache<T> informerCache) {
-        if (object.isMarkedForDeletion() || marks.isLeftOver(object, resource)) {
+        if (object.isMarkedForDeletion() || ownershipMetadata.isOrphaned(object, resource)) {
             return false;
         }
         ObjectNode metadata = correction(object, resource, settings);
         if (metadata.isEmpty()) {
             return false;
         }
-        if (settings.isOwned() && !marks.isOwnedBy(object, resource)) {
+        if (settings.isOwned() && !ownershipMetadata.isOwnedBy(object, resource)) {
             // If the resource is being deleted with --cascade=orphan, garbage collection would delete what it adopts
             // now.
             confirm(resource);
         }
         String version = object.getMetadata().getResourceVersion();
-        if (marks.isUnclaimed(object)) {
+        if (ownershipMetadata.isUnclaimed(object)) {
             transferredFields(object, resource).ifPresent(entries -> metadata.set("managedFields", entries));
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.set("metadata", metadata.put("resourceVersion", version));
         try {
             T patched = informerCache.write(
-                    Key.of(object), () -> api.merge(Kind.of(object), object.getMetadata(), patch, marks.operator()));
+                    Key.of(object),
+                    () -> api.merge(Kind.of(object), object.getMetadata(), patch, ownershipMetadata.operator()));
             return !patched.getMetadata().getResourceVersion().equals(version);
         } catch (KubernetesClientException e) {
             throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(object)) : e;
@@ -94,11 +96,11 @@ public final class Ownership {
 
     /** Cached objects have no managed fields, so this reads them. The patch's precondition rejects a newer version. */
     private Optional<ArrayNode> transferredFields(HasMetadata object, HasMetadata resource) {
-        ObjectMeta known = object.getMetadata();
-        return api.find(Kind.of(object), known.getNamespace(), known.getName())
+        ObjectMeta ownerMetadata = object.getMetadata();
+        return api.find(Kind.of(object), ownerMetadata.getNamespace(), ownerMetadata.getName())
                 .map(HasMetadata::getMetadata)
                 .filter(live -> live.getManagedFields() != null)
-                .flatMap(live -> new FieldTransfer(api, marks.operator(), "")
+                .flatMap(live -> new FieldTransfer(api, ownershipMetadata.operator(), "")
                         .of(live.getManagedFields(), FormerController.entries(live, resource, formerManagers)));
     }
 
@@ -111,10 +113,10 @@ public final class Ownership {
         if (formerManagers.isEmpty()) {
             return;
         }
-        ObjectMeta known = resource.getMetadata();
-        LiveMetadata.of(api, marks.resource(), known.getNamespace(), known.getName())
-                .filter(live -> live.getUid().equals(known.getUid()) && live.getManagedFields() != null)
-                .ifPresent(live -> new FieldTransfer(api, marks.operator(), "status")
+        ObjectMeta ownerMetadata = resource.getMetadata();
+        LiveMetadata.of(api, ownershipMetadata.resource(), ownerMetadata.getNamespace(), ownerMetadata.getName())
+                .filter(live -> live.getUid().equals(ownerMetadata.getUid()) && live.getManagedFields() != null)
+                .ifPresent(live -> new FieldTransfer(api, ownershipMetadata.operator(), "status")
                         .of(live.getManagedFields(), entry -> formerManagers.contains(entry.getManager()))
                         .ifPresent(entries -> replaceManagedFields(resource, live, entries)));
     }
@@ -126,7 +128,7 @@ public final class Ownership {
                 .put("resourceVersion", live.getResourceVersion())
                 .set("managedFields", entries);
         try {
-            api.merge(marks.resource(), live, patch, marks.operator());
+            api.merge(ownershipMetadata.resource(), live, patch, ownershipMetadata.operator());
         } catch (KubernetesClientException e) {
             throw e.getCode() == 409 ? new StaleObjectException(Kind.describe(resource)) : e;
         }
@@ -135,22 +137,24 @@ public final class Ownership {
     /** Returns the metadata patch that the object needs, which is empty if its metadata is correct. */
     private ObjectNode correction(HasMetadata object, HasMetadata resource, ComponentSettings settings) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
-        if (!settings.name().equals(marks.label(object))) {
-            metadata.putObject("labels").put(marks.partLabel(), settings.name());
+        if (!settings.name().equals(ownershipMetadata.label(object))) {
+            metadata.putObject("labels").put(ownershipMetadata.partLabel(), settings.name());
         }
-        marks.annotations(Key.of(object), resource, settings, object).forEach((name, value) -> {
-            if (!Objects.equals(value, OwnershipMetadata.annotation(object, name))) {
-                metadata.withObjectProperty("annotations").put(name, value);
-            }
-        });
-        boolean isCollectable = marks.isOwnedBy(object, resource)
-                || (marks.isUnclaimed(object) && FormerController.createdFor(object, resource));
-        if (settings.keep() ? isCollectable : settings.isOwned() && !marks.isOwnedBy(object, resource)) {
+        ownershipMetadata
+                .annotations(Key.of(object), resource, settings, object)
+                .forEach((name, value) -> {
+                    if (!Objects.equals(value, OwnershipMetadata.annotation(object, name))) {
+                        metadata.withObjectProperty("annotations").put(name, value);
+                    }
+                });
+        boolean isCollectable = ownershipMetadata.isOwnedBy(object, resource)
+                || (ownershipMetadata.isUnclaimed(object) && FormerController.createdFor(object, resource));
+        if (settings.keep() ? isCollectable : settings.isOwned() && !ownershipMetadata.isOwnedBy(object, resource)) {
             List<OwnerReference> owners = new ArrayList<>(OwnershipMetadata.owners(object));
             owners.removeIf(
                     owner -> owner.getUid().equals(resource.getMetadata().getUid()));
             if (settings.isOwned()) {
-                owners.add(marks.ownerReference(resource));
+                owners.add(ownershipMetadata.ownerReference(resource));
             }
             metadata.set("ownerReferences", api.valueTree(owners));
         }

@@ -57,12 +57,12 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
     /** The resource for which an object was created. */
     public Optional<Key> resourceOf(HasMetadata object) {
         String origin = annotation(object, originAnnotation());
-        String named = annotation(object, resourceAnnotation());
-        if (origin != null && !origin.equals(origin(resourceName(origin), Key.of(object), named == null))) {
+        String ownerName = annotation(object, resourceAnnotation());
+        if (origin != null && !origin.equals(origin(resourceName(origin), Key.of(object), ownerName == null))) {
             return Optional.empty();
         }
-        if (named != null) {
-            return Optional.of(Key.parse(named));
+        if (ownerName != null) {
+            return Optional.of(Key.parse(ownerName));
         }
         Optional<String> name = controllerOf(object).isPresent()
                 ? ownerOf(object).map(OwnerReference::getName)
@@ -75,10 +75,10 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
      * Returns whether the object belongs to the resource, or the resource may adopt it because this component wants its
      * name: it is an orphan, or a {@link FormerController} created it for the resource.
      */
-    public boolean mayClaim(HasMetadata object, HasMetadata claimant, ComponentSettings part) {
-        Optional<Key> known = resourceOf(object);
-        if (known.isPresent()) {
-            return known.get().equals(Key.of(claimant));
+    public boolean canAdopt(HasMetadata object, HasMetadata claimant, ComponentSettings part) {
+        Optional<Key> ownerKey = resourceOf(object);
+        if (ownerKey.isPresent()) {
+            return ownerKey.get().equals(Key.of(claimant));
         }
         if (isUnclaimed(object) && FormerController.createdFor(object, claimant)) {
             return true;
@@ -115,7 +115,7 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
      *
      * @param part the settings of the method that currently returns such objects; null if there is none
      */
-    public boolean isKept(HasMetadata object, @Nullable ComponentSettings part) {
+    public boolean isRetained(HasMetadata object, @Nullable ComponentSettings part) {
         if ("true".equals(annotation(object, keepAnnotation())) || (part != null && part.keep())) {
             return true;
         }
@@ -123,26 +123,26 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
     }
 
     /** Returns whether the object belongs to a deleted resource of the same name and awaits garbage collection. */
-    boolean isLeftOver(HasMetadata object, HasMetadata present) {
-        return ownerOf(object).isPresent() && !isOwnedBy(object, present);
+    boolean isOrphaned(HasMetadata object, HasMetadata existing) {
+        return ownerOf(object).isPresent() && !isOwnedBy(object, existing);
     }
 
     /**
      * Returns the annotations that an object should have, with a null value for those that it must not have.
      *
-     * @param present the existing object, if any. An owned object is not updated only to add an origin, because pod
+     * @param existing the existing object, if any. An owned object is not updated only to add an origin, because pod
      *     templates may contain its version or checksum.
      */
     Map<String, @Nullable String> annotations(
-            Key object, HasMetadata of, ComponentSettings part, @Nullable HasMetadata present) {
-        boolean staysAsItIs = part.isOwned()
-                && present != null
-                && isOwnedBy(present, of)
-                && annotation(present, originAnnotation()) == null;
+            Key object, HasMetadata of, ComponentSettings part, @Nullable HasMetadata existing) {
+        boolean unchanged = part.isOwned()
+                && existing != null
+                && isOwnedBy(existing, of)
+                && annotation(existing, originAnnotation()) == null;
         Map<String, @Nullable String> annotations = new LinkedHashMap<>();
         annotations.put(resourceAnnotation(), part.isOwned() ? null : Key.of(of).toString());
         annotations.put(keepAnnotation(), part.keep() ? "true" : null);
-        annotations.put(originAnnotation(), staysAsItIs ? null : origin(Resources.name(of), object, part.isOwned()));
+        annotations.put(originAnnotation(), unchanged ? null : origin(Resources.name(of), object, part.isOwned()));
         return annotations;
     }
 

@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class PartialApplier {
 
-    private static final int LONGEST_MANAGER = 128;
-    private static final int HASH = 17;
+    private static final int MAX_FIELD_MANAGER_LENGTH = 128;
+    private static final int HASH_LENGTH = 17;
 
     private record Target(String part, Class<?> kind, String uid) {}
 
@@ -28,7 +28,7 @@ public final class PartialApplier {
 
     private final ApiClient api;
     private final String operator;
-    private final Map<Key, Map<Target, Written>> written = new ConcurrentHashMap<>();
+    private final Map<Key, Map<Target, Written>> lastApplied = new ConcurrentHashMap<>();
 
     public PartialApplier(ApiClient api, String operator) {
         this.api = api;
@@ -47,23 +47,23 @@ public final class PartialApplier {
             tree.withObjectProperty("metadata")
                     .put("namespace", live.getMetadata().getNamespace());
         }
-        ManifestWriter.encodeTexts(tree);
+        ManifestWriter.encodeStringData(tree);
         List<String> differing = FieldDiff.between(tree, api.tree(live));
         Manifest manifest =
                 Manifest.of(tree.put("apiVersion", kind.apiVersion()).put("kind", kind.name()));
 
-        Map<Target, Written> known = written.computeIfAbsent(resource, any -> new ConcurrentHashMap<>());
+        Map<Target, Written> byTarget = lastApplied.computeIfAbsent(resource, any -> new ConcurrentHashMap<>());
         Target target = new Target(part, kind.type(), live.getMetadata().getUid());
-        Written last = known.get(target);
+        Written last = byTarget.get(target);
         boolean settled = last != null
                 && last.digest() == manifest.digest()
                 && (differing.isEmpty() || last.resourceVersion().equals(version(live)));
         if (settled || live.isMarkedForDeletion()) {
             return new Applied<>(live, Applied.Outcome.UNCHANGED, List.of());
         }
-        T answer;
+        T response;
         try {
-            answer = api.apply(kind, manifest.onlyFor(live), manager(resource, part, live), ApiClient.Mode.WRITE);
+            response = api.apply(kind, manifest.onlyFor(live), manager(resource, part, live), ApiClient.Mode.WRITE);
         } catch (KubernetesClientException e) {
             boolean replaced = Recreation.causes(e).stream()
                     .anyMatch(cause -> cause.getField().equals("metadata.uid"));
@@ -71,32 +71,33 @@ public final class PartialApplier {
                     ? new StaleObjectException(Kind.describe(live))
                     : e;
         }
-        known.put(target, new Written(manifest.digest(), version(answer)));
-        boolean same = version(answer).equals(version(live))
-                || (last != null && version(answer).equals(last.resourceVersion()));
-        return new Applied<>(answer, same ? Applied.Outcome.UNCHANGED : Applied.Outcome.CHANGED, differing);
+        byTarget.put(target, new Written(manifest.digest(), version(response)));
+        boolean same = version(response).equals(version(live))
+                || (last != null && version(response).equals(last.resourceVersion()));
+        return new Applied<>(response, same ? Applied.Outcome.UNCHANGED : Applied.Outcome.CHANGED, differing);
     }
 
     /** Discards the state of a component's objects, except for those with these UIDs. */
     public void retain(Key resource, String part, List<? extends Class<?>> kinds, Set<String> uids) {
-        Map<Target, Written> known = written.get(resource);
-        if (known != null) {
-            known.keySet()
+        Map<Target, Written> byTarget = lastApplied.get(resource);
+        if (byTarget != null) {
+            byTarget.keySet()
                     .removeIf(it -> it.part().equals(part) && kinds.contains(it.kind()) && !uids.contains(it.uid()));
         }
     }
 
     public void forget(Key resource) {
-        written.remove(resource);
+        lastApplied.remove(resource);
     }
 
     /** Returns {@code <operator>/[<namespace>/]<resource>[:<part>]}. Objects keep it, so the format must never change. */
     private String manager(Key resource, String part, HasMetadata live) {
         boolean local = Objects.equals(resource.namespace(), live.getMetadata().getNamespace());
         String name = operator + "/" + (local ? resource.name() : resource) + (part.isEmpty() ? "" : ":" + part);
-        return name.length() <= LONGEST_MANAGER
+        return name.length() <= MAX_FIELD_MANAGER_LENGTH
                 ? name
-                : name.substring(0, LONGEST_MANAGER - HASH) + "-" + Long.toHexString(Digest.of(api.valueTree(name)));
+                : name.substring(0, MAX_FIELD_MANAGER_LENGTH - HASH_LENGTH) + "-"
+                        + Long.toHexString(Digest.of(api.valueTree(name)));
     }
 
     private static String version(HasMetadata object) {

@@ -57,7 +57,7 @@ final class Recreation {
         }
     }
 
-    static DeletionPropagation propagation(ComponentSettings settings, JsonNode replacement, JsonNode present) {
+    static DeletionPropagation propagation(ComponentSettings settings, JsonNode replacement, JsonNode existing) {
         if (settings.cascade() == Desired.Cascade.FOREGROUND) {
             return DeletionPropagation.FOREGROUND;
         }
@@ -65,13 +65,13 @@ final class Recreation {
             case ORPHAN -> true;
             case BACKGROUND, FOREGROUND -> false;
             case AUTO ->
-                present.path("apiVersion").asText().equals("apps/v1")
-                        && present.path("kind").asText().equals("StatefulSet")
-                        && replacement.at("/spec/selector").equals(present.at("/spec/selector"))
+                existing.path("apiVersion").asText().equals("apps/v1")
+                        && existing.path("kind").asText().equals("StatefulSet")
+                        && replacement.at("/spec/selector").equals(existing.at("/spec/selector"))
                         && replacement
                                 .at("/spec/serviceName")
                                 .asText()
-                                .equals(present.at("/spec/serviceName").asText());
+                                .equals(existing.at("/spec/serviceName").asText());
         };
         return orphan ? DeletionPropagation.ORPHAN : DeletionPropagation.BACKGROUND;
     }

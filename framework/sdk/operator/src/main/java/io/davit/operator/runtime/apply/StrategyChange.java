@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class StrategyChange {
 
-    private static final int ATTEMPTS = 5;
+    private static final int MAX_ATTEMPTS = 5;
 
     private StrategyChange() {}
 
@@ -38,12 +38,12 @@ final class StrategyChange {
     }
 
     /** Patches only the strategy, so that no rollout starts with the old one. */
-    static void perform(ApiClient api, HasMetadata present, String field, Manifest manifest, String operator) {
+    static void perform(ApiClient api, HasMetadata live, String field, Manifest manifest, String operator) {
         String manager = operator + "-switch";
         String path =
-                Kind.of(present).path(manifest.key().namespace(), manifest.key().name());
+                Kind.of(live).path(manifest.key().namespace(), manifest.key().name());
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("metadata").put("uid", present.getMetadata().getUid());
+        patch.putObject("metadata").put("uid", live.getMetadata().getUid());
         patch.putObject("spec")
                 .putObject(field)
                 .putNull("rollingUpdate")
@@ -55,7 +55,7 @@ final class StrategyChange {
                 release(api, path, changed, manager);
                 return;
             } catch (KubernetesClientException e) {
-                if (e.getCode() != 422 || attempt == ATTEMPTS) {
+                if (e.getCode() != 422 || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
                 changed = api.read(path, "application/json", JsonNode.class);

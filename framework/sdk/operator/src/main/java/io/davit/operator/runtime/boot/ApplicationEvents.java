@@ -25,7 +25,7 @@ record ApplicationEvents(Supplier<Operators> operators, String component, UnaryO
     }
 
     @Override
-    public void record(HasMetadata about, Type type, String reason, String message) {
+    public void record(HasMetadata object, Type type, String reason, String message) {
         Operators running = operators.get();
         if (running.isEmpty()) {
             LOG.debug("Dropped the Event {}: no operators run", reason);
@@ -34,15 +34,15 @@ record ApplicationEvents(Supplier<Operators> operators, String component, UnaryO
         List<OperatorCluster> clusters = running.clusters();
         boolean single = clusters.size() == 1 && running.isStarted();
         clusters.stream()
-                .filter(cluster -> single || cluster.operators().stream().anyMatch(each -> each.reconciles(about)))
+                .filter(cluster -> single || cluster.operators().stream().anyMatch(each -> each.reconciles(object)))
                 .findFirst()
                 .ifPresentOrElse(
-                        cluster -> limit.apply(cluster.events().from(component)).record(about, type, reason, message),
+                        cluster -> limit.apply(cluster.events().from(component)).record(object, type, reason, message),
                         () -> LOG.warn(
                                 "Dropped the Event {} for {} {}: no started cluster is known to have the object",
                                 reason,
-                                about.getKind(),
-                                about.getMetadata().getName()));
+                                object.getKind(),
+                                object.getMetadata().getName()));
     }
 
     @Override

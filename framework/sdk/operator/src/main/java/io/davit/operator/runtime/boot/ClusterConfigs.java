@@ -30,7 +30,7 @@ final class ClusterConfigs {
                     "No cluster is configured for the application's operators: no kubeconfig was found, and the application is not running in a pod.",
                     "Set KUBECONFIG or davit.operator.kubeconfig, or add the dependency io.davit:davit-development, which runs an API server inside the application.");
         }
-        return discovered(usualFiles(), context);
+        return autoConfigure(defaultFiles(), context);
     }
 
     /** Returns whether the application has a default kubeconfig or runs in a pod. */
@@ -41,7 +41,7 @@ final class ClusterConfigs {
     }
 
     /** Returns the files that fabric8 would read: those of {@code KUBECONFIG}, or else {@code ~/.kube/config}. */
-    private static List<Path> usualFiles() {
+    private static List<Path> defaultFiles() {
         return Utils.getSystemPropertyOrEnvVar(Config.KUBERNETES_AUTH_TRYKUBECONFIG_SYSTEM_PROPERTY, true)
                 ? Config.getKubeconfigFilenames().stream()
                         .map(Path::of)
@@ -51,7 +51,7 @@ final class ClusterConfigs {
     }
 
     /** Without a context, fabric8 uses the pod's service account. Its system properties and variables always apply. */
-    private static Config discovered(List<Path> files, @Nullable String context) {
+    private static Config autoConfigure(List<Path> files, @Nullable String context) {
         if (files.isEmpty() && StringUtils.hasLength(context)) {
             throw new StartFailure(
                     "The kubeconfig has no context '%s'.".formatted(context),

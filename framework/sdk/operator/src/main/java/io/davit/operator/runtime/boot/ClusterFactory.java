@@ -78,7 +78,7 @@ record ClusterFactory(
 
     private void prefetchKinds() {
         beans.operators().keySet().stream()
-                .flatMap(MissingKinds::needed)
+                .flatMap(MissingKinds::requiredKinds)
                 .distinct()
                 .forEach(json::prefetch);
         json.prefetch(Lease.class);

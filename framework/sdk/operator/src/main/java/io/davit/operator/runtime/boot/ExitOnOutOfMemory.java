@@ -14,7 +14,7 @@ import org.springframework.context.SmartLifecycle;
  */
 final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandler {
 
-    private static final int STATUS = 3;
+    private static final int EXIT_CODE = 3;
     private static final int MAX_CAUSES = 16;
 
     /** Encoded ahead, because there may be no memory to do it later. */
@@ -22,7 +22,7 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
             "Terminating due to java.lang.OutOfMemoryError\n".getBytes(StandardCharsets.US_ASCII);
 
     /** The packages of test frameworks and containers, which start an application in a JVM that it does not own. */
-    private static final List<String> HOSTS = List.of(
+    private static final List<String> EMBEDDING_PACKAGES = List.of(
             "org.junit.",
             "org.testng.",
             "org.spockframework.",
@@ -50,7 +50,7 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
         return stack.stream().anyMatch(frame -> frame.getMethodName().equals("main"))
                 && stack.stream()
                         .map(StackTraceElement::getClassName)
-                        .noneMatch(name -> HOSTS.stream().anyMatch(name::startsWith));
+                        .noneMatch(name -> EMBEDDING_PACKAGES.stream().anyMatch(name::startsWith));
     }
 
     @Override
@@ -96,7 +96,7 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
                     System.err.write(MESSAGE, 0, MESSAGE.length);
                     failure.printStackTrace();
                 } finally {
-                    runtime.halt(STATUS);
+                    runtime.halt(EXIT_CODE);
                 }
             }
         }

@@ -259,27 +259,27 @@ public final class OperatorAutoConfiguration {
 
     private static Map<OperatorPlan, Object> read(Map<String, Object> beans, Environment environment) {
         Map<OperatorPlan, Object> operators = new LinkedHashMap<>();
-        List<String> mistakes = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         beans.values().forEach(bean -> {
             try {
                 OperatorPlan plan = OperatorPlan.of(
                         ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)),
                         environment::resolveRequiredPlaceholders);
-                checkSelectors(plan, mistakes);
+                checkSelectors(plan, errors);
                 operators.put(plan, bean);
             } catch (InvalidOperatorException e) {
-                mistakes.addAll(e.mistakes());
+                errors.addAll(e.errors());
             }
         });
-        if (!mistakes.isEmpty()) {
+        if (!errors.isEmpty()) {
             throw new StartFailure(
-                    "Some operator classes are invalid:\n\n    " + String.join("\n    ", mistakes),
+                    "Some operator classes are invalid:\n\n    " + String.join("\n    ", errors),
                     "Correct the methods as described in each line.");
         }
         return operators;
     }
 
-    private static void checkSelectors(OperatorPlan plan, List<String> mistakes) {
+    private static void checkSelectors(OperatorPlan plan, List<String> errors) {
         Stream.concat(
                         Stream.of(plan.selector()),
                         plan.steps(Role.RELATED).map(step -> step.related().selector()))
@@ -287,7 +287,7 @@ public final class OperatorAutoConfiguration {
                     try {
                         LabelSelector.parse(selector);
                     } catch (ApiException e) {
-                        mistakes.add("%s: '%s' is not a label selector: %s"
+                        errors.add("%s: '%s' is not a label selector: %s"
                                 .formatted(plan.type().getSimpleName(), selector, e.getMessage()));
                     }
                 });

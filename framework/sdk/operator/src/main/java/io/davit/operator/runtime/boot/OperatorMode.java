@@ -23,7 +23,7 @@ public enum OperatorMode {
     /** A {@code @SpringBootTest} that selects no cluster: they do not run, and the client beans reject all requests. */
     ISOLATED_TEST;
 
-    private static final String IN_TEST = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
+    private static final String TEST_MARKER = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
     private static final String TEST_CONFIGURATION = "org.springframework.boot.test.context.TestConfiguration";
 
     /** The property sources that only a test sets. Files and variables may be the developer's. */
@@ -32,7 +32,7 @@ public enum OperatorMode {
 
     static OperatorMode of(
             OperatorProperties properties, ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
-        if (environment.getProperty(IN_TEST, Boolean.class, false)
+        if (environment.getProperty(TEST_MARKER, Boolean.class, false)
                 && !testSelectsCluster(environment)
                 && !testDefinesConfig(beans)) {
             return ISOLATED_TEST;

@@ -41,12 +41,12 @@ public final class OperatorsEndpoint {
     @Nullable
     Explanation explain(@Selector(match = Selector.Match.ALL_REMAINING) String... path) {
         String resource = String.join("/", List.of(path).subList(1, path.length));
-        Optional<Explanation> found = operators.clusters().stream()
+        Optional<Explanation> explanation = operators.clusters().stream()
                 .filter(cluster -> cluster.operators().stream()
                         .anyMatch(each -> each.plan().name().equals(path[0])))
                 .flatMap(cluster -> cluster.explanations(path[0]).of(resource).stream())
                 .findFirst();
-        return found.orElse(null);
+        return explanation.orElse(null);
     }
 
     private static ClusterView view(OperatorCluster cluster) {
@@ -54,7 +54,7 @@ public final class OperatorsEndpoint {
                 cluster.name(),
                 cluster.isLeading(),
                 cluster.isHealthy(),
-                cluster.waiting(),
+                cluster.queueDepth(),
                 cluster.running(),
                 cluster.operators().stream().map(OperatorsEndpoint::view).toList());
     }

@@ -32,17 +32,17 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
     @Override
     public void reconciliationSubmitted(HasMetadata resource, @Nullable RetryInfo retry, Map<String, Object> metadata) {
         QueueState queue = queue(metadata);
-        queue.queued.put(Key.of(resource), System.nanoTime());
-        queue.meters.added();
+        queue.enqueueTimes.put(Key.of(resource), System.nanoTime());
+        queue.meters.recordAdd();
     }
 
     @Override
     public void reconciliationStarted(HasMetadata resource, Map<String, Object> metadata) {
         QueueState queue = queue(metadata);
         long now = System.nanoTime();
-        Long added = queue.queued.remove(Key.of(resource));
+        Long added = queue.enqueueTimes.remove(Key.of(resource));
         if (added != null) {
-            queue.meters.waited(now - added);
+            queue.meters.recordQueueDuration(now - added);
         }
         queue.started.put(Thread.currentThread(), now);
     }
@@ -50,7 +50,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
     @Override
     public void reconciliationFailed(
             HasMetadata resource, @Nullable RetryInfo retry, Exception failure, Map<String, Object> metadata) {
-        queue(metadata).meters.retried();
+        queue(metadata).meters.recordRetry();
     }
 
     /** Also called, without a start, if the resource was deleted while it was queued. */
@@ -58,15 +58,15 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
     public void reconciliationFinished(
             @Nullable HasMetadata resource, @Nullable RetryInfo retry, Map<String, Object> metadata) {
         QueueState queue = queue(metadata);
-        Long began = queue.started.remove(Thread.currentThread());
-        if (began != null) {
-            queue.meters.worked(System.nanoTime() - began);
+        Long startTime = queue.started.remove(Thread.currentThread());
+        if (startTime != null) {
+            queue.meters.recordWorkDuration(System.nanoTime() - startTime);
         }
     }
 
     @Override
     public void cleanupDone(ResourceID resource, Map<String, Object> metadata) {
-        queue(metadata).queued.remove(key(resource));
+        queue(metadata).enqueueTimes.remove(key(resource));
     }
 
     @Override
@@ -102,7 +102,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
     private static final class QueueState implements QueueMeters.Queue {
 
         private final QueueMeters meters;
-        private final Map<Key, Long> queued = new ConcurrentHashMap<>();
+        private final Map<Key, Long> enqueueTimes = new ConcurrentHashMap<>();
 
         /** By thread, because a resource's next reconciliation may start before the end of the last is reported. */
         private final Map<Thread, Long> started = new ConcurrentHashMap<>();
@@ -112,8 +112,8 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
         }
 
         @Override
-        public int waiting() {
-            return queued.size();
+        public int depth() {
+            return enqueueTimes.size();
         }
 
         @Override

@@ -27,33 +27,33 @@ final class JosdkNamespaces implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(30);
 
     private final ApiClient api;
-    private final Set<String> configured;
+    private final Set<String> configuredNamespaces;
     private final OperatorClock clock;
-    private final Map<RegisteredController<?>, Set<String>> watched = new ConcurrentHashMap<>();
+    private final Map<RegisteredController<?>, Set<String>> watchedNamespaces = new ConcurrentHashMap<>();
     private final RequeueTimer<RegisteredController<?>> timer;
 
-    JosdkNamespaces(ApiClient api, Set<String> configured, OperatorClock clock) {
+    JosdkNamespaces(ApiClient api, Set<String> configuredNamespaces, OperatorClock clock) {
         this.api = api;
-        this.configured = configured;
+        this.configuredNamespaces = configuredNamespaces;
         this.clock = clock;
         this.timer = new RequeueTimer<>(clock, this::update);
     }
 
     /** Returns the namespaces to watch. If all are forbidden, it returns all, because none would mean the whole cluster. */
     Set<String> allowed(Class<? extends HasMetadata> type) {
-        if (configured.size() < 2 || !Namespaced.class.isAssignableFrom(type)) {
-            return configured;
+        if (configuredNamespaces.size() < 2 || !Namespaced.class.isAssignableFrom(type)) {
+            return configuredNamespaces;
         }
-        Set<String> allowed = configured.stream()
-                .filter(namespace -> mayList(Kind.of(type), namespace))
+        Set<String> allowed = configuredNamespaces.stream()
+                .filter(namespace -> canList(Kind.of(type), namespace))
                 .collect(Collectors.toSet());
-        return allowed.isEmpty() ? configured : allowed;
+        return allowed.isEmpty() ? configuredNamespaces : allowed;
     }
 
     /** Follows changes of a started controller's permissions. */
-    void follow(RegisteredController<?> controller) {
-        if (configured.size() > 1) {
-            watching(
+    void trackPermissions(RegisteredController<?> controller) {
+        if (configuredNamespaces.size() > 1) {
+            recordWatched(
                     controller,
                     controller.getConfiguration().getInformerConfig().getNamespaces());
             timer.set(controller, clock.now().plus(INTERVAL));
@@ -61,13 +61,13 @@ final class JosdkNamespaces implements AutoCloseable {
     }
 
     boolean isForbidden(String namespace) {
-        return watched.values().stream().anyMatch(namespaces -> !namespaces.contains(namespace));
+        return watchedNamespaces.values().stream().anyMatch(namespaces -> !namespaces.contains(namespace));
     }
 
     private void update(RegisteredController<?> controller) {
         try {
-            Set<String> current = watched.get(controller);
-            if (!configured.equals(current)
+            Set<String> current = watchedNamespaces.get(controller);
+            if (!configuredNamespaces.equals(current)
                     || !controller
                             .getControllerHealthInfo()
                             .unhealthyEventSources()
@@ -75,7 +75,7 @@ final class JosdkNamespaces implements AutoCloseable {
                 Set<String> allowed = allowed(controller.getConfiguration().getResourceClass());
                 if (!allowed.equals(current)) {
                     controller.changeNamespaces(allowed);
-                    watching(controller, allowed);
+                    recordWatched(controller, allowed);
                 }
             }
         } catch (RuntimeException e) {
@@ -87,9 +87,9 @@ final class JosdkNamespaces implements AutoCloseable {
         timer.set(controller, clock.now().plus(INTERVAL));
     }
 
-    private void watching(RegisteredController<?> controller, Set<String> namespaces) {
-        watched.put(controller, namespaces);
-        configured.stream()
+    private void recordWatched(RegisteredController<?> controller, Set<String> namespaces) {
+        watchedNamespaces.put(controller, namespaces);
+        configuredNamespaces.stream()
                 .filter(namespace -> !namespaces.contains(namespace))
                 .forEach(namespace -> LOG.warn(
                         "{} skips namespace {}, in which it may not list its resources",
@@ -97,7 +97,7 @@ final class JosdkNamespaces implements AutoCloseable {
                         namespace));
     }
 
-    private boolean mayList(Kind<?> kind, String namespace) {
+    private boolean canList(Kind<?> kind, String namespace) {
         try {
             api.readBytes(kind.path(namespace) + "?limit=1", "application/json");
             return true;

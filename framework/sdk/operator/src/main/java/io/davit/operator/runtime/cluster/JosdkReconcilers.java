@@ -82,7 +82,7 @@ final class JosdkReconcilers implements AutoCloseable {
             if (!settings.namespaces().isEmpty()) {
                 overrider.settingNamespaces(namespaces.allowed(overrider.build().getResourceClass()));
             }
-            if (!hasOwnRetry(target(reconciler).getClass())) {
+            if (!hasCustomRetry(target(reconciler).getClass())) {
                 overrider.withRetry(new GenericRetry()
                         .setInitialInterval(settings.retry().initialInterval())
                         .setMaxInterval(settings.retry().maxInterval().toMillis())
@@ -100,7 +100,7 @@ final class JosdkReconcilers implements AutoCloseable {
                 : bean;
     }
 
-    private static boolean hasOwnRetry(Class<?> reconciler) {
+    private static boolean hasCustomRetry(Class<?> reconciler) {
         ControllerConfiguration configuration = reconciler.getAnnotation(ControllerConfiguration.class);
         return reconciler.isAnnotationPresent(GradualRetry.class)
                 || (configuration != null && configuration.retry() != GenericRetry.class);
@@ -109,7 +109,7 @@ final class JosdkReconcilers implements AutoCloseable {
     void start() {
         if (sdk != null) {
             sdk.start();
-            sdk.getRegisteredControllers().forEach(namespaces::follow);
+            sdk.getRegisteredControllers().forEach(namespaces::trackPermissions);
         }
     }
 
@@ -122,15 +122,15 @@ final class JosdkReconcilers implements AutoCloseable {
     }
 
     /** Returns whether no reconciliation is running or queued. */
-    boolean isQuiet() {
-        return gate.unfinished.get() == 0;
+    boolean isIdle() {
+        return gate.pendingTasks.get() == 0;
     }
 
-    void lead() {
+    void startLeading() {
         gate.open();
     }
 
-    void follow() {
+    void stopLeading() {
         gate.shut();
     }
 
@@ -168,7 +168,7 @@ final class JosdkReconcilers implements AutoCloseable {
     private static final class Gate extends ThreadPoolExecutor implements ExecutorService {
 
         /** The pool's own counters miss a task that has left the queue but not yet reached a thread. */
-        private final AtomicInteger unfinished = new AtomicInteger();
+        private final AtomicInteger pendingTasks = new AtomicInteger();
 
         private boolean open;
 
@@ -194,11 +194,11 @@ final class JosdkReconcilers implements AutoCloseable {
 
         @Override
         public void execute(Runnable task) {
-            unfinished.incrementAndGet();
+            pendingTasks.incrementAndGet();
             try {
                 super.execute(task);
             } catch (RejectedExecutionException e) {
-                unfinished.decrementAndGet();
+                pendingTasks.decrementAndGet();
                 throw e;
             }
         }
@@ -206,7 +206,7 @@ final class JosdkReconcilers implements AutoCloseable {
         @Override
         protected void afterExecute(Runnable task, @Nullable Throwable thrown) {
             super.afterExecute(task, thrown);
-            unfinished.decrementAndGet();
+            pendingTasks.decrementAndGet();
         }
 
         @Override

@@ -16,20 +16,21 @@ import java.util.stream.Stream;
 /** Detects kinds that operators need but the cluster does not serve, before a watch fails on them. */
 public final class MissingKinds {
 
-    private static final int AT_ONCE = 8;
+    private static final int CONCURRENCY = 8;
 
     private MissingKinds() {}
 
     /** Returns the names of the missing kinds, such as {@code webpages.example.com/v1}. */
     public static List<String> of(Collection<OperatorPlan> plans, KubernetesClient client) {
         List<Kind<?>> kinds = plans.stream()
-                .flatMap(MissingKinds::needed)
+                .flatMap(MissingKinds::requiredKinds)
                 .distinct()
                 .<Kind<?>>map(Kind::of)
                 .toList();
         List<String> versions = kinds.stream().map(Kind::apiVersion).distinct().toList();
         Map<String, List<APIResource>> served =
-                Concurrently.map(versions, AT_ONCE, version -> Map.entry(version, served(version, client))).stream()
+                Concurrently.map(versions, CONCURRENCY, version -> Map.entry(version, servedResources(version, client)))
+                        .stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         return kinds.stream()
                 .filter(kind -> served.getOrDefault(kind.apiVersion(), List.of()).stream()
@@ -39,13 +40,15 @@ public final class MissingKinds {
     }
 
     /** Returns the kinds without which an operator cannot start. */
-    public static Stream<Class<? extends HasMetadata>> needed(OperatorPlan plan) {
+    public static Stream<Class<? extends HasMetadata>> requiredKinds(OperatorPlan plan) {
         return Stream.concat(
                 Stream.of(plan.resource()),
-                plan.steps().stream().flatMap(step -> step.kinds().stream()).filter(kind -> !plan.mayBeMissing(kind)));
+                plan.steps().stream()
+                        .flatMap(step -> step.kinds().stream())
+                        .filter(kind -> !plan.toleratesMissing(kind)));
     }
 
-    private static List<APIResource> served(String apiVersion, KubernetesClient client) {
+    private static List<APIResource> servedResources(String apiVersion, KubernetesClient client) {
         APIResourceList served = client.getApiResources(apiVersion);
         return served == null ? List.of() : served.getResources();
     }

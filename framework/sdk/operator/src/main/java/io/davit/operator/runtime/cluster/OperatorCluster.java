@@ -45,7 +45,7 @@ public final class OperatorCluster implements AutoCloseable {
     private final LeaderCallGuard asLeader;
     private final WorkerPool workerPool;
     private final InformerFactory informerFactory;
-    private final JosdkReconcilers plain;
+    private final JosdkReconcilers josdkReconcilers;
     private final SharedRuntime operatorRuntime;
     private final List<RunningOperator<?>> operators;
     private final List<RunningController> controllers;
@@ -75,8 +75,8 @@ public final class OperatorCluster implements AutoCloseable {
         this.leadership = sharding != null
                 ? sharding
                 : settings.lease()
-                        .<Leadership>map(lease -> elect(lease, lease::identity, this::lead, this::follow))
-                        .orElseGet(() -> Leadership.alone(this::lead));
+                        .<Leadership>map(lease -> elect(lease, lease::identity, this::startLeading, this::stopLeading))
+                        .orElseGet(() -> Leadership.withoutElection(this::startLeading));
         LocalShards shards = sharding == null ? LocalShards.all() : sharding.shards();
         this.asLeader = new LeaderCallGuard(leadership::isLeading);
         KubernetesClient leading = ClientVariant.of(client, "leader", new LeaderWriteInterceptor(leadership));
@@ -84,7 +84,7 @@ public final class OperatorCluster implements AutoCloseable {
         this.informerFactory = sharding == null ? new InformerFactory(api) : new InformerFactory(api, shards::isCached);
         Settings.Retry retry = settings.retry();
         EventRecorder events = new EventRecorder(api, clock);
-        this.plain = new JosdkReconcilers(
+        this.josdkReconcilers = new JosdkReconcilers(
                 leading,
                 json,
                 events,
@@ -139,8 +139,8 @@ public final class OperatorCluster implements AutoCloseable {
                 System::nanoTime,
                 (holder, onStop) -> elect(lease, holder, () -> {}, onStop),
                 new ShardedOperators(this::operators, this::operatorRuntime),
-                this::leadControllers,
-                this::followControllers);
+                this::startLeadingControllers,
+                this::stopLeadingControllers);
     }
 
     private SharedRuntime operatorRuntime() {
@@ -166,7 +166,7 @@ public final class OperatorCluster implements AutoCloseable {
         informerFactory.start(
                 operators.stream().flatMap(RunningOperator::watches).toList(), settings.startTimeout());
         operators.forEach(RunningOperator::start);
-        plain.start();
+        josdkReconcilers.start();
         controllers.forEach(controller -> controller.start(settings.startTimeout()));
         started = true;
         leadership.start();
@@ -183,7 +183,7 @@ public final class OperatorCluster implements AutoCloseable {
     /** Returns the configured namespaces in which the API server denies a watch. */
     public List<String> forbiddenNamespaces() {
         return settings.namespaces().stream()
-                .filter(namespace -> informerFactory.isForbidden(namespace) || plain.isForbidden(namespace))
+                .filter(namespace -> informerFactory.isForbidden(namespace) || josdkReconcilers.isForbidden(namespace))
                 .sorted()
                 .toList();
     }
@@ -193,20 +193,20 @@ public final class OperatorCluster implements AutoCloseable {
         return started
                 && operators.stream().allMatch(RunningOperator::isHealthy)
                 && controllers.stream().allMatch(RunningController::isHealthy)
-                && plain.isHealthy();
+                && josdkReconcilers.isHealthy();
     }
 
     /**
      * Returns whether no work is running, queued or due, and the watches have reported all of the operators' own
      * writes.
      */
-    public boolean isQuiet() {
+    public boolean isIdle() {
         return started
                 && (sharding == null || sharding.isSettled())
                 && running() == 0
-                && waiting() == 0
-                && operators.stream().allMatch(RunningOperator::isQuiet)
-                && plain.isQuiet()
+                && queueDepth() == 0
+                && operators.stream().allMatch(RunningOperator::isIdle)
+                && josdkReconcilers.isIdle()
                 && controllers.stream().allMatch(RunningController::isQuiet);
     }
 
@@ -220,8 +220,8 @@ public final class OperatorCluster implements AutoCloseable {
         return informerFactory.matchServer();
     }
 
-    public int waiting() {
-        return workerPools().mapToInt(WorkerPool::waiting).sum();
+    public int queueDepth() {
+        return workerPools().mapToInt(WorkerPool::queueDepth).sum();
     }
 
     public int running() {
@@ -259,7 +259,7 @@ public final class OperatorCluster implements AutoCloseable {
         operators.forEach(operator -> operator.drain(deadline));
         operators.forEach(RunningOperator::close);
         controllers.forEach(RunningController::close);
-        plain.close();
+        josdkReconcilers.close();
         asLeader.interruptAll();
         operatorRuntime.asLeader().interruptAll();
         leadership.close();
@@ -268,26 +268,26 @@ public final class OperatorCluster implements AutoCloseable {
         client.close();
     }
 
-    private void lead() {
-        operators.forEach(RunningOperator::lead);
-        leadControllers();
+    private void startLeading() {
+        operators.forEach(RunningOperator::startLeading);
+        startLeadingControllers();
         Thread.ofVirtual().name("strays").start(() -> operators.forEach(RunningOperator::adoptStrays));
     }
 
-    private void leadControllers() {
+    private void startLeadingControllers() {
         workerPool.open();
-        plain.lead();
+        josdkReconcilers.startLeading();
     }
 
-    private void follow() {
+    private void stopLeading() {
         workerPool.close();
-        operators.forEach(RunningOperator::follow);
-        followControllers();
+        operators.forEach(RunningOperator::stopLeading);
+        stopLeadingControllers();
     }
 
-    private void followControllers() {
+    private void stopLeadingControllers() {
         workerPool.close();
         asLeader.interruptAll();
-        plain.follow();
+        josdkReconcilers.stopLeading();
     }
 }

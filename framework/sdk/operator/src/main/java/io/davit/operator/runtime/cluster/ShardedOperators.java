@@ -19,14 +19,14 @@ record ShardedOperators(Supplier<List<RunningOperator<?>>> operators, Supplier<S
 
     @Override
     public void resume() {
-        operators.get().forEach(RunningOperator::lead);
+        operators.get().forEach(RunningOperator::startLeading);
         runtime.get().turns().open();
     }
 
     @Override
     public void suspend() {
         runtime.get().turns().close();
-        operators.get().forEach(RunningOperator::follow);
+        operators.get().forEach(RunningOperator::stopLeading);
         runtime.get().asLeader().interruptAll();
     }
 

@@ -12,9 +12,9 @@ import java.time.Duration;
 public final class Connections {
 
     /** fabric8's default HTTP client, used unless the application provides another or excludes this one. */
-    private static final String USUAL = "io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory";
+    private static final String DEFAULT_FACTORY = "io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory";
 
-    private static final Duration SILENCE = Duration.ofSeconds(10);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
     private Connections() {}
 
@@ -35,15 +35,15 @@ public final class Connections {
     private record WithInterceptors(HttpClient.Factory http) implements HttpClient.Factory {
         @Override
         public HttpClient.Builder newBuilder() {
-            return intercepted(http.newBuilder());
+            return withInterceptors(http.newBuilder());
         }
 
         @Override
         public HttpClient.Builder newBuilder(Config config) {
-            return intercepted(http.newBuilder(config));
+            return withInterceptors(http.newBuilder(config));
         }
 
-        private static HttpClient.Builder intercepted(HttpClient.Builder builder) {
+        private static HttpClient.Builder withInterceptors(HttpClient.Builder builder) {
             return builder.addOrReplaceInterceptor(RetryAfter.NAME, new RetryAfter())
                     .addOrReplaceInterceptor(AsciiWatchEvents.NAME, new AsciiWatchEvents());
         }
@@ -51,12 +51,12 @@ public final class Connections {
 
     /** Returns the application's own HTTP client factory, or else one that prefers HTTP/2. */
     public static HttpClient.Factory http(Config config) {
-        HttpClient.Factory found = HttpClientUtils.getHttpClientFactory();
-        boolean usual = found.getClass().getName().equals(USUAL);
+        HttpClient.Factory factory = HttpClientUtils.getHttpClientFactory();
+        boolean isDefault = factory.getClass().getName().equals(DEFAULT_FACTORY);
         HttpClient.Factory http =
-                usual && !config.isHttp2Disable() && config.getMasterUrl().startsWith("https:")
-                        ? new Http2(SILENCE)
-                        : found;
-        return usual && Utils.isNotNullOrEmpty(config.getTlsServerName()) ? new WithServerName(http) : http;
+                isDefault && !config.isHttp2Disable() && config.getMasterUrl().startsWith("https:")
+                        ? new Http2(IDLE_TIMEOUT)
+                        : factory;
+        return isDefault && Utils.isNotNullOrEmpty(config.getTlsServerName()) ? new WithServerName(http) : http;
     }
 }

@@ -22,32 +22,35 @@ final class Heartbeat extends IdleStateHandler {
     /** An HTTP/2 PING frame: an 8-byte payload, type 6, no flags, and stream 0. */
     private static final byte[] PING = {0, 0, 8, 6, 0, 0, 0, 0, 0, 'd', 'a', 'v', 'i', 't', 0, 0, 0};
 
-    private Heartbeat(Duration silence) {
-        super(silence.toMillis(), 0, 0, TimeUnit.MILLISECONDS);
+    private Heartbeat(Duration idleTimeout) {
+        super(idleTimeout.toMillis(), 0, 0, TimeUnit.MILLISECONDS);
     }
 
     /** Starts the heartbeat once HTTP/2 has been negotiated. */
-    static void of(SslHandler tls, Duration silence) {
+    static void of(SslHandler tls, Duration idleTimeout) {
         var unusedListener = tls.handshakeFuture().addListener((Future<Channel> handshake) -> {
             if (handshake.isSuccess() && ApplicationProtocolNames.HTTP_2.equals(tls.applicationProtocol())) {
                 Channel channel = handshake.getNow();
                 // Deferred, because Vert.x has yet to replace the pipeline's handlers with its own.
                 var unusedTimer = channel.eventLoop()
-                        .schedule(() -> begin(channel, tls, silence), silence.toMillis(), TimeUnit.MILLISECONDS);
+                        .schedule(
+                                () -> install(channel, tls, idleTimeout),
+                                idleTimeout.toMillis(),
+                                TimeUnit.MILLISECONDS);
             }
         });
     }
 
-    private static void begin(Channel channel, SslHandler tls, Duration silence) {
-        ChannelHandlerContext place = channel.pipeline().context(tls);
-        if (place != null) {
-            channel.pipeline().addAfter(place.name(), "heartbeat", new Heartbeat(silence));
+    private static void install(Channel channel, SslHandler tls, Duration idleTimeout) {
+        ChannelHandlerContext context = channel.pipeline().context(tls);
+        if (context != null) {
+            channel.pipeline().addAfter(context.name(), "heartbeat", new Heartbeat(idleTimeout));
         }
     }
 
     @Override
-    protected void channelIdle(ChannelHandlerContext context, IdleStateEvent silence) {
-        if (silence.isFirst()) {
+    protected void channelIdle(ChannelHandlerContext context, IdleStateEvent event) {
+        if (event.isFirst()) {
             var unusedWrite = context.writeAndFlush(Unpooled.wrappedBuffer(PING));
         } else {
             var unusedClose = context.close();

@@ -40,13 +40,13 @@ final class Http2 extends VertxHttpClientFactory {
             ApplicationProtocolNames.HTTP_2,
             ApplicationProtocolNames.HTTP_1_1);
 
-    private final Duration silence;
+    private final Duration idleTimeout;
 
     /**
-     * @param silence the idle time before a PING is sent, and the timeout for its reply
+     * @param idleTimeout the idle time before a PING is sent, and the timeout for its reply
      */
-    Http2(Duration silence) {
-        this.silence = silence;
+    Http2(Duration idleTimeout) {
+        this.idleTimeout = idleTimeout;
     }
 
     @Override
@@ -56,19 +56,19 @@ final class Http2 extends VertxHttpClientFactory {
                 .setTcpKeepAlive(true) // WebSockets have no heartbeat
                 .setHttp2MaxPoolSize(options.getMaxPoolSize())
                 .setHttp2ConnectionWindowSize(CONNECTION_WINDOW)
-                .setSslEngineOptions(new Offering((JdkSSLEngineOptions) options.getSslEngineOptions(), silence));
+                .setSslEngineOptions(new Offering((JdkSSLEngineOptions) options.getSslEngineOptions(), idleTimeout));
         options.getInitialSettings().setInitialWindowSize(STREAM_WINDOW);
     }
 
     /** TLS options that offer ALPN protocols, except on WebSocket connections. */
     private static final class Offering extends JdkSSLEngineOptions {
 
-        private final SslContextFactory plain;
-        private final Duration silence;
+        private final SslContextFactory delegate;
+        private final Duration idleTimeout;
 
-        Offering(JdkSSLEngineOptions plain, Duration silence) {
-            this.plain = plain.sslContextFactory();
-            this.silence = silence;
+        Offering(JdkSSLEngineOptions delegate, Duration idleTimeout) {
+            this.delegate = delegate.sslContextFactory();
+            this.idleTimeout = idleTimeout;
         }
 
         @Override
@@ -81,12 +81,12 @@ final class Http2 extends VertxHttpClientFactory {
             return new SslContextFactory() {
                 @Override
                 public SslContextFactory useAlpn(boolean use) {
-                    return use ? () -> new Guarded(offering(plain.create()), silence) : plain;
+                    return use ? () -> new Guarded(offering(delegate.create()), idleTimeout) : delegate;
                 }
 
                 @Override
                 public SslContext create() throws SSLException {
-                    return plain.create();
+                    return delegate.create();
                 }
             };
         }
@@ -107,11 +107,11 @@ final class Http2 extends VertxHttpClientFactory {
     /** Gives every connection a heartbeat. */
     private static final class Guarded extends DelegatingSslContext {
 
-        private final Duration silence;
+        private final Duration idleTimeout;
 
-        Guarded(SslContext context, Duration silence) {
+        Guarded(SslContext context, Duration idleTimeout) {
             super(context);
-            this.silence = silence;
+            this.idleTimeout = idleTimeout;
         }
 
         @Override
@@ -121,7 +121,7 @@ final class Http2 extends VertxHttpClientFactory {
 
         @Override
         protected void initHandler(SslHandler handler) {
-            Heartbeat.of(handler, silence);
+            Heartbeat.of(handler, idleTimeout);
         }
     }
 }

@@ -58,18 +58,19 @@ final class RetryAfter implements Interceptor {
             delays.values().removeIf(delay -> delay.remainingNanos() <= 0);
             Delay delay = delays.get(Target.of(request));
             if (delay != null) {
-                throw postponed(request, delay);
+                throw retryLaterException(request, delay);
             }
         }
     }
 
     @Override
     public CompletableFuture<Boolean> afterFailure(BasicBuilder builder, HttpResponse<?> response, RequestTags tags) {
-        Optional<Duration> asked = isRetried(response, tags) ? parse(response.header("Retry-After")) : Optional.empty();
-        if (asked.isEmpty()) {
+        Optional<Duration> requestedDelay =
+                isRetried(response, tags) ? parse(response.header("Retry-After")) : Optional.empty();
+        if (requestedDelay.isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
-        Duration time = asked.get().compareTo(MAX_DELAY) < 0 ? asked.get() : MAX_DELAY;
+        Duration time = requestedDelay.get().compareTo(MAX_DELAY) < 0 ? requestedDelay.get() : MAX_DELAY;
         Delay delay = new Delay(response.code(), System.nanoTime() + time.toNanos());
         if (fitsTimeout(response.request(), time)) {
             return new CompletableFuture<Boolean>().completeOnTimeout(false, time.toNanos(), TimeUnit.NANOSECONDS);
@@ -78,7 +79,7 @@ final class RetryAfter implements Interceptor {
         if (response.body() instanceof AsyncBody body) {
             body.cancel();
         }
-        return CompletableFuture.failedFuture(postponed(response.request(), delay));
+        return CompletableFuture.failedFuture(retryLaterException(response.request(), delay));
     }
 
     /**
@@ -112,7 +113,7 @@ final class RetryAfter implements Interceptor {
         }
     }
 
-    private static KubernetesClientException postponed(HttpRequest request, Delay delay) {
+    private static KubernetesClientException retryLaterException(HttpRequest request, Delay delay) {
         String message = "%s %s: the API server responded with %d and asked to retry later"
                 .formatted(request.method(), request.uri().getRawPath(), delay.code());
         return new KubernetesClientException(

@@ -28,7 +28,7 @@ public final class ServerName extends SSLContextSpi {
     }
 
     /** Returns a context whose engines expect this name. It creates no sockets. */
-    public static SSLContext expecting(String name, SSLContext tls) {
+    public static SSLContext sslContextFor(String name, SSLContext tls) {
         return new SSLContext(new ServerName(tls, name), tls.getProvider(), tls.getProtocol()) {};
     }
 

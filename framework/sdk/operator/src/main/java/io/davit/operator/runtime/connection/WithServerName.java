@@ -12,7 +12,7 @@ record WithServerName(HttpClient.Factory vertx) implements HttpClient.Factory {
             /** fabric8 calls this after it has set the TLS context. */
             @Override
             public VertxHttpClientBuilder<HttpClient.Factory> tlsServerName(String name) {
-                sslContext = ServerName.expecting(name, sslContext);
+                sslContext = ServerName.sslContextFor(name, sslContext);
                 return this;
             }
         };

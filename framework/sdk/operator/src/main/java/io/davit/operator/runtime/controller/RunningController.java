@@ -39,11 +39,11 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     private final String name;
     private final KubernetesClient client;
-    private final KubernetesClient common;
+    private final KubernetesClient sharedClient;
     private final SharedRuntime shared;
-    private final Set<InformerCache<?>> watched = new LinkedHashSet<>();
+    private final Set<InformerCache<?>> watchedCaches = new LinkedHashSet<>();
     private final List<AutoCloseable> resources = new CopyOnWriteArrayList<>();
-    private final List<Runnable> initial = new ArrayList<>();
+    private final List<Runnable> startupActions = new ArrayList<>();
     private final List<Supplier<Optional<String>>> startupChecks = new ArrayList<>();
     private final ControllerLoop loop;
     private final ClusterClient api;
@@ -56,14 +56,14 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
      * Lets the controller register its watches, without starting them.
      *
      * @param client the controller's own client
-     * @param common the client that all controllers share
+     * @param sharedClient the client that all controllers share
      */
     public RunningController(
-            Controller controller, KubernetesClient client, KubernetesClient common, SharedRuntime shared) {
+            Controller controller, KubernetesClient client, KubernetesClient sharedClient, SharedRuntime shared) {
         this.name = controller.name();
         this.client = client;
-        this.common = common;
-        this.shared = shared.through(client);
+        this.sharedClient = sharedClient;
+        this.shared = shared.withClient(client);
         this.api = new ClusterClient(this.shared.api());
         this.loop = shared.loop(name, new Handler());
         this.reconciler = controller.start(this);
@@ -76,12 +76,12 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     /** Starts the watches and enqueues the keys of all existing objects. */
     public void start(Duration timeout) {
-        shared.watches().start(watched, timeout);
-        synchronized (initial) {
+        shared.watches().start(watchedCaches, timeout);
+        synchronized (startupActions) {
             started = true;
         }
-        initial.forEach(Runnable::run);
-        initial.clear();
+        startupActions.forEach(Runnable::run);
+        startupActions.clear();
     }
 
     SharedRuntime runtime() {
@@ -89,11 +89,11 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
     }
 
     public boolean isQuiet() {
-        return loop.isQuiet();
+        return loop.isIdle();
     }
 
     public boolean isHealthy() {
-        return watched.stream().allMatch(InformerCache::isHealthy);
+        return watchedCaches.stream().allMatch(InformerCache::isHealthy);
     }
 
     /** Returns the descriptions of the {@linkplain #addStartupCheck startup checks} that do not pass. */
@@ -118,7 +118,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     @Override
     public KubernetesClient commonClient() {
-        return common;
+        return sharedClient;
     }
 
     @Override
@@ -156,7 +156,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         requireStarting();
         InformerCache<T> cache = shared.watches()
                 .of(new WatchScope<>(Kind.of(kind), labelSelector, fieldSelector, shared.namespaces(), ""));
-        if (watched.add(cache)) {
+        if (watchedCaches.add(cache)) {
             cache.strict();
             cache.keepDecoded();
             cache.onAccessRestored(loop::resume);
@@ -175,7 +175,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
     @Override
     public <T extends HasMetadata> Cache<T> watchAll(Cache<T> cache, Function<T, Collection<Key>> keys) {
         requireStarting();
-        cache.onChange(change -> concerned(change, keys).forEach(this::enqueue));
+        cache.onChange(change -> affectedKeys(change, keys).forEach(this::enqueue));
         whenStarted(() -> cache.all().stream()
                 .flatMap(object -> IsolatedCallbacks.keys(keys, object).stream())
                 .distinct()
@@ -195,9 +195,9 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
     }
 
     private void whenStarted(Runnable action) {
-        synchronized (initial) {
+        synchronized (startupActions) {
             if (!started) {
-                initial.add(action);
+                startupActions.add(action);
                 return;
             }
         }
@@ -221,7 +221,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         }
     }
 
-    private static <T extends HasMetadata> Collection<Key> concerned(
+    private static <T extends HasMetadata> Collection<Key> affectedKeys(
             ObjectChange<T> change, Function<T, Collection<Key>> keys) {
         T before = change.before();
         T after = change.after();
@@ -245,7 +245,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         @Override
         public boolean isSuspended(Key key) {
             return !shared.namespaces().isEmpty()
-                    && watched.stream().anyMatch(cache -> cache.isForbidden(key.namespace()));
+                    && watchedCaches.stream().anyMatch(cache -> cache.isForbidden(key.namespace()));
         }
 
         @Override

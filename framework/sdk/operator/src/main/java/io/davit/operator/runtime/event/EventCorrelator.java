@@ -11,17 +11,17 @@ import java.util.UUID;
 /** Deduplicates and rate-limits Events per resource, like client-go's {@code EventCorrelator}. */
 final class EventCorrelator {
 
-    private static final int MOST_REMEMBERED = 4096;
+    private static final int MAX_REMEMBERED = 4096;
     private static final int BURST = 25;
-    private static final Duration REFILL = Duration.ofMinutes(5);
-    private static final Duration PAUSE = Duration.ofSeconds(10);
-    private static final Duration CLOSED = Duration.ofSeconds(1);
+    private static final Duration REFILL_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration MIN_UPDATE_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration NAMESPACE_SUPPRESSION = Duration.ofSeconds(1);
 
     private final InstantSource clock;
     private final String instance = UUID.randomUUID().toString();
-    private final Map<String, Series> series = remembering();
-    private final Map<String, Budget> budgets = remembering();
-    private final Map<String, Instant> closed = remembering();
+    private final Map<String, Series> series = newLruCache();
+    private final Map<String, Budget> budgets = newLruCache();
+    private final Map<String, Instant> suppressedUntil = newLruCache();
     private Instant latest = Instant.EPOCH;
 
     EventCorrelator(InstantSource clock) {
@@ -37,14 +37,14 @@ final class EventCorrelator {
      * Records that a namespace is terminating and rejects Events. A namespace with the same name may be created soon.
      */
     synchronized void close(String namespace) {
-        closed.put(namespace, clock.instant().plus(CLOSED));
+        suppressedUntil.put(namespace, clock.instant().plus(NAMESPACE_SUPPRESSION));
     }
 
     synchronized boolean isClosed(String namespace) {
-        return clock.instant().isBefore(closed.getOrDefault(namespace, Instant.MIN));
+        return clock.instant().isBefore(suppressedUntil.getOrDefault(namespace, Instant.MIN));
     }
 
-    record Series(int count, Instant first, Instant sent) {}
+    record Series(int count, Instant first, Instant lastSent) {}
 
     private record Budget(double tokens, Instant at) {}
 
@@ -53,11 +53,11 @@ final class EventCorrelator {
         Instant now = clock.instant();
         String key = uid + " " + message;
         Series before = series.get(key);
-        if (before != null && before.sent().plus(PAUSE).isAfter(now)) {
-            series.put(key, new Series(before.count() + 1, before.first(), before.sent()));
+        if (before != null && before.lastSent().plus(MIN_UPDATE_INTERVAL).isAfter(now)) {
+            series.put(key, new Series(before.count() + 1, before.first(), before.lastSent()));
             return Optional.empty();
         }
-        if (!mayBeSaid(uid, now)) {
+        if (!tryAcquire(uid, now)) {
             return Optional.empty();
         }
         Series counted =
@@ -72,21 +72,21 @@ final class EventCorrelator {
         return latest;
     }
 
-    private boolean mayBeSaid(String uid, Instant now) {
+    private boolean tryAcquire(String uid, Instant now) {
         Budget before = budgets.getOrDefault(uid, new Budget(BURST, now));
-        double refilled = (double) Duration.between(before.at(), now).toMillis() / REFILL.toMillis();
+        double refilled = (double) Duration.between(before.at(), now).toMillis() / REFILL_INTERVAL.toMillis();
         double tokens = Math.min(BURST, before.tokens() + refilled);
         budgets.put(uid, new Budget(tokens < 1 ? tokens : tokens - 1, now));
         return tokens >= 1;
     }
 
-    private static <V> Map<String, V> remembering() {
+    private static <V> Map<String, V> newLruCache() {
         return new LinkedHashMap<>(16, 0.75f, true) {
             private static final long serialVersionUID = 1;
 
             @Override
             protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
-                return size() > MOST_REMEMBERED;
+                return size() > MAX_REMEMBERED;
             }
         };
     }

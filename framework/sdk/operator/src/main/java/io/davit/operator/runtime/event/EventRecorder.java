@@ -24,27 +24,27 @@ import org.slf4j.LoggerFactory;
 public final class EventRecorder {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
-    private static final int LONGEST_MESSAGE = 1024;
-    private static final int LONGEST_NAME = 253;
+    private static final int MAX_MESSAGE_LENGTH = 1024;
+    private static final int MAX_NAME_LENGTH = 253;
     private static final Kind<Event> KIND = Kind.of(Event.class);
 
     private final ApiClient api;
-    private final EventCorrelator said;
+    private final EventCorrelator correlator;
     private final EventSender queue;
 
     public EventRecorder(ApiClient api, InstantSource clock) {
         this(api, new EventCorrelator(clock), new EventSender());
     }
 
-    private EventRecorder(ApiClient api, EventCorrelator said, EventSender queue) {
+    private EventRecorder(ApiClient api, EventCorrelator correlator, EventSender queue) {
         this.api = api;
-        this.said = said;
+        this.correlator = correlator;
         this.queue = queue;
     }
 
     /** Returns a recorder that uses another client but shares this one's correlator and queue. */
     public EventRecorder through(ApiClient other) {
-        return new EventRecorder(other, said, queue);
+        return new EventRecorder(other, correlator, queue);
     }
 
     /** Returns the public view of this recorder for one reporting component. */
@@ -55,14 +55,14 @@ public final class EventRecorder {
     private Events view(String component, @Nullable String limitKey) {
         return new Events() {
             @Override
-            public void record(HasMetadata about, Events.Type type, String reason, String message) {
-                EventRecorder.Type known =
+            public void record(HasMetadata object, Events.Type type, String reason, String message) {
+                EventRecorder.Type eventType =
                         type == Events.Type.WARNING ? EventRecorder.Type.Warning : EventRecorder.Type.Normal;
                 recordWithLimit(
-                        limitKey != null ? limitKey : about.getMetadata().getUid(),
-                        about,
+                        limitKey != null ? limitKey : object.getMetadata().getUid(),
+                        object,
                         component,
-                        known,
+                        eventType,
                         reason,
                         message);
             }
@@ -86,51 +86,53 @@ public final class EventRecorder {
     }
 
     /** Records an Event, without waiting for the server. */
-    public void record(HasMetadata about, String operator, Type type, String reason, String message) {
-        recordWithLimit(about.getMetadata().getUid(), about, operator, type, reason, message);
+    public void record(HasMetadata object, String operator, Type type, String reason, String message) {
+        recordWithLimit(object.getMetadata().getUid(), object, operator, type, reason, message);
     }
 
     /**
      * Records an Event with a separate rate limit for its reason, so that it never displaces the resource's other
      * Events.
      */
-    public void recordApart(HasMetadata about, String operator, Type type, String reason, String message) {
-        recordWithLimit(about.getMetadata().getUid() + "/" + reason, about, operator, type, reason, message);
+    public void recordApart(HasMetadata object, String operator, Type type, String reason, String message) {
+        recordWithLimit(object.getMetadata().getUid() + "/" + reason, object, operator, type, reason, message);
     }
 
     /** Records an Event that shares its rate limit with all others of the same subject. */
     public void recordWithLimit(
-            String subject, HasMetadata about, String operator, Type type, String reason, String message) {
+            String subject, HasMetadata object, String operator, Type type, String reason, String message) {
         String redacted = CredentialRedactor.redact(message);
-        String text =
-                redacted.length() <= LONGEST_MESSAGE ? redacted : redacted.substring(0, LONGEST_MESSAGE - 1) + "…";
-        said.next(subject, type + " " + reason + " " + text)
-                .map(counted -> event(about, operator, type, reason, text, counted))
+        String text = redacted.length() <= MAX_MESSAGE_LENGTH
+                ? redacted
+                : redacted.substring(0, MAX_MESSAGE_LENGTH - 1) + "…";
+        correlator
+                .next(subject, type + " " + reason + " " + text)
+                .map(counted -> event(object, operator, type, reason, text, counted))
                 .filter(event -> !queue.add(() -> send(event)))
                 .ifPresent(dropped -> LOG.debug("Dropped an Event: {}", dropped.getMessage()));
     }
 
     private Event event(
-            HasMetadata about,
+            HasMetadata object,
             String operator,
             Type type,
             String reason,
             String message,
             EventCorrelator.Series counted) {
-        String namespace = Objects.requireNonNullElse(about.getMetadata().getNamespace(), "default");
+        String namespace = Objects.requireNonNullElse(object.getMetadata().getNamespace(), "default");
         long first = ChronoUnit.NANOS.between(Instant.EPOCH, counted.first());
         return new EventBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
-                .withName(name(about.getMetadata().getName(), "." + Long.toHexString(first)))
+                .withName(name(object.getMetadata().getName(), "." + Long.toHexString(first)))
                 .endMetadata()
                 .withNewInvolvedObject()
-                .withApiVersion(about.getApiVersion())
-                .withKind(about.getKind())
-                .withNamespace(about.getMetadata().getNamespace())
-                .withName(about.getMetadata().getName())
-                .withUid(about.getMetadata().getUid())
-                .withResourceVersion(about.getMetadata().getResourceVersion())
+                .withApiVersion(object.getApiVersion())
+                .withKind(object.getKind())
+                .withNamespace(object.getMetadata().getNamespace())
+                .withName(object.getMetadata().getName())
+                .withUid(object.getMetadata().getUid())
+                .withResourceVersion(object.getMetadata().getResourceVersion())
                 .endInvolvedObject()
                 .withType(type.name())
                 .withReason(reason)
@@ -139,24 +141,27 @@ public final class EventRecorder {
                 .withFirstTimestamp(
                         counted.first().truncatedTo(ChronoUnit.SECONDS).toString())
                 .withLastTimestamp(
-                        counted.sent().truncatedTo(ChronoUnit.SECONDS).toString())
+                        counted.lastSent().truncatedTo(ChronoUnit.SECONDS).toString())
                 .withNewSource()
                 .withComponent(operator)
                 .endSource()
                 .withReportingComponent(operator)
-                .withReportingInstance(said.instance())
+                .withReportingInstance(correlator.instance())
                 .build();
     }
 
     private static String name(String object, String suffix) {
-        int room = LONGEST_NAME - suffix.length();
-        return (object.length() <= room ? object : object.substring(0, room).replaceFirst("[.-]+$", "")) + suffix;
+        int maxPrefixLength = MAX_NAME_LENGTH - suffix.length();
+        return (object.length() <= maxPrefixLength
+                        ? object
+                        : object.substring(0, maxPrefixLength).replaceFirst("[.-]+$", ""))
+                + suffix;
     }
 
     /** Uses create for a new Event, which is much cheaper for the API server than apply. */
     private void send(Event event) {
         String namespace = event.getMetadata().getNamespace();
-        if (said.isClosed(namespace)) {
+        if (correlator.isClosed(namespace)) {
             return;
         }
         try {
@@ -166,16 +171,16 @@ public final class EventRecorder {
             }
         } catch (RuntimeException e) {
             LOG.debug("Failed to record an Event: {}", e.getMessage());
-            if (e instanceof KubernetesClientException refusal && isTerminating(refusal.getStatus())) {
-                said.close(namespace);
+            if (e instanceof KubernetesClientException rejection && isTerminating(rejection.getStatus())) {
+                correlator.close(namespace);
             }
         }
     }
 
-    private static boolean isTerminating(@Nullable Status refusal) {
-        return refusal != null
-                && refusal.getDetails() != null
-                && refusal.getDetails().getCauses().stream()
+    private static boolean isTerminating(@Nullable Status rejection) {
+        return rejection != null
+                && rejection.getDetails() != null
+                && rejection.getDetails().getCauses().stream()
                         .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason()));
     }
 

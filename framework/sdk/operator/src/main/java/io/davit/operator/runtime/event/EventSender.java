@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventSender {
 
-    private static final int MOST = 1000;
+    private static final int MAX_QUEUED_EVENTS = 1000;
 
-    private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private final Queue<Runnable> queue = new ArrayDeque<>();
     private boolean sending;
 
     /** @return false if it is dropped */
     synchronized boolean add(Runnable event) {
-        if (waiting.size() == MOST) {
+        if (queue.size() == MAX_QUEUED_EVENTS) {
             return false;
         }
-        waiting.add(event);
+        queue.add(event);
         if (!sending) {
             sending = true;
             Thread.ofVirtual().name("event-recorder").start(this::send);
@@ -35,7 +35,7 @@ final class EventSender {
     }
 
     private synchronized @Nullable Runnable next() {
-        Runnable next = waiting.poll();
+        Runnable next = queue.poll();
         sending = next != null;
         return next;
     }

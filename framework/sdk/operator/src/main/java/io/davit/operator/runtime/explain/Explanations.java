@@ -8,14 +8,14 @@ import java.util.Optional;
 /** Stores the last reconciliation of each of an operator's resources, evicting the oldest if there are too many. */
 public final class Explanations {
 
-    private static final int MOST = 10_000;
+    private static final int MAX_ENTRIES = 10_000;
 
     private final Map<String, Explanation> latest = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Explanation> eldest) {
-            return size() > MOST;
+            return size() > MAX_ENTRIES;
         }
     });
 

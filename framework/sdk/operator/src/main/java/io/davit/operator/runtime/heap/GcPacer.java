@@ -39,7 +39,7 @@ final class GcPacer {
     }
 
     /** Records the heap size after a full GC, and its CPU time. */
-    void collected(long committed, Duration cost) {
+    void recordCollection(long committed, Duration cost) {
         baseline = committed;
         burst = cost.multipliedBy(BURST_FACTOR);
     }

@@ -52,7 +52,7 @@ public final class HeapShrinker implements SmartLifecycle {
         if (pacer.isDue(runtime.totalMemory(), cores, INTERVAL)) {
             runtime.gc();
             // The pause itself would also include the time for which the process was throttled.
-            pacer.collected(runtime.totalMemory(), readCpuTime().minus(cpuTime));
+            pacer.recordCollection(runtime.totalMemory(), readCpuTime().minus(cpuTime));
         }
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
     /** The size below which a cache is not compressed, and the number of compressed objects that stay decoded. */
-    static final int DECODED = 100;
+    static final int DECODED_CACHE_SIZE = 100;
 
     private final ApiClient api;
     private final Class<T> type;
@@ -38,13 +38,13 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
     @Override
     public Supplier<T> store(T object, ByteBuffer json, int cached) {
-        if (disabled || cached < DECODED || Unreadable.of(object).isPresent()) {
+        if (disabled || cached < DECODED_CACHE_SIZE || Unreadable.of(object).isPresent()) {
             return () -> object;
         }
         Entry entry = new Entry(
                 compressor.compress(CachedJson.withoutManagedFields(json)),
                 object.getMetadata() instanceof ObservedMeta meta ? meta.appliedDigest() : 0);
-        remember(entry, object);
+        cacheDecoded(entry, object);
         return entry;
     }
 
@@ -58,10 +58,10 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
         compressor.close();
     }
 
-    private synchronized void remember(Entry entry, T object) {
+    private synchronized void cacheDecoded(Entry entry, T object) {
         entry.decoded = object;
         recent.add(entry);
-        if (recent.size() > DECODED) {
+        if (recent.size() > DECODED_CACHE_SIZE) {
             recent.remove().decoded = null;
         }
     }
@@ -82,7 +82,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
             T object = decoded;
             if (object == null) {
                 object = CachedJson.decode(api, compressor.decompress(compressed), type, appliedDigest);
-                remember(this, object);
+                cacheDecoded(this, object);
             }
             return object;
         }

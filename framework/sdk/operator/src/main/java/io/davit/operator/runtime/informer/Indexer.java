@@ -57,14 +57,14 @@ final class Indexer<T extends HasMetadata> {
     List<T> find(String index, String indexKey) {
         List<Supplier<T>> stored = new ArrayList<>();
         synchronized (this) {
-            indexed(index, indexKey)
+            keysByIndex(index, indexKey)
                     .forEach(key -> Optional.ofNullable(objects.get(key)).ifPresent(stored::add));
         }
         return stored.isEmpty() ? List.of() : stored.stream().map(Supplier::get).toList();
     }
 
     synchronized List<Key> keys(String index, String indexKey) {
-        return List.copyOf(indexed(index, indexKey));
+        return List.copyOf(keysByIndex(index, indexKey));
     }
 
     /** Returns the index keys that at least one object has. */
@@ -99,20 +99,20 @@ final class Indexer<T extends HasMetadata> {
 
     /** Removes the object if it exists and satisfies the condition, and returns whether it did. */
     synchronized boolean removeIf(Key key, Predicate<T> condition) {
-        T present = get(key);
-        if (present == null || !condition.test(present)) {
+        T existing = get(key);
+        if (existing == null || !condition.test(existing)) {
             return false;
         }
         objects.remove(key);
         for (Index<T> index : indexes.values()) {
-            for (String indexKey : IsolatedCallbacks.keys(index.function(), present)) {
+            for (String indexKey : IsolatedCallbacks.keys(index.function(), existing)) {
                 index.keys().computeIfPresent(indexKey, (any, keys) -> without(keys, key));
             }
         }
         return true;
     }
 
-    private Set<Key> indexed(String index, String indexKey) {
+    private Set<Key> keysByIndex(String index, String indexKey) {
         Index<T> found = indexes.get(index);
         return found == null ? Set.of() : found.keys().getOrDefault(indexKey, Set.of());
     }

@@ -82,8 +82,8 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         return sharedInformer.isForbidden(namespace);
     }
 
-    boolean isForbiddenEverywhere() {
-        return sharedInformer.isForbiddenEverywhere();
+    boolean isForbiddenClusterWide() {
+        return sharedInformer.isForbiddenClusterWide();
     }
 
     @Override
@@ -206,13 +206,13 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     @Override
     public T write(Key key, Supplier<T> request) {
-        recent.begin(key);
+        recent.beginWrite(key);
         try {
-            T answer = request.get();
-            wrote(answer);
-            return answer;
+            T response = request.get();
+            wrote(response);
+            return response;
         } finally {
-            recent.end(key).forEach(this::tell);
+            recent.endWrite(key).forEach(this::notifyListeners);
         }
     }
 
@@ -233,7 +233,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     @Override
     public void delete(HasMetadata object, Runnable request) {
-        recent.deleted(object);
+        recent.recordDelete(object);
         try {
             request.run();
         } catch (RuntimeException e) {
@@ -296,13 +296,13 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     private void report(ObjectChange<T> change) {
         if (!recent.holds(change)) {
-            tell(change);
+            notifyListeners(change);
         }
     }
 
-    private void tell(ObjectChange<T> change) {
-        if (!recent.isKnown(change)) {
-            IsolatedCallbacks.tell(listeners, change);
+    private void notifyListeners(ObjectChange<T> change) {
+        if (!recent.isAlreadyObserved(change)) {
+            IsolatedCallbacks.notifyListeners(listeners, change);
         }
     }
 }

@@ -29,32 +29,32 @@ public final class InformerFactory implements AutoCloseable {
     private record InformerId(WatchScope<?> scope, boolean sharded) {}
 
     private final ApiClient api;
-    private final @Nullable Predicate<Key> inShards;
-    private final Map<InformerId, SharedInformer<?>> feeds;
+    private final @Nullable Predicate<Key> shardFilter;
+    private final Map<InformerId, SharedInformer<?>> informers;
     private final Map<InformerId, InformerCache<?>> open = new ConcurrentHashMap<>();
 
     public InformerFactory(ApiClient api) {
         this(api, null, new ConcurrentHashMap<>());
     }
 
-    /** @param inShards whether a resource is in one of the shards that this replica caches */
-    public InformerFactory(ApiClient api, Predicate<Key> inShards) {
-        this(api, inShards, new ConcurrentHashMap<>());
+    /** @param shardFilter whether a resource is in one of the shards that this replica caches */
+    public InformerFactory(ApiClient api, Predicate<Key> shardFilter) {
+        this(api, shardFilter, new ConcurrentHashMap<>());
     }
 
     private InformerFactory(
-            ApiClient api, @Nullable Predicate<Key> inShards, Map<InformerId, SharedInformer<?>> feeds) {
-        this.inShards = inShards;
+            ApiClient api, @Nullable Predicate<Key> shardFilter, Map<InformerId, SharedInformer<?>> informers) {
+        this.shardFilter = shardFilter;
         this.api = api;
-        this.feeds = feeds;
+        this.informers = informers;
     }
 
     /**
      * Returns a view for another controller. It shares the informers, and each controller is notified of the others'
      * writes.
      */
-    public InformerFactory forAnother() {
-        return new InformerFactory(api, inShards, feeds);
+    public InformerFactory newView() {
+        return new InformerFactory(api, shardFilter, informers);
     }
 
     /** Returns the cache for a scope, which may not have started yet. */
@@ -82,7 +82,7 @@ public final class InformerFactory implements AutoCloseable {
 
     private <T extends HasMetadata> InformerCache<T> sharded(
             WatchScope<T> scope, Function<T, Optional<Key>> resourceOf) {
-        Predicate<Key> shards = inShards;
+        Predicate<Key> shards = shardFilter;
         return shards == null
                 ? cache(scope, false, any -> true)
                 : cache(scope, true, object -> resourceOf.apply(object).stream().allMatch(shards));
@@ -99,7 +99,7 @@ public final class InformerFactory implements AutoCloseable {
         return (InformerCache<T>) open.computeIfAbsent(
                 new InformerId(scope, sharded),
                 id -> new InformerCache<>((SharedInformer<T>)
-                        feeds.computeIfAbsent(id, any -> new SharedInformer<>(scope, api, filter, storage))));
+                        informers.computeIfAbsent(id, any -> new SharedInformer<>(scope, api, filter, storage))));
     }
 
     /** Removes the objects of the shards that this replica no longer caches. */
@@ -119,7 +119,9 @@ public final class InformerFactory implements AutoCloseable {
     }
 
     private Stream<SharedInformer<?>> shardedInformers() {
-        return feeds.entrySet().stream().filter(each -> each.getKey().sharded()).map(Map.Entry::getValue);
+        return informers.entrySet().stream()
+                .filter(each -> each.getKey().sharded())
+                .map(Map.Entry::getValue);
     }
 
     /** Returns the cache for a scope, with an index. */
@@ -137,7 +139,7 @@ public final class InformerFactory implements AutoCloseable {
      *
      * @param byLabels whether the objects are selected by labels instead of by name
      */
-    public <T extends HasMetadata> RelatedCache<T> related(WatchScope<T> scope, boolean byLabels) {
+    public <T extends HasMetadata> RelatedCache<T> relatedCache(WatchScope<T> scope, boolean byLabels) {
         Kind<T> kind = scope.kind();
         boolean large = kind.apiVersion().equals("v1")
                 && Set.of("secrets", "configmaps").contains(kind.plural());
@@ -166,7 +168,7 @@ public final class InformerFactory implements AutoCloseable {
         starting.forEach((informerCache, start) -> {
             try {
                 start.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-                if (informerCache.isForbiddenEverywhere()) {
+                if (informerCache.isForbiddenClusterWide()) {
                     throw new IllegalStateException("the watch of %s is forbidden in every namespace: %s"
                             .formatted(
                                     informerCache.scope(),
@@ -189,21 +191,21 @@ public final class InformerFactory implements AutoCloseable {
 
     /** Returns whether the API server denies any watch in this namespace. */
     public boolean isForbidden(String namespace) {
-        return feeds.values().stream().anyMatch(informer -> informer.isForbidden(namespace));
+        return informers.values().stream().anyMatch(informer -> informer.isForbidden(namespace));
     }
 
     /** For each watch, the {@code resourceVersion} up to which its changes have been reported. */
     public LongStream revisions() {
-        return feeds.values().stream().flatMapToLong(SharedInformer::revisions);
+        return informers.values().stream().flatMapToLong(SharedInformer::revisions);
     }
 
     /** Whether no watch event is in flight. Lists every scope, so it is meant for tests. */
     public boolean matchServer() {
-        return feeds.values().stream().allMatch(SharedInformer::matchesServer);
+        return informers.values().stream().allMatch(SharedInformer::matchesServer);
     }
 
     @Override
     public void close() {
-        feeds.values().forEach(SharedInformer::close);
+        informers.values().forEach(SharedInformer::close);
     }
 }

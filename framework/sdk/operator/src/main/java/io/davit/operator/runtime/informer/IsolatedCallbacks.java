@@ -28,7 +28,8 @@ public final class IsolatedCallbacks {
         }
     }
 
-    static <T extends HasMetadata> void tell(List<Consumer<ObjectChange<T>>> listeners, ObjectChange<T> change) {
+    static <T extends HasMetadata> void notifyListeners(
+            List<Consumer<ObjectChange<T>>> listeners, ObjectChange<T> change) {
         for (Consumer<ObjectChange<T>> listener : listeners) {
             try {
                 listener.accept(change);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class JsonCompressor implements AutoCloseable {
 
     /** The index of the dictionary, and the uncompressed length. */
-    private static final int HEADER = 1 + Integer.BYTES;
+    private static final int HEADER_BYTES = 1 + Integer.BYTES;
 
     private static final int MAX_SAMPLE_SIZE = 4096;
 
@@ -42,9 +42,9 @@ final class JsonCompressor implements AutoCloseable {
         deflater.setDictionary(dictionaries.getLast());
         deflater.setInput(json);
         deflater.finish();
-        byte[] result = new byte[HEADER + json.length / 2 + 1];
+        byte[] result = new byte[HEADER_BYTES + json.length / 2 + 1];
         ByteBuffer.wrap(result).put((byte) (dictionaries.size() - 1)).putInt(json.length);
-        int length = HEADER;
+        int length = HEADER_BYTES;
         while (!deflater.finished()) {
             if (length == result.length) {
                 result = Arrays.copyOf(result, 2 * length);

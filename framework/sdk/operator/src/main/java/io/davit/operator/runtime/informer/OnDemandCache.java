@@ -34,19 +34,19 @@ final class OnDemandCache<T extends HasMetadata> implements RelatedCache<T> {
     }
 
     @Override
-    public InformerCache<?> watched() {
+    public InformerCache<?> informer() {
         return metadata;
     }
 
     @Override
-    public Map<Key, T> named(Key resource, Collection<Key> objects) {
+    public Map<Key, T> getByNames(Key resource, Collection<Key> objects) {
         return read(
                 resource,
                 objects.stream().flatMap(key -> metadata.get(key).stream()).toList());
     }
 
     @Override
-    public List<T> labelled(Key resource, @Nullable String namespace, Map<String, String> labels) {
+    public List<T> listByLabels(Key resource, @Nullable String namespace, Map<String, String> labels) {
         return read(resource, metadata.labelled(namespace, labels)).values().stream()
                 .filter(object -> labelsOf(object).entrySet().containsAll(labels.entrySet()))
                 .toList();

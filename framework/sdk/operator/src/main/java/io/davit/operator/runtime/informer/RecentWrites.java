@@ -24,39 +24,39 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentWrites<T extends HasMetadata> {
 
-    private final Indexer<T> written = new Indexer<>();
+    private final Indexer<T> writtenObjects = new Indexer<>();
     private final Map<Key, String> deleted = new ConcurrentHashMap<>();
-    private final Map<Key, Long> last = new ConcurrentHashMap<>();
-    private final Map<Key, Queue<ObjectChange<T>>> underway = new ConcurrentHashMap<>();
-    private final ToLongFunction<Key> reported;
+    private final Map<Key, Long> lastWrittenVersions = new ConcurrentHashMap<>();
+    private final Map<Key, Queue<ObjectChange<T>>> inFlight = new ConcurrentHashMap<>();
+    private final ToLongFunction<Key> observedVersion;
 
     /**
-     * @param reported returns the last {@code resourceVersion} seen by the watch that covers a key
+     * @param observedVersion returns the last {@code resourceVersion} seen by the watch that covers a key
      */
-    RecentWrites(ToLongFunction<Key> reported) {
-        this.reported = reported;
+    RecentWrites(ToLongFunction<Key> observedVersion) {
+        this.observedVersion = observedVersion;
     }
 
     /** Adds an index for {@link #pending(String, String)}, before anything is written. */
     void index(String name, Function<T, List<String>> keys) {
-        written.index(name, keys);
+        writtenObjects.index(name, keys);
     }
 
     /** Marks a write as in flight. Watch events for the object are held until the response arrives. */
-    void begin(Key key) {
-        underway.put(key, new ConcurrentLinkedQueue<>());
+    void beginWrite(Key key) {
+        inFlight.put(key, new ConcurrentLinkedQueue<>());
     }
 
     /** Ends a write and returns the events that were held. */
-    Collection<ObjectChange<T>> end(Key key) {
-        Queue<ObjectChange<T>> held = underway.remove(key);
+    Collection<ObjectChange<T>> endWrite(Key key) {
+        Queue<ObjectChange<T>> held = inFlight.remove(key);
         return held == null ? List.of() : held;
     }
 
     /** Holds the event if a write to its object is in flight. */
     boolean holds(ObjectChange<T> change) {
         boolean[] held = {false};
-        underway.computeIfPresent(Key.of(change.object()), (key, changes) -> {
+        inFlight.computeIfPresent(Key.of(change.object()), (key, changes) -> {
             held[0] = changes.add(change);
             return changes;
         });
@@ -66,31 +66,31 @@ final class RecentWrites<T extends HasMetadata> {
     void wrote(T object) {
         Key key = Key.of(object);
         deleted.remove(key);
-        last.put(key, revision(object));
-        written.put(object);
+        lastWrittenVersions.put(key, revision(object));
+        writtenObjects.put(object);
         // If the watch overtook the response, no event will remove the record, because the object may be deleted.
-        if (!underway.containsKey(key) && reported.applyAsLong(key) >= revision(object)) {
-            last.remove(key, revision(object));
-            written.removeIf(key, mine -> revision(mine) == revision(object));
+        if (!inFlight.containsKey(key) && observedVersion.applyAsLong(key) >= revision(object)) {
+            lastWrittenVersions.remove(key, revision(object));
+            writtenObjects.removeIf(key, ownWrite -> revision(ownWrite) == revision(object));
         }
     }
 
-    void deleted(HasMetadata object) {
+    void recordDelete(HasMetadata object) {
         Key key = Key.of(object);
-        written.removeIf(key, any -> true);
+        writtenObjects.removeIf(key, any -> true);
         deleted.put(key, object.getMetadata().getUid());
     }
 
     /** Discards everything about an object whose events will no longer be reported. */
     void forget(Key key) {
-        written.remove(key);
+        writtenObjects.remove(key);
         deleted.remove(key);
-        last.remove(key);
+        lastWrittenVersions.remove(key);
     }
 
     /** Returns whether no write or deletion is recorded. */
     boolean isEmpty() {
-        return last.isEmpty() && deleted.isEmpty() && written.size() == 0;
+        return lastWrittenVersions.isEmpty() && deleted.isEmpty() && writtenObjects.size() == 0;
     }
 
     /** Cancels the record of a deletion that did not happen. */
@@ -99,54 +99,54 @@ final class RecentWrites<T extends HasMetadata> {
     }
 
     /** Records a watch event and returns whether it is already known: the controller's own write, or an older state. */
-    boolean isKnown(ObjectChange<T> change) {
+    boolean isAlreadyObserved(ObjectChange<T> change) {
         T object = change.object();
         Key key = Key.of(object);
         long revision = revision(object);
-        written.removeIf(key, mine -> revision(mine) <= revision);
+        writtenObjects.removeIf(key, ownWrite -> revision(ownWrite) <= revision);
         if (change.after() == null) {
-            last.remove(key);
+            lastWrittenVersions.remove(key);
             return object.getMetadata().getUid().equals(deleted.remove(key));
         }
         if (object.getMetadata().getDeletionTimestamp() != null) {
             deleted.remove(key);
         }
-        Long mine = last.get(key);
-        if (mine != null && revision >= mine) {
-            last.remove(key, mine);
+        Long ownVersion = lastWrittenVersions.get(key);
+        if (ownVersion != null && revision >= ownVersion) {
+            lastWrittenVersions.remove(key, ownVersion);
         }
-        return mine != null && revision <= mine;
+        return ownVersion != null && revision <= ownVersion;
     }
 
     /** Returns the newer of the pending write and the cached object. */
     Optional<T> newest(Key key, @Nullable T observed) {
-        T mine = pending(key);
-        if (mine != null && (observed == null || revision(mine) > revision(observed))) {
-            return Optional.of(mine);
+        T ownWrite = pending(key);
+        if (ownWrite != null && (observed == null || revision(ownWrite) > revision(observed))) {
+            return Optional.of(ownWrite);
         }
-        boolean gone = observed != null
+        boolean isDeleted = observed != null
                 && observed.getMetadata().getDeletionTimestamp() == null
                 && observed.getMetadata().getUid().equals(deleted.get(key));
-        return gone ? Optional.empty() : Optional.ofNullable(observed);
+        return isDeleted ? Optional.empty() : Optional.ofNullable(observed);
     }
 
     /** Returns the written objects that the watch has not reported yet. */
     Stream<T> pending() {
-        return written.keys().stream().flatMap(key -> Stream.ofNullable(pending(key)));
+        return writtenObjects.keys().stream().flatMap(key -> Stream.ofNullable(pending(key)));
     }
 
     /** Returns the pending objects with the given index key. */
     Stream<T> pending(String index, String indexKey) {
-        return written.keys(index, indexKey).stream().flatMap(key -> Stream.ofNullable(pending(key)));
+        return writtenObjects.keys(index, indexKey).stream().flatMap(key -> Stream.ofNullable(pending(key)));
     }
 
     private @Nullable T pending(Key key) {
-        T mine = written.get(key);
-        if (mine != null && reported.applyAsLong(key) >= revision(mine)) {
-            written.removeIf(key, present -> revision(present) == revision(mine));
+        T ownWrite = writtenObjects.get(key);
+        if (ownWrite != null && observedVersion.applyAsLong(key) >= revision(ownWrite)) {
+            writtenObjects.removeIf(key, existing -> revision(existing) == revision(ownWrite));
             return null;
         }
-        return mine;
+        return ownWrite;
     }
 
     static long revision(HasMetadata object) {

@@ -50,20 +50,20 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private static final int FAILURES_BEFORE_RELIST = 2;
 
     /** The watch timeout is between one and two times this, to spread clients across API server replicas. */
-    private static final int SECONDS = 300;
+    private static final int WATCH_TIMEOUT_SECONDS = 300;
 
     /** A watch that ends sooner, and without an event, counts as failed. */
-    private static final Duration BRIEF = Duration.ofSeconds(1);
+    private static final Duration MIN_WATCH_DURATION = Duration.ofSeconds(1);
 
-    private static final Duration PATIENCE = Duration.ofMillis(500);
-    private static final int SHORTEST_PAUSE = 50;
-    private static final int LONGEST_PAUSE = 30_000;
+    private static final Duration TIMEOUT = Duration.ofMillis(500);
+    private static final int MIN_BACKOFF = 50;
+    private static final int MAX_BACKOFF = 30_000;
 
     private final ApiClient api;
     private final String path;
     private final Class<T> type;
     private final Predicate<T> filter;
-    private final UnaryOperator<T> reduction;
+    private final UnaryOperator<T> transform;
     private final Storage<T> storage;
     private final Consumer<ObjectChange<T>> listener;
     private final Indexer<T> objects = new Indexer<>();
@@ -83,12 +83,12 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     /**
      * @param path the collection path, which may have a query with selectors
      * @param type {@link io.fabric8.kubernetes.api.model.PartialObjectMetadata} for metadata only
-     * @param reduction transforms each object before it is cached
+     * @param transform transforms each object before it is cached
      * @param listener called sequentially for each change, after it has been stored
      */
     public Reflector(
-            ApiClient api, String path, Class<T> type, UnaryOperator<T> reduction, Consumer<ObjectChange<T>> listener) {
-        this(api, path, type, any -> true, reduction, Storage.decoded(), listener);
+            ApiClient api, String path, Class<T> type, UnaryOperator<T> transform, Consumer<ObjectChange<T>> listener) {
+        this(api, path, type, any -> true, transform, Storage.uncompressed(), listener);
     }
 
     /** @param filter selects the objects to cache. After its result changes, call {@link #evict} or {@link #relist}. */
@@ -97,7 +97,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
             String path,
             Class<T> type,
             Predicate<T> filter,
-            UnaryOperator<T> reduction,
+            UnaryOperator<T> transform,
             Storage<T> storage,
             Consumer<ObjectChange<T>> listener) {
         this.storage = storage;
@@ -105,7 +105,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         this.api = api;
         this.path = path;
         this.type = type;
-        this.reduction = reduction;
+        this.transform = transform;
         this.listener = listener;
     }
 
@@ -182,7 +182,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         if (running != null) {
             running.interrupt();
             try {
-                running.join(PATIENCE);
+                running.join(TIMEOUT);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -208,7 +208,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
             return true;
         }
         List<T> listed =
-                api.list(path, type, reduction).items().stream().filter(filter).toList();
+                api.list(path, type, transform).items().stream().filter(filter).toList();
         return listed.size() == objects.size()
                 && listed.stream().allMatch(object -> {
                     T cached = objects.get(Key.of(object));
@@ -278,7 +278,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
             boolean resumes = !revision.isEmpty();
             try {
                 // The first watch that ends early without an error is resumed immediately.
-                pause(problem == null ? failures - 1 : failures);
+                backoff(problem == null ? failures - 1 : failures);
                 api.awaitAnswer(lost);
                 if (!resumes) {
                     list();
@@ -292,7 +292,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
                 if (!Thread.currentThread().equals(thread)) {
                     return; // interrupted for a relist
                 }
-                int code = e instanceof KubernetesClientException refused ? refused.getCode() : 0;
+                int code = e instanceof KubernetesClientException rejection ? rejection.getCode() : 0;
                 if (code == 0) {
                     lost = System.nanoTime();
                 }
@@ -302,12 +302,12 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
                 if (needsRelist(e, code)) {
                     revision = "";
                 }
-                Causes.outOfMemory(e).ifPresent(Causes::report);
+                Causes.findOutOfMemoryError(e).ifPresent(Causes::report);
                 String reason = Causes.describe(e);
                 // An old resourceVersion expires with each compaction and CRD change, but that of a fresh list must
                 // not.
                 if (code != GONE || !resumes) {
-                    failed(reason);
+                    recordFailure(reason);
                 }
                 problem = reason;
                 if (code == FORBIDDEN && accessListener != null) {
@@ -335,7 +335,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         };
     }
 
-    private void failed(String reason) {
+    private void recordFailure(String reason) {
         failures++;
         // A single failure is not logged, because dropped connections are normal.
         if (!closed && (failures == 2 || (failures > 2 && !reason.equals(problem)))) {
@@ -344,10 +344,10 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     }
 
     /** Backs off exponentially, with jitter so that watches do not reconnect at the same time. */
-    private static void pause(int failures) throws InterruptedException {
+    private static void backoff(int failures) throws InterruptedException {
         if (failures > 0) {
-            int most = Math.min(LONGEST_PAUSE, SHORTEST_PAUSE << Math.min(failures, 10));
-            Thread.sleep(ThreadLocalRandom.current().nextInt(most / 2, most));
+            int max = Math.min(MAX_BACKOFF, MIN_BACKOFF << Math.min(failures, 10));
+            Thread.sleep(ThreadLocalRandom.current().nextInt(max / 2, max));
         }
     }
 
@@ -371,7 +371,8 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
      * reset however it ends.
      */
     private boolean watch(CompletableFuture<Void> synced) throws IOException {
-        Duration time = Duration.ofSeconds(SECONDS + ThreadLocalRandom.current().nextInt(SECONDS));
+        Duration time = Duration.ofSeconds(
+                WATCH_TIMEOUT_SECONDS + ThreadLocalRandom.current().nextInt(WATCH_TIMEOUT_SECONDS));
         String from = revision;
         boolean worked;
         try (WatchStream<T> events = api.watch(path, type, from, time)) {
@@ -385,9 +386,9 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
             started.complete(null);
             synced.complete(null);
             try {
-                follow(events);
+                handleEvents(events);
             } finally {
-                worked = !revision.equals(from) || System.nanoTime() - connected > BRIEF.toNanos();
+                worked = !revision.equals(from) || System.nanoTime() - connected > MIN_WATCH_DURATION.toNanos();
                 if (worked) {
                     failures = 0;
                 }
@@ -396,11 +397,11 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         return worked;
     }
 
-    private void follow(WatchStream<T> events) throws IOException {
+    private void handleEvents(WatchStream<T> events) throws IOException {
         for (var event = events.next(); event != null && !isCancelled(); event = events.next()) {
             switch (event) {
-                case WatchStream.Present<T>(T object, ByteBuffer json) -> put(object, json);
-                case WatchStream.Gone<T>(T object) -> remove(reduction.apply(object));
+                case WatchStream.Upserted<T>(T object, ByteBuffer json) -> put(object, json);
+                case WatchStream.Deleted<T>(T object) -> remove(transform.apply(object));
                 case WatchStream.Bookmark<T> bookmark -> {
                     // A bookmark carries only a resourceVersion.
                 }
@@ -419,7 +420,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         if (before != null && Objects.equals(version(before), version(read))) {
             return;
         }
-        T after = reduction.apply(read);
+        T after = transform.apply(read);
         if (objects.putIf(after, storage.store(after, json, objects.size()), filter)) {
             Optional<String> unreadable = Unreadable.of(after).map(Unreadable::message);
             if (unreadable.isPresent()
@@ -427,7 +428,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
                             || !unreadable.equals(Unreadable.of(before).map(Unreadable::message)))) {
                 LOG.warn("{}", unreadable.get());
             }
-            tell(new ObjectChange<>(before, after));
+            notifyListener(new ObjectChange<>(before, after));
         }
     }
 
@@ -441,7 +442,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     /** @param last its last known state */
     private void remove(T last) {
         if (objects.remove(Key.of(last))) {
-            tell(new ObjectChange<>(last, null));
+            notifyListener(new ObjectChange<>(last, null));
         }
     }
 
@@ -449,7 +450,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         return object.getMetadata().getResourceVersion();
     }
 
-    private void tell(ObjectChange<T> change) {
+    private void notifyListener(ObjectChange<T> change) {
         try {
             listener.accept(change);
         } catch (RuntimeException e) {

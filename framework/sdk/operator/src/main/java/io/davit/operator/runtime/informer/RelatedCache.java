@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 public interface RelatedCache<T extends HasMetadata> {
 
     /** Returns the informer cache that reports changes. Its objects may have only metadata. */
-    InformerCache<?> watched();
+    InformerCache<?> informer();
 
     /** Returns those of the named objects that exist. */
-    Map<Key, T> named(Key resource, Collection<Key> objects);
+    Map<Key, T> getByNames(Key resource, Collection<Key> objects);
 
     /** Returns the objects with these labels, sorted by namespace and name. A null namespace means all namespaces. */
-    List<T> labelled(Key resource, @Nullable String namespace, Map<String, String> labels);
+    List<T> listByLabels(Key resource, @Nullable String namespace, Map<String, String> labels);
 
     /** Releases the objects that the resource references. */
     default void forget(Key resource) {}
@@ -28,19 +28,19 @@ public interface RelatedCache<T extends HasMetadata> {
         return new RelatedCache<>() {
 
             @Override
-            public InformerCache<?> watched() {
+            public InformerCache<?> informer() {
                 return cache;
             }
 
             @Override
-            public Map<Key, T> named(Key resource, Collection<Key> objects) {
+            public Map<Key, T> getByNames(Key resource, Collection<Key> objects) {
                 Map<Key, T> found = new HashMap<>();
                 objects.forEach(key -> cache.get(key).ifPresent(object -> found.put(key, object)));
                 return found;
             }
 
             @Override
-            public List<T> labelled(Key resource, @Nullable String namespace, Map<String, String> labels) {
+            public List<T> listByLabels(Key resource, @Nullable String namespace, Map<String, String> labels) {
                 return cache.labelled(namespace, labels);
             }
         };

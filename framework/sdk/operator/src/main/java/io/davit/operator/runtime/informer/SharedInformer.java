@@ -49,7 +49,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
                         filter,
                         object -> api.observed(object, scope.manager()),
                         storage,
-                        change -> IsolatedCallbacks.tell(listeners, change))));
+                        change -> IsolatedCallbacks.notifyListeners(listeners, change))));
         for (Reflector<T> reflector : reflectors.values()) {
             if (reflectors.size() > 1) {
                 reflector.tolerateForbidden(() -> accessListeners.forEach(Runnable::run));
@@ -105,7 +105,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
         return reflector != null && reflector.isForbidden();
     }
 
-    boolean isForbiddenEverywhere() {
+    boolean isForbiddenClusterWide() {
         return reflectors.values().stream().allMatch(Reflector::isForbidden);
     }
 
@@ -155,9 +155,9 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     /** Returns the reason why the cache may be stale, if any. A forbidden namespace counts only if all are. */
     Optional<String> problem() {
-        boolean everywhere = isForbiddenEverywhere();
+        boolean clusterWide = isForbiddenClusterWide();
         return reflectors.values().stream()
-                .filter(reflector -> everywhere || !reflector.isForbidden())
+                .filter(reflector -> clusterWide || !reflector.isForbidden())
                 .flatMap(reflector -> Stream.ofNullable(reflector.problem()))
                 .findFirst();
     }
@@ -175,7 +175,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
     }
 
     private @Nullable Reflector<T> reflector(Key key) {
-        Reflector<T> everywhere = reflectors.get("");
-        return everywhere != null || key.namespace() == null ? everywhere : reflectors.get(key.namespace());
+        Reflector<T> clusterWide = reflectors.get("");
+        return clusterWide != null || key.namespace() == null ? clusterWide : reflectors.get(key.namespace());
     }
 }

@@ -30,7 +30,7 @@ interface Storage<T> {
     default void close() {}
 
     /** Holds the objects themselves. */
-    static <T> Storage<T> decoded() {
+    static <T> Storage<T> uncompressed() {
         return (object, json, cached) -> () -> object;
     }
 }

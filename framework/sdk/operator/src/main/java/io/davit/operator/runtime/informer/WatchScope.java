@@ -58,8 +58,13 @@ public record WatchScope<T extends HasMetadata>(
 
     /** Returns the path of a list that has only this object, if it is in the scope. */
     String path(Key object) {
-        String named = LiveMetadata.nameSelector(object.name());
-        return new WatchScope<>(kind, selector, fields.isEmpty() ? named : fields + "," + named, namespaces, manager)
+        String nameSelector = LiveMetadata.nameSelector(object.name());
+        return new WatchScope<>(
+                        kind,
+                        selector,
+                        fields.isEmpty() ? nameSelector : fields + "," + nameSelector,
+                        namespaces,
+                        manager)
                 .path(Objects.requireNonNullElse(object.namespace(), ""));
     }
 

@@ -18,7 +18,7 @@ final class CredentialCache {
 
     private static final Duration RENEW_BEFORE = Duration.ofSeconds(10);
 
-    private record Cached(UserCredentials credentials, Instant until) {}
+    private record Cached(UserCredentials credentials, Instant expiresAt) {}
 
     private final KubeconfigCluster cluster;
     private final Supplier<Optional<KubeconfigUser>> reread;
@@ -41,14 +41,14 @@ final class CredentialCache {
     UserCredentials get() {
         lock.lock();
         try {
-            Cached known = cached.get();
-            if (known != null && clock.instant().isBefore(known.until())) {
-                return known.credentials();
+            Cached current = cached.get();
+            if (current != null && clock.instant().isBefore(current.expiresAt())) {
+                return current.credentials();
             }
-            if (known != null) {
+            if (current != null) {
                 user = reread.get().orElse(user);
             }
-            Cached loaded = load(known);
+            Cached loaded = load(current);
             cached.set(loaded);
             return loaded.credentials();
         } finally {
@@ -56,31 +56,33 @@ final class CredentialCache {
         }
     }
 
-    private Cached load(@Nullable Cached known) {
-        Instant until = clock.instant().plus(FILE_LIFETIME);
+    private Cached load(@Nullable Cached current) {
+        Instant expiresAt = clock.instant().plus(FILE_LIFETIME);
         UserCredentials fromFiles;
         try {
             fromFiles = user.credentials();
         } catch (KubeconfigException e) {
-            if (known == null) {
+            if (current == null) {
                 throw e;
             }
-            return new Cached(known.credentials(), until); // a file may be missing while it is being rotated
+            return new Cached(current.credentials(), expiresAt); // a file may be missing while it is being rotated
         }
         if (!fromFiles.isEmpty() || user.entry().getExec() == null) {
-            return new Cached(fromFiles, until);
+            return new Cached(fromFiles, expiresAt);
         }
-        CredentialPlugin.Answer answer = CredentialPlugin.run(user.entry().getExec(), cluster, user.source());
-        Instant expires = answer.expires();
+        CredentialPlugin.ExecCredential response =
+                CredentialPlugin.run(user.entry().getExec(), cluster, user.source());
+        Instant expires = response.expires();
         // A plugin with its own cache may return a token that is about to expire.
         Instant early = expires.minus(RENEW_BEFORE);
-        return new Cached(answer.credentials(), clock.instant().isBefore(early) ? early : expires);
+        return new Cached(response.credentials(), clock.instant().isBefore(early) ? early : expires);
     }
 
     /** Expires these credentials, unless they have already been replaced. Does not block. */
     void expire(UserCredentials rejected) {
-        cached.updateAndGet(known ->
-                known != null && known.credentials().equals(rejected) ? new Cached(rejected, Instant.MIN) : known);
+        cached.updateAndGet(current -> current != null && current.credentials().equals(rejected)
+                ? new Cached(rejected, Instant.MIN)
+                : current);
     }
 
     KubeconfigUser user() {

@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class CredentialPlugin {
 
     /** Long enough for a login in a browser. */
-    private static final int MINUTES = 3;
+    private static final int TIMEOUT_MINUTES = 3;
 
     private static final int MAX_BYTES = 1 << 20;
 
@@ -45,9 +45,9 @@ final class CredentialPlugin {
      *
      * @param expires the expiry time, or {@link Instant#MAX} if none was given
      */
-    record Answer(UserCredentials credentials, Instant expires) {}
+    record ExecCredential(UserCredentials credentials, Instant expires) {}
 
-    static Answer run(ExecConfig exec, KubeconfigCluster cluster, SourceFile kubeconfig) {
+    static ExecCredential run(ExecConfig exec, KubeconfigCluster cluster, SourceFile kubeconfig) {
         String command = Objects.requireNonNullElse(exec.getCommand(), "");
         String plugin = "the credential plugin \"" + command + "\" in " + kubeconfig;
         if ("Always".equals(exec.getInteractiveMode())) {
@@ -72,13 +72,13 @@ final class CredentialPlugin {
         try {
             return read(
                     CompletableFuture.supplyAsync(() -> output(process, plugin), Thread::startVirtualThread)
-                            .orTimeout(MINUTES, TimeUnit.MINUTES)
+                            .orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES)
                             .join(),
                     plugin);
         } catch (CompletionException e) {
             throw e.getCause() instanceof KubeconfigException failure
                     ? failure
-                    : new KubeconfigException(plugin + " timed out after " + MINUTES + " minutes", "", e);
+                    : new KubeconfigException(plugin + " timed out after " + TIMEOUT_MINUTES + " minutes", "", e);
         } finally {
             process.destroyForcibly();
         }
@@ -114,9 +114,9 @@ final class CredentialPlugin {
         if (cluster.insecure()) {
             info.put("insecure-skip-tls-verify", true);
         }
-        byte[] authorities = cluster.authorities().getBytes(StandardCharsets.UTF_8);
-        if (authorities.length > 0) {
-            info.put("certificate-authority-data", Base64.getEncoder().encodeToString(authorities));
+        byte[] caData = cluster.caCertificates().getBytes(StandardCharsets.UTF_8);
+        if (caData.length > 0) {
+            info.put("certificate-authority-data", Base64.getEncoder().encodeToString(caData));
         }
         if (cluster.proxy() != null) {
             info.put("proxy-url", cluster.entry().getProxyUrl());
@@ -130,20 +130,20 @@ final class CredentialPlugin {
     private static byte[] output(Process process, String plugin) {
         try (InputStream out = process.getInputStream()) {
             process.getOutputStream().close();
-            byte[] answer = out.readNBytes(MAX_BYTES);
-            if (answer.length < MAX_BYTES && process.onExit().join().exitValue() != 0) {
+            byte[] response = out.readNBytes(MAX_BYTES);
+            if (response.length < MAX_BYTES && process.onExit().join().exitValue() != 0) {
                 throw new KubeconfigException(plugin + " failed with exit code " + process.exitValue());
             }
-            return answer;
+            return response;
         } catch (IOException e) {
             throw new KubeconfigException("cannot read the output of " + plugin, "", e);
         }
     }
 
-    private static Answer read(byte[] answer, String plugin) {
+    private static ExecCredential read(byte[] response, String plugin) {
         JsonNode status;
         try {
-            status = Json.parse(answer).path("status");
+            status = Json.parse(response).path("status");
         } catch (ApiException ignored) {
             throw new KubeconfigException(plugin + " did not return JSON");
         }
@@ -162,7 +162,7 @@ final class CredentialPlugin {
         }
         String expires = status.path("expirationTimestamp").asString("");
         try {
-            return new Answer(user, expires.isEmpty() ? Instant.MAX : Instant.parse(expires));
+            return new ExecCredential(user, expires.isEmpty() ? Instant.MAX : Instant.parse(expires));
         } catch (DateTimeParseException e) {
             throw new KubeconfigException(plugin + " returned an invalid expirationTimestamp", "", e);
         }

@@ -89,7 +89,7 @@ public final class KubeconfigCluster {
     }
 
     /** Returns the CA certificates as PEM, or an empty string. */
-    public String authorities() {
+    public String caCertificates() {
         return source.pem(
                 "certificate-authority", entry.getCertificateAuthorityData(), entry.getCertificateAuthority());
     }

@@ -79,7 +79,7 @@ public final class KubeconfigContext {
     }
 
     /** Reports a 401 response, so that the next call of {@link #credentials} obtains new ones. Does not block. */
-    public void rejected(UserCredentials rejected) {
+    public void onUnauthorized(UserCredentials rejected) {
         credentials.expire(rejected);
     }
 

@@ -60,9 +60,9 @@ public final class KubeconfigFiles {
      * @throws KubeconfigException if none exists, or one is invalid
      */
     public static KubeconfigFiles read(List<Path> files) {
-        List<Path> present =
+        List<Path> existing =
                 files.stream().distinct().filter(file -> !Files.notExists(file)).toList();
-        return new KubeconfigFiles(present.isEmpty() ? List.of(files.getFirst()) : present);
+        return new KubeconfigFiles(existing.isEmpty() ? List.of(files.getFirst()) : existing);
     }
 
     private static <T> void add(
@@ -90,13 +90,15 @@ public final class KubeconfigFiles {
         Context context = find(selected);
         KubeconfigCluster cluster = cluster(context);
         KubeconfigUser user = user(context, cluster);
-        Impersonation given = user.impersonation();
+        Impersonation impersonation = user.impersonation();
         return new KubeconfigContext(
                 contexts.values().stream().map(Entry::value).toList(),
                 Objects.requireNonNull(contexts.get(selected)).value(),
                 Objects.requireNonNull(contexts.get(selected)).file(),
                 cluster,
-                as.isEmpty() ? given : new Impersonation(as, given.uid(), given.groups(), given.extra()),
+                as.isEmpty()
+                        ? impersonation
+                        : new Impersonation(as, impersonation.uid(), impersonation.groups(), impersonation.extra()),
                 new CredentialCache(user, cluster, () -> reread(selected, cluster, user), clock));
     }
 

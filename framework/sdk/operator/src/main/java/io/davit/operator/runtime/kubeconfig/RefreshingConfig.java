@@ -37,7 +37,7 @@ final class RefreshingConfig extends Config {
         this.context = context;
         this.overrides = overrides;
         this.credentials = context.credentials();
-        KubeConfigUtils.merge(this, context.name(), resolved(context, credentials));
+        KubeConfigUtils.merge(this, context.name(), resolve(context, credentials));
         setNamespace(orNull(context.namespace()));
         overrides.accept(this);
         context.cluster().route(this);
@@ -45,7 +45,7 @@ final class RefreshingConfig extends Config {
     }
 
     /** Returns a kubeconfig whose user has the credentials embedded, so that fabric8 runs no plugin itself. */
-    private static io.fabric8.kubernetes.api.model.Config resolved(
+    private static io.fabric8.kubernetes.api.model.Config resolve(
             KubeconfigContext context, UserCredentials credentials) {
         List<NamedContext> contexts = context.all().stream()
                 .map(each -> new NamedContextBuilder(each).build())
@@ -75,7 +75,7 @@ final class RefreshingConfig extends Config {
         return new ClusterBuilder()
                 .withServer(cluster.server().toString())
                 .withInsecureSkipTlsVerify(cluster.insecure())
-                .withCertificateAuthorityData(base64(cluster.authorities()))
+                .withCertificateAuthorityData(base64(cluster.caCertificates()))
                 .build();
     }
 
@@ -99,7 +99,7 @@ final class RefreshingConfig extends Config {
             return this;
         }
         // fabric8 does not tell whether the server has rejected the credentials.
-        context.rejected(credentials);
+        context.onUnauthorized(credentials);
         try {
             RefreshingConfig refreshed = new RefreshingConfig(context, overrides);
             credentials = refreshed.credentials;

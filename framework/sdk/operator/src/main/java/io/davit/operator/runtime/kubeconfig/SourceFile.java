@@ -36,8 +36,8 @@ record SourceFile(Path path) {
         }
     }
 
-    KubeconfigException problem(String what, String remedy) {
-        return new KubeconfigException(this + " " + what, remedy, null);
+    KubeconfigException problem(String description, String remedy) {
+        return new KubeconfigException(this + " " + description, remedy, null);
     }
 
     @Override

@@ -40,13 +40,13 @@ public final class LeaderElection implements Leadership {
     private final String name;
     private final LeaseHolder holder;
     private final LeaseTimes times;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final Runnable onStart;
     private final Runnable onStop;
     private final Thread thread;
     private final Thread watchdog;
 
-    private @Nullable String seen;
+    private @Nullable String observedRecord;
     private long seenAt;
     private volatile long renewedAt;
     private volatile boolean leading;
@@ -64,10 +64,10 @@ public final class LeaderElection implements Leadership {
             String name,
             String identity,
             LeaseTimes times,
-            LongSupplier nanos,
+            LongSupplier nanoTime,
             Runnable onStart,
             Runnable onStop) {
-        this(client, namespace, name, () -> identity, times, nanos, onStart, onStop);
+        this(client, namespace, name, () -> identity, times, nanoTime, onStart, onStop);
     }
 
     /** Creates an election in which this replica acts for the given holder. */
@@ -77,15 +77,15 @@ public final class LeaderElection implements Leadership {
             String name,
             LeaseHolder holder,
             LeaseTimes times,
-            LongSupplier nanos,
+            LongSupplier nanoTime,
             Runnable onStart,
             Runnable onStop) {
-        this.client = impatient(client, times);
+        this.client = withShortTimeout(client, times);
         this.namespace = namespace;
         this.name = name;
         this.holder = holder;
         this.times = times;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
         this.onStart = onStart;
         this.onStop = onStop;
         this.thread = Thread.ofPlatform().daemon().name("leader-election").unstarted(this::run);
@@ -93,7 +93,7 @@ public final class LeaderElection implements Leadership {
     }
 
     /** Shortens the request timeout, so that a hung renewal leaves time for another attempt. */
-    private static KubernetesClient impatient(KubernetesClient client, LeaseTimes times) {
+    private static KubernetesClient withShortTimeout(KubernetesClient client, LeaseTimes times) {
         RequestConfig config = new RequestConfigBuilder()
                 .withRequestTimeout(
                         Math.toIntExact(times.renewDeadline().dividedBy(2).toMillis()))
@@ -113,7 +113,8 @@ public final class LeaderElection implements Leadership {
     /** Returns whether this replica is currently the leader. */
     @Override
     public boolean isLeading() {
-        return leading && nanos.getAsLong() - renewedAt < times.renewDeadline().toNanos();
+        return leading
+                && nanoTime.getAsLong() - renewedAt < times.renewDeadline().toNanos();
     }
 
     /** Stops the election and releases the Lease. */
@@ -131,8 +132,8 @@ public final class LeaderElection implements Leadership {
 
     private void run() {
         while (!closed) {
-            tryOnce();
-            pause(leading ? times.retry() : times.retry().plusMillis(jitter()));
+            tryAcquireOrRenew();
+            sleep(leading ? times.retry() : times.retry().plusMillis(jitter()));
         }
         if (leading) {
             // The interrupt that ended the loop must not end the last request.
@@ -145,18 +146,18 @@ public final class LeaderElection implements Leadership {
     private void watchDeadline() {
         while (!closed) {
             expire();
-            Duration left = times.renewDeadline().minusNanos(nanos.getAsLong() - renewedAt);
-            pause(leading ? left : times.retry());
+            Duration left = times.renewDeadline().minusNanos(nanoTime.getAsLong() - renewedAt);
+            sleep(leading ? left : times.retry());
         }
     }
 
     private synchronized void expire() {
         if (!isLeading()) {
-            lost("the Lease could not be renewed in time");
+            onLost("the Lease could not be renewed in time");
         }
     }
 
-    private synchronized void renewed(long at) {
+    private synchronized void onRenewed(long at) {
         expire(); // after a pause of this process, another replica may have led meanwhile
         renewedAt = at;
         if (!leading) {
@@ -164,22 +165,22 @@ public final class LeaderElection implements Leadership {
             LOG.info("{}: acquired Lease {}/{}", holder.describeStart(), namespace, name);
             onStart.run();
         }
-        holder.written();
+        holder.onWritten();
     }
 
     /** Makes one attempt to acquire or renew the Lease. */
-    public void tryOnce() {
-        long began = nanos.getAsLong();
+    public void tryAcquireOrRenew() {
+        long startTime = nanoTime.getAsLong();
         try {
             if (retryingConflicts(this::acquireOrRenew)) {
                 lastProblem = null;
-                renewed(began);
+                onRenewed(startTime);
                 return;
             }
-            lost("another replica holds the Lease");
+            onLost("another replica holds the Lease");
         } catch (KubernetesClientException e) {
             if (!closed) {
-                tell(e);
+                logFailure(e);
             }
             expire();
         }
@@ -200,7 +201,7 @@ public final class LeaderElection implements Leadership {
     private boolean acquireOrRenew() {
         Lease lease = client.leases().inNamespace(namespace).withName(name).get();
         // Read the clock after the response, because the process may have been paused since the request.
-        long now = nanos.getAsLong();
+        long now = nanoTime.getAsLong();
         if (lease == null) {
             Lease first = lease(null);
             if (!holder.amend(first, false)) {
@@ -212,20 +213,20 @@ public final class LeaderElection implements Leadership {
         LeaseSpec spec = lease.getSpec();
         String current = spec == null ? null : spec.getHolderIdentity();
         String record = spec == null ? "" : current + " " + spec.getRenewTime() + " " + spec.getLeaseTransitions();
-        if (!record.equals(seen)) {
-            seen = record;
+        if (!record.equals(observedRecord)) {
+            observedRecord = record;
             seenAt = now;
         }
-        boolean mine = holder.holds(lease);
+        boolean isHolder = holder.holds(lease);
         boolean free = current == null || current.isEmpty();
         Duration held = spec == null || spec.getLeaseDurationSeconds() == null
                 ? times.lease()
                 : Duration.ofSeconds(spec.getLeaseDurationSeconds());
-        if (!mine && !free && now - seenAt < held.toNanos()) {
+        if (!isHolder && !free && now - seenAt < held.toNanos()) {
             return false;
         }
         Lease next = lease(lease);
-        if (!holder.amend(next, mine)) {
+        if (!holder.amend(next, isHolder)) {
             return false;
         }
         client.resource(next).update();
@@ -235,7 +236,7 @@ public final class LeaderElection implements Leadership {
     private Lease lease(@Nullable Lease before) {
         ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
         LeaseSpec spec = before == null ? null : before.getSpec();
-        boolean mine = before != null && holder.holds(before);
+        boolean isHolder = before != null && holder.holds(before);
         int transitions = spec == null ? 0 : Objects.requireNonNullElse(spec.getLeaseTransitions(), 0);
         return (before == null
                         ? new LeaseBuilder()
@@ -248,15 +249,15 @@ public final class LeaderElection implements Leadership {
                 .withHolderIdentity(holder.identity())
                 .withLeaseDurationSeconds(
                         Math.toIntExact(Math.max(1, times.lease().toSeconds())))
-                .withAcquireTime(mine && spec != null ? spec.getAcquireTime() : now)
+                .withAcquireTime(isHolder && spec != null ? spec.getAcquireTime() : now)
                 .withRenewTime(now)
-                .withLeaseTransitions(before == null || mine ? transitions : transitions + 1)
+                .withLeaseTransitions(before == null || isHolder ? transitions : transitions + 1)
                 .endSpec()
                 .build();
     }
 
     private void release() {
-        lost("the application is shutting down");
+        onLost("the application is shutting down");
         try {
             retryingConflicts(this::withdraw);
         } catch (KubernetesClientException e) {
@@ -276,15 +277,15 @@ public final class LeaderElection implements Leadership {
         return true;
     }
 
-    private synchronized void lost(String why) {
+    private synchronized void onLost(String reason) {
         if (leading) {
             leading = false;
-            LOG.info("{}: {}", holder.describeEnd(), why);
+            LOG.info("{}: {}", holder.describeEnd(), reason);
             onStop.run();
         }
     }
 
-    private void tell(KubernetesClientException problem) {
+    private void logFailure(KubernetesClientException problem) {
         Throwable root = problem;
         while (root.getCause() != null) {
             root = root.getCause();
@@ -300,7 +301,7 @@ public final class LeaderElection implements Leadership {
         return ThreadLocalRandom.current().nextLong(times.retry().toMillis() + 1);
     }
 
-    private void pause(Duration time) {
+    private void sleep(Duration time) {
         try {
             Thread.sleep(time);
         } catch (InterruptedException e) {

@@ -12,7 +12,7 @@ public interface Leadership extends AutoCloseable {
     void close();
 
     /** Returns an instance that always leads, for when leader election is disabled. */
-    static Leadership alone(Runnable onStart) {
+    static Leadership withoutElection(Runnable onStart) {
         return new Leadership() {
             private volatile boolean started;
 

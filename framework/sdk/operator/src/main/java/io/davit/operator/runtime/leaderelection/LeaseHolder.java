@@ -24,7 +24,7 @@ public interface LeaseHolder {
     }
 
     /** Called when the API server has accepted the amended Lease. */
-    default void written() {}
+    default void onWritten() {}
 
     /** Removes this replica's state from the Lease on shutdown, and returns whether the Lease is then vacant. */
     default boolean withdraw(Lease lease) {

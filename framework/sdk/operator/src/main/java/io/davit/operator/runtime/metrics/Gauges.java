@@ -23,8 +23,8 @@ public final class Gauges implements AutoCloseable {
      * @param tag the name of the tag that distinguishes gauges of the same name
      */
     public <T> void add(
-            String name, String description, String tag, String value, T shown, ToDoubleFunction<T> number) {
-        open.add(Gauge.builder(name, shown, number)
+            String name, String description, String tag, String value, T source, ToDoubleFunction<T> number) {
+        open.add(Gauge.builder(name, source, number)
                 .description(description)
                 .tags(tags.and(tag, value))
                 .register(registry));

@@ -22,15 +22,15 @@ public final class QueueMeters implements AutoCloseable {
     private final String name;
     private final Counter adds;
     private final Counter retries;
-    private final Timer waits;
-    private final Timer work;
+    private final Timer queueDuration;
+    private final Timer workDuration;
     private final Gauges gauges;
 
     /** The current state of a queue. */
     public interface Queue {
 
         /** Returns the queue depth. */
-        int waiting();
+        int depth();
 
         /** Returns the start time of each key in progress, in {@link System#nanoTime}. */
         long[] running();
@@ -48,12 +48,12 @@ public final class QueueMeters implements AutoCloseable {
                 .description("Total number of retries handled by the work queue")
                 .tags(tags)
                 .register(registry);
-        this.waits = timer(
+        this.queueDuration = timer(
                 "workqueue.queue.duration",
                 "How long an item waits in the work queue before it is processed",
                 tags,
                 registry);
-        this.work = timer(
+        this.workDuration = timer(
                 "workqueue.work.duration", "How long it takes to process an item from the work queue", tags, registry);
         this.gauges = new Gauges(telemetry);
     }
@@ -67,7 +67,7 @@ public final class QueueMeters implements AutoCloseable {
     }
 
     public void show(Queue queue) {
-        gauges.add("workqueue.depth", "Current depth of the work queue", "name", name, queue, Queue::waiting);
+        gauges.add("workqueue.depth", "Current depth of the work queue", "name", name, queue, Queue::depth);
         gauges.add(
                 "workqueue.unfinished.work.seconds",
                 "Total elapsed time of the reconciliations in progress",
@@ -93,23 +93,23 @@ public final class QueueMeters implements AutoCloseable {
 
     private static LongStream times(Queue queue) {
         long now = System.nanoTime();
-        return LongStream.of(queue.running()).map(began -> now - began);
+        return LongStream.of(queue.running()).map(startTime -> now - startTime);
     }
 
-    public void added() {
+    public void recordAdd() {
         adds.increment();
     }
 
-    public void retried() {
+    public void recordRetry() {
         retries.increment();
     }
 
-    public void waited(long nanos) {
-        waits.record(nanos, TimeUnit.NANOSECONDS);
+    public void recordQueueDuration(long nanos) {
+        queueDuration.record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    public void worked(long nanos) {
-        work.record(nanos, TimeUnit.NANOSECONDS);
+    public void recordWorkDuration(long nanos) {
+        workDuration.record(nanos, TimeUnit.NANOSECONDS);
     }
 
     @Override

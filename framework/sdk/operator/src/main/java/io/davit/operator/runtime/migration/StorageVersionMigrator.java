@@ -34,10 +34,10 @@ public record StorageVersionMigrator(Set<String> crds) implements Controller {
 
     private static final Logger LOG = LoggerFactory.getLogger(StorageVersionMigrator.class);
     private static final String MERGE_PATCH = "application/merge-patch+json";
-    private static final Duration RESYNC = Duration.ofMinutes(5);
+    private static final Duration RESYNC_PERIOD = Duration.ofMinutes(5);
 
     /** API servers load a changed CRD asynchronously, and write the former version until then. */
-    private static final Duration PROPAGATION = Duration.ofSeconds(15);
+    private static final Duration PROPAGATION_DELAY = Duration.ofSeconds(15);
 
     private record Observed(String resourceVersion, Instant since) {}
 
@@ -57,18 +57,18 @@ public record StorageVersionMigrator(Set<String> crds) implements Controller {
             if (crd == null
                     || crd.getStatus() == null
                     || crd.getStatus().getStoredVersions().size() < 2) {
-                return Result.requeueAfter(RESYNC);
+                return Result.requeueAfter(RESYNC_PERIOD);
             }
             Observed first = observed.merge(
                     key.name(),
                     new Observed(crd.getMetadata().getResourceVersion(), cluster.now()),
                     (before, now) -> before.resourceVersion().equals(now.resourceVersion()) ? before : now);
-            Duration remaining = Duration.between(cluster.now(), first.since().plus(PROPAGATION));
+            Duration remaining = Duration.between(cluster.now(), first.since().plus(PROPAGATION_DELAY));
             if (remaining.isPositive()) {
                 return Result.requeueAfter(remaining);
             }
             migrate(cluster.api(), crd);
-            return Result.requeueAfter(RESYNC);
+            return Result.requeueAfter(RESYNC_PERIOD);
         };
     }
 

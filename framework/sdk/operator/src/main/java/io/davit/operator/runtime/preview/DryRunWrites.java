@@ -30,7 +30,7 @@ public final class DryRunWrites implements WriteHandler {
     private record Planned(JsonNode live, JsonNode next, boolean deleted) {}
 
     private final ApiClient api;
-    private final Map<String, Planned> planned = new LinkedHashMap<>();
+    private final Map<String, Planned> plannedWrites = new LinkedHashMap<>();
 
     /** Above every real {@code resourceVersion}, so that no watch event supersedes a planned object. */
     private long revision = Long.MAX_VALUE / 2;
@@ -41,10 +41,10 @@ public final class DryRunWrites implements WriteHandler {
 
     /** Returns the net effects of the writes since the last call. */
     public List<Finding> drain() {
-        List<Finding> findings = planned.values().stream()
+        List<Finding> findings = plannedWrites.values().stream()
                 .flatMap(each -> finding(each).stream())
                 .toList();
-        planned.clear();
+        plannedWrites.clear();
         return findings;
     }
 
@@ -57,9 +57,9 @@ public final class DryRunWrites implements WriteHandler {
         if (request.contains("dryRun=All")) {
             return send(method, request, contentType, body);
         }
-        Planned before = planned.containsKey(path) ? planned.get(path) : read(path);
+        Planned before = plannedWrites.containsKey(path) ? plannedWrites.get(path) : read(path);
         if (method.equals("DELETE")) {
-            planned.put(path, new Planned(before.live(), ABSENT, true));
+            plannedWrites.put(path, new Planned(before.live(), ABSENT, true));
             return body;
         }
         if (!(body instanceof ObjectNode patch)) {
@@ -78,7 +78,7 @@ public final class DryRunWrites implements WriteHandler {
                 ObjectDiff.between(before.next(), next).isEmpty()
                         ? before.next().at("/metadata/resourceVersion").asText()
                         : String.valueOf(++revision));
-        planned.put(path, new Planned(before.live(), next, before.deleted()));
+        plannedWrites.put(path, new Planned(before.live(), next, before.deleted()));
         return next;
     }
 
@@ -124,7 +124,7 @@ public final class DryRunWrites implements WriteHandler {
     }
 
     private boolean isInPlannedNamespace(JsonNode object) {
-        Planned namespace = planned.get(
+        Planned namespace = plannedWrites.get(
                 "/api/v1/namespaces/" + object.at("/metadata/namespace").asText());
         return namespace != null && namespace.live().isMissingNode();
     }

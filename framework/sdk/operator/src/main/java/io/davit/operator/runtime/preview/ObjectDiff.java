@@ -51,13 +51,13 @@ final class ObjectDiff {
             }
         } else {
             fields.add(path + ": "
-                    + (isShown(path, before) && isShown(path, after)
+                    + (isReported(path, before) && isReported(path, after)
                             ? before.asText() + " -> " + after.asText()
                             : "changed"));
         }
     }
 
-    private static boolean isShown(String path, JsonNode value) {
+    private static boolean isReported(String path, JsonNode value) {
         return value.isNumber() || value.isBoolean() || path.matches(".*[cC]ontainers\\[\\d+]\\.image");
     }
 }

@@ -33,7 +33,7 @@ final class ArgumentDigest {
             parts.add(content);
         }
         parts.add(api.valueTree(resource.getMetadata().getLabels()))
-                .add(api.valueTree(StateAnnotation.others(resource.getMetadata())));
+                .add(api.valueTree(StateAnnotation.otherAnnotations(resource.getMetadata())));
         for (int i = 1; i < arguments.length; i++) {
             if (step.inputs().get(i) instanceof Input.Result || step.inputs().get(i) instanceof Input.OfTask) {
                 add(arguments[i], parts);

@@ -6,7 +6,7 @@ import io.davit.operator.TaskState;
 import io.davit.operator.plan.Input;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
-import io.davit.operator.plan.Shape.Many;
+import io.davit.operator.plan.Shape.Cardinality;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.DeepCopy;
@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 final class ArgumentResolver {
 
     /** Thrown if a method cannot be called yet. The problem is the root cause. */
-    static final class NotYet extends Exception {
+    static final class UnresolvedArgumentException extends Exception {
 
         private static final long serialVersionUID = 1;
 
         private final transient Problem problem;
 
-        NotYet(Problem problem) {
+        UnresolvedArgumentException(Problem problem) {
             super(problem.message(), null, false, false);
             this.problem = problem;
         }
@@ -50,18 +50,18 @@ final class ArgumentResolver {
     private final HasMetadata resource;
     private final Now now;
     private final Map<String, StepResult> results;
-    private final Function<String, List<?>> present;
+    private final Function<String, List<?>> previousResults;
 
     /**
      * @param results the results of the methods that have run, by name
-     * @param present looks up a method's previous result
+     * @param previousResults looks up a method's previous result
      */
     ArgumentResolver(
             OperatorContext<?> operator,
             HasMetadata resource,
             Now now,
             Map<String, StepResult> results,
-            Function<String, List<?>> present) {
+            Function<String, List<?>> previousResults) {
         this.plan = operator.plan();
         this.readiness = new ReadinessRules(operator, resource);
         this.api = operator.api();
@@ -69,7 +69,7 @@ final class ArgumentResolver {
         this.resource = resource;
         this.now = now;
         this.results = results;
-        this.present = present;
+        this.previousResults = previousResults;
     }
 
     Object[] of(Step step) throws Exception {
@@ -85,8 +85,8 @@ final class ArgumentResolver {
                 case Input.OfTask task -> taskState(step, task.step());
                 case Input.Asked ignored ->
                     throw new IllegalStateException(step + " can be called only during admission");
-                case Input.Previous previous -> copies(present.apply(step.name()), previous.many());
-                case Input.Result given -> result(step, given);
+                case Input.Previous previous -> copies(previousResults.apply(step.name()), previous.many());
+                case Input.Result result -> result(step, result);
             };
         }
         UnreadableObjects.reject(Arrays.asList(arguments));
@@ -97,10 +97,10 @@ final class ArgumentResolver {
      * Returns false if an {@code Optional} argument is empty because its method failed or has not finished, rather than
      * because it has no result.
      */
-    boolean areKnown(Step step, Object[] arguments) {
+    boolean areResolved(Step step, Object[] arguments) {
         for (int i = 0; i < arguments.length; i++) {
-            if (step.inputs().get(i) instanceof Input.Result given
-                    && resultOf(given.step()) instanceof StepResult.None(Problem cause)
+            if (step.inputs().get(i) instanceof Input.Result result
+                    && resultOf(result.step()) instanceof StepResult.None(Problem cause)
                     && !cause.reason().equals("Missing")
                     && arguments[i].equals(Optional.empty())) {
                 return false;
@@ -126,8 +126,8 @@ final class ArgumentResolver {
                 previous.stream().sorted(InformerCache.BY_NAME).toList();
         Object[] renewed = arguments.clone();
         for (int i = 0; i < renewed.length; i++) {
-            if (step.inputs().get(i) instanceof Input.Previous(Many many)) {
-                renewed[i] = container(sorted, many);
+            if (step.inputs().get(i) instanceof Input.Previous(Cardinality cardinality)) {
+                renewed[i] = container(sorted, cardinality);
             }
         }
         return renewed;
@@ -138,11 +138,11 @@ final class ArgumentResolver {
         return result instanceof StepResult.OfTask task ? task.result() : result;
     }
 
-    private TaskState<Object> taskState(Step step, String task) throws NotYet {
+    private TaskState<Object> taskState(Step step, String task) throws UnresolvedArgumentException {
         if (results.get(task) instanceof StepResult.OfTask result) {
             return result.state();
         }
-        throw new NotYet(waiting(step, "Waiting", "waits for " + task));
+        throw new UnresolvedArgumentException(waitingProblem(step, "Waiting", "waits for " + task));
     }
 
     private Object result(Step step, Input.Result input) throws Exception {
@@ -150,19 +150,20 @@ final class ArgumentResolver {
         return switch (result) {
             case StepResult.Objects objects -> {
                 UnreadableObjects.reject(objects.objects());
-                refuseUnready(step, input, objects.objects());
+                rejectUnready(step, input, objects.objects());
                 yield one(step, input, objects.objects());
             }
             case StepResult.Value(Object value)
-            when input.many() == Many.OPTIONAL ->
+            when input.many() == Cardinality.OPTIONAL ->
                 value instanceof Optional<?> optional ? optional : Optional.ofNullable(value);
             case StepResult.Value(Object value) when value != null -> value;
-            case StepResult.Value ignored -> throw new NotYet(waiting(step, "Waiting", "waits for " + input.step()));
+            case StepResult.Value ignored ->
+                throw new UnresolvedArgumentException(waitingProblem(step, "Waiting", "waits for " + input.step()));
             case StepResult.None(Problem cause)
-            when input.many() == Many.OPTIONAL && !mustWait(input, cause) ->
-                copies(present.apply(input.step()), Many.OPTIONAL);
-            case StepResult.None(Problem cause) -> throw new NotYet(cause);
-            case null, default -> copies(present.apply(input.step()), input.many());
+            when input.many() == Cardinality.OPTIONAL && !mustWait(input, cause) ->
+                copies(previousResults.apply(input.step()), Cardinality.OPTIONAL);
+            case StepResult.None(Problem cause) -> throw new UnresolvedArgumentException(cause);
+            case null, default -> copies(previousResults.apply(input.step()), input.many());
         };
     }
 
@@ -175,15 +176,15 @@ final class ArgumentResolver {
         return source.related().required() || (input.ready() && !cause.reason().equals("Missing"));
     }
 
-    private Object one(Step step, Input.Result input, List<?> objects) throws NotYet {
-        if (input.many() == Many.ONE && objects.isEmpty()) {
-            throw new NotYet(waiting(step, "Missing", "waits for " + input.step()));
+    private Object one(Step step, Input.Result input, List<?> objects) throws UnresolvedArgumentException {
+        if (input.many() == Cardinality.ONE && objects.isEmpty()) {
+            throw new UnresolvedArgumentException(waitingProblem(step, "Missing", "waits for " + input.step()));
         }
         return copies(objects, input.many());
     }
 
     /** Copies objects from the cache, so that methods cannot modify it. */
-    private Object copies(List<?> objects, Many many) {
+    private Object copies(List<?> objects, Cardinality cardinality) {
         return container(
                 objects.stream()
                         .<Object>map(each ->
@@ -191,31 +192,31 @@ final class ArgumentResolver {
                                         ? DeepCopy.of(api, object)
                                         : each)
                         .toList(),
-                many);
+                cardinality);
     }
 
-    private static Object container(List<?> objects, Many many) {
-        return switch (many) {
+    private static Object container(List<?> objects, Cardinality cardinality) {
+        return switch (cardinality) {
             case ONE -> objects.getFirst();
             case OPTIONAL -> objects.stream().findFirst();
             case LIST -> objects;
         };
     }
 
-    private void refuseUnready(Step step, Input.Result input, List<?> objects) throws Exception {
+    private void rejectUnready(Step step, Input.Result input, List<?> objects) throws Exception {
         if (input.ready()) {
             for (Object each : objects) {
                 if (each instanceof HasMetadata object) {
                     Optional<Problem> unready = readiness.ofArgument(plan.step(input.step()), object, step);
                     if (unready.isPresent()) {
-                        throw new NotYet(unready.get());
+                        throw new UnresolvedArgumentException(unready.get());
                     }
                 }
             }
         }
     }
 
-    private static Problem waiting(Step step, String reason, String message) {
+    private static Problem waitingProblem(Step step, String reason, String message) {
         return new Problem(step.name(), Severity.WAITING, reason, message);
     }
 

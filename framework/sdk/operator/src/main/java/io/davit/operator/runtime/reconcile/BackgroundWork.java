@@ -22,7 +22,7 @@ final class BackgroundWork {
     private int term;
 
     /** @param enqueue receives the resource to enqueue and the reason */
-    void onNews(BiConsumer<Key, String> enqueue) {
+    void onEvent(BiConsumer<Key, String> enqueue) {
         listener = enqueue;
     }
 
@@ -37,7 +37,7 @@ final class BackgroundWork {
                 now,
                 body,
                 reason -> listener.accept(resource, reason),
-                ended -> remove(resource, ended));
+                finished -> remove(resource, finished));
         call.start();
         calls.put(
                 resource,
@@ -56,14 +56,14 @@ final class BackgroundWork {
 
     /** Returns the calls of a resource that have not ended. */
     Stream<Call> of(Key resource) {
-        return calls.getOrDefault(resource, List.of()).stream().filter(call -> !call.hasEnded());
+        return calls.getOrDefault(resource, List.of()).stream().filter(call -> !call.isFinished());
     }
 
     boolean isRunning(Key resource, Step step) {
         return of(resource).anyMatch(call -> call.step().equals(step));
     }
 
-    boolean isQuiet() {
+    boolean isIdle() {
         return calls.values().stream().flatMap(List::stream).allMatch(Call::isIdle);
     }
 
@@ -74,16 +74,16 @@ final class BackgroundWork {
 
     /** Returns the resources with a call that will finish by itself, or that was interrupted and still runs. */
     Stream<Key> hardToMove() {
-        return resources().filter(key -> of(key).anyMatch(call -> !call.isEndless() || call.isInterrupted()));
+        return resources().filter(key -> of(key).anyMatch(call -> !call.hasNoTimeout() || call.isInterrupted()));
     }
 
     /** Interrupts all calls of a resource that no longer exists, and returns false if any of them has not stopped. */
-    boolean end(Key resource) {
+    boolean cancelAll(Key resource) {
         return stop(of(resource), STOP_TIMEOUT);
     }
 
     /** Interrupts the long-running calls of these resources. Other calls finish, so that their results are stored. */
-    void end(Predicate<Key> resources, Duration timeout) {
+    void cancelAll(Predicate<Key> resources, Duration timeout) {
         stop(resources().filter(resources).flatMap(this::longRunning), timeout);
     }
 

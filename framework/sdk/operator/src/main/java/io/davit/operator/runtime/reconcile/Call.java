@@ -34,7 +34,7 @@ final class Call {
     private volatile boolean awaited = true;
     private volatile boolean interrupted;
     private volatile boolean timedOut;
-    private volatile boolean ended;
+    private volatile boolean finished;
     private volatile @Nullable Object value;
     private volatile @Nullable Exception thrown;
 
@@ -60,10 +60,10 @@ final class Call {
         } catch (Exception e) {
             thrown = e;
         } catch (Error e) {
-            Causes.outOfMemory(e).ifPresent(Causes::report);
+            Causes.findOutOfMemoryError(e).ifPresent(Causes::report);
             thrown = new MethodError(e);
         }
-        ended = true;
+        finished = true;
         if (!awaited) {
             enqueue.accept(step.name() + " finished");
         }
@@ -73,7 +73,7 @@ final class Call {
         thread.start();
     }
 
-    /** Waits up to the timeout. A call that ends later enqueues the resource, so check {@link #hasEnded} afterwards. */
+    /** Waits up to the timeout. A call that ends later enqueues the resource, so check {@link #isFinished} afterwards. */
     void detachAfter(Duration timeout) {
         join(System.nanoTime() + timeout.toNanos());
         awaited = false;
@@ -86,7 +86,7 @@ final class Call {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return ended;
+        return finished;
     }
 
     /** Sets the intermediate result, and enqueues the resource at most once per second. */
@@ -97,7 +97,7 @@ final class Call {
             CompletableFuture.delayedExecutor(delay, TimeUnit.NANOSECONDS).execute(() -> {
                 lastReport = System.nanoTime();
                 reportPending.set(false);
-                if (!ended) {
+                if (!finished) {
                     enqueue();
                 }
             });
@@ -110,7 +110,7 @@ final class Call {
 
     /** Interrupts the thread only once, so that the method can release what it holds. */
     synchronized void interrupt() {
-        if (!ended && !interrupted) {
+        if (!finished && !interrupted) {
             interrupted = true;
             thread.interrupt();
         }
@@ -118,7 +118,7 @@ final class Call {
 
     /** Interrupts the call if its timeout has elapsed, and otherwise schedules a reconciliation for that time. */
     void enforceTimeout(Now now) {
-        if (!ended && deadline != null && now.reached(deadline)) {
+        if (!finished && deadline != null && now.reached(deadline)) {
             timedOut = true;
             interrupt();
         }
@@ -128,8 +128,8 @@ final class Call {
         return step;
     }
 
-    boolean hasEnded() {
-        return ended;
+    boolean isFinished() {
+        return finished;
     }
 
     boolean isInterrupted() {
@@ -140,13 +140,13 @@ final class Call {
         return timedOut;
     }
 
-    boolean isEndless() {
+    boolean hasNoTimeout() {
         return step.role() == Role.EXTERNAL && step.external().endless();
     }
 
     /** An endless call is idle once its last report has been passed on. */
     boolean isIdle() {
-        return isEndless() && !ended && !interrupted && value != null && !reportPending.get();
+        return hasNoTimeout() && !finished && !interrupted && value != null && !reportPending.get();
     }
 
     /** Returns the result or, until there is one, the last report. An interrupted call has neither. */

@@ -19,7 +19,7 @@ final class CleanupArguments<P extends HasMetadata> {
     private final OperatorContext<P> operator;
     private final P resource;
     private final Step cleanup;
-    private final Map<String, List<?>> found = new HashMap<>();
+    private final Map<String, List<?>> resultsByMethod = new HashMap<>();
 
     CleanupArguments(ExternalCleanup<P> context, P resource, Step cleanup) {
         this.context = context;
@@ -31,14 +31,18 @@ final class CleanupArguments<P extends HasMetadata> {
     Object[] resolve() throws Exception {
         findInputs(cleanup);
         return new ArgumentResolver(
-                        operator, resource, context.now(), Map.of(), name -> found.getOrDefault(name, List.of()))
+                        operator,
+                        resource,
+                        context.now(),
+                        Map.of(),
+                        name -> resultsByMethod.getOrDefault(name, List.of()))
                 .of(cleanup);
     }
 
     private void findInputs(Step step) throws Exception {
-        for (String name : step.takes().toList()) {
-            if (!found.containsKey(name)) {
-                found.put(name, find(operator.plan().step(name)));
+        for (String name : step.inputNames().toList()) {
+            if (!resultsByMethod.containsKey(name)) {
+                resultsByMethod.put(name, find(operator.plan().step(name)));
             }
         }
     }
@@ -46,22 +50,22 @@ final class CleanupArguments<P extends HasMetadata> {
     private List<?> find(Step step) throws Exception {
         CleanupCopies<P> copies = new CleanupCopies<>(operator, context.state().store());
         return switch (step.role()) {
-            case DESIRED -> copies.complete(step, operator.own().of(Key.of(resource), step));
-            case RELATED -> copies.complete(step, related(step));
+            case DESIRED -> copies.complete(step, operator.dependents().of(Key.of(resource), step));
+            case RELATED -> copies.complete(step, resolveRelated(step));
             case EXTERNAL -> external(step).<List<?>>map(DesiredObjects::each).orElse(List.of());
             case TASK -> context.state().task(step).latest(resource).stream().toList();
             default -> List.of();
         };
     }
 
-    private List<?> related(Step step) throws Exception {
+    private List<?> resolveRelated(Step step) throws Exception {
         findInputs(step);
         try {
-            Object named = operator.methods().callForValue(step, arguments(step));
+            Object references = operator.methods().callForValue(step, arguments(step));
             return switch (operator.related()
-                    .find(Key.of(resource), step, named, operator.methods().describe(step))) {
-                case RelatedObjects.Found.Objects(var objects) -> objects;
-                case RelatedObjects.Found.Missing missing -> missing.others();
+                    .find(Key.of(resource), step, references, operator.methods().describe(step))) {
+                case RelatedObjects.Resolution.Objects(var objects) -> objects;
+                case RelatedObjects.Resolution.Missing missing -> missing.objects();
             };
         } catch (NotLeadingException | KubernetesClientException e) {
             throw e; // the object may exist
@@ -77,14 +81,14 @@ final class CleanupArguments<P extends HasMetadata> {
     private Optional<Object> external(Step step) throws Exception {
         ExternalMethod method = context.state().method(step);
         Optional<Object> last = method.result().last();
-        if (last.isPresent() || !mayRepeat(step)) {
+        if (last.isPresent() || !isRepeatable(step)) {
             return last;
         }
         findInputs(step);
         Object[] arguments;
         try {
             arguments = arguments(step);
-        } catch (ArgumentResolver.NotYet e) {
+        } catch (ArgumentResolver.UnresolvedArgumentException e) {
             operator.warn(
                     resource,
                     "ResultMissing",
@@ -93,12 +97,12 @@ final class CleanupArguments<P extends HasMetadata> {
         }
         try {
             return Optional.of(method.call(arguments, context.now(), context.problems(), context.actions()));
-        } catch (ArgumentResolver.NotYet e) {
+        } catch (ArgumentResolver.UnresolvedArgumentException e) {
             if (method.result().isRejected() && !operator.background().isRunning(Key.of(resource), step)) {
                 return method.result().last();
             }
             context.problems().add(e.problem());
-            throw new ArgumentResolver.NotYet(new Problem(
+            throw new ArgumentResolver.UnresolvedArgumentException(new Problem(
                     cleanup.name(),
                     Severity.WAITING,
                     "Waiting",
@@ -107,17 +111,17 @@ final class CleanupArguments<P extends HasMetadata> {
         }
     }
 
-    private boolean mayRepeat(Step step) {
+    private boolean isRepeatable(Step step) {
         StateRecord stored = context.state().store().get();
-        return stored.hasBegun(step.storedName())
+        return stored.hasStarted(step.storedName())
                 && !stored.isUndone(step.storedName())
                 && !step.runsInBackground()
-                && !(cleanup.takesIdentity() && cleanup.cleanup().value().equals(step.name()));
+                && !(cleanup.hasIdentityParameter() && cleanup.cleanup().value().equals(step.name()));
     }
 
     private Object[] arguments(Step step) throws Exception {
         Map<String, StepResult> results = new HashMap<>();
-        found.forEach((name, objects) -> results.put(name, new StepResult.Objects(objects)));
+        resultsByMethod.forEach((name, objects) -> results.put(name, new StepResult.Objects(objects)));
         return new ArgumentResolver(operator, resource, context.now(), results, any -> List.of()).of(step);
     }
 }

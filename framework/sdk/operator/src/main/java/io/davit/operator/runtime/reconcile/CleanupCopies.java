@@ -60,13 +60,13 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
 
     /** Returns the method's live objects, followed by the copies of those that were deleted. */
     List<?> complete(Step step, List<?> live) {
-        Set<Key> present = keys(live);
+        Set<Key> existing = keys(live);
         Stream<HasMetadata> deleted = store.get()
                 .retained(step.name())
                 .valueStream()
-                .map(copy ->
-                        (HasMetadata) operator.api().value(copy, step.gives().type()))
-                .filter(copy -> !present.contains(Key.of(copy)));
+                .map(copy -> (HasMetadata)
+                        operator.api().value(copy, step.resultShape().type()))
+                .filter(copy -> !existing.contains(Key.of(copy)));
         return Stream.concat(live.stream(), deleted).toList();
     }
 
@@ -85,7 +85,7 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
 
     private ObjectNode content(HasMetadata object) {
         ObjectNode content = operator.api().tree(object).without("status");
-        Map<String, String> annotations = StateAnnotation.others(object.getMetadata());
+        Map<String, String> annotations = StateAnnotation.otherAnnotations(object.getMetadata());
         annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
         content.withObjectProperty("metadata")
                 .retain("namespace", "name", "labels")

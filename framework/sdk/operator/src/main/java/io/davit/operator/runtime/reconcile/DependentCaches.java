@@ -37,11 +37,11 @@ final class DependentCaches {
                         watch(
                                 type.asSubclass(HasMetadata.class),
                                 shared,
-                                mayBeAnywhere(plan, type) ? Set.of() : namespaces)));
+                                usesAnyNamespace(plan, type) ? Set.of() : namespaces)));
     }
 
     /** Returns whether the operator creates objects of the kind outside the namespaces of their resources. */
-    private static boolean mayBeAnywhere(OperatorPlan plan, Class<?> type) {
+    private static boolean usesAnyNamespace(OperatorPlan plan, Class<?> type) {
         return !plan.namespaced()
                 || plan.steps(Role.DESIRED)
                         .anyMatch(step ->

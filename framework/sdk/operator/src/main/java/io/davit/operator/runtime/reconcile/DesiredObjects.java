@@ -43,16 +43,16 @@ final class DesiredObjects<P extends HasMetadata> {
     private final OperatorContext<P> operator;
     private final Key resource;
     private final List<Action> actions;
-    private final Map<Step, List<HasMetadata>> returned = new LinkedHashMap<>();
+    private final Map<Step, List<HasMetadata>> returnedObjects = new LinkedHashMap<>();
 
     /** The method that returned each object, both by their display names. */
     private final Map<String, String> claimants = new HashMap<>();
 
     /** Methods whose result may lack objects only because one of their arguments was unavailable. */
-    private final Set<Step> uninformed = new HashSet<>();
+    private final Set<Step> incompleteSteps = new HashSet<>();
 
     /** Objects that are desired, but whose kind the cluster does not serve. */
-    private final Set<Target> unserved = new HashSet<>();
+    private final Set<Target> unservedTargets = new HashSet<>();
 
     DesiredObjects(OperatorContext<P> operator, Key resource, List<Action> actions) {
         this.operator = operator;
@@ -64,9 +64,9 @@ final class DesiredObjects<P extends HasMetadata> {
     void claimExisting(P owner, Problems problems) {
         operator.plan().steps(Role.DESIRED).forEach(step -> {
             ComponentSettings settings = ComponentSettings.of(operator.plan(), step);
-            for (HasMetadata object : operator.own().of(resource, step)) {
+            for (HasMetadata object : operator.dependents().of(resource, step)) {
                 // A kept object loses that protection only when a method without keep returns it.
-                if (settings.keep() || !operator.marks().isKept(object, settings)) {
+                if (settings.keep() || !operator.ownershipMetadata().isRetained(object, settings)) {
                     try {
                         claim(step, settings, object, owner);
                     } catch (KubernetesClientException e) {
@@ -88,35 +88,36 @@ final class DesiredObjects<P extends HasMetadata> {
      */
     List<HasMetadata> apply(Step step, P owner, Object[] arguments, boolean informed) throws Exception {
         if (!informed) {
-            uninformed.add(step);
+            incompleteSteps.add(step);
         }
         int writes = actions.size();
-        List<HasMetadata> made = applyOnce(step, owner, arguments);
-        if (step.takesPrevious() && actions.size() > writes) {
-            made = applyOnce(step, owner, withPrevious(step, arguments, made));
+        List<HasMetadata> created = applyOnce(step, owner, arguments);
+        if (step.hasPreviousParameter() && actions.size() > writes) {
+            created = applyOnce(step, owner, withPrevious(step, arguments, created));
         }
-        returned.put(step, made);
-        return made;
+        returnedObjects.put(step, created);
+        return created;
     }
 
-    private List<HasMetadata> applyOnce(Step step, P owner, Object[] given) throws Exception {
+    private List<HasMetadata> applyOnce(Step step, P owner, Object[] resolvedArguments) throws Exception {
         ComponentSettings settings = ComponentSettings.of(operator.plan(), step);
-        Object[] arguments = given;
+        Object[] arguments = resolvedArguments;
         Map<Target, HasMetadata> desired = call(step, settings, owner, arguments);
-        if (claimAll(step, settings, desired, owner) && step.takesPrevious()) {
+        if (claimAll(step, settings, desired, owner) && step.hasPreviousParameter()) {
             // The method ran without seeing an orphaned object, such as a Secret whose password it would have kept.
-            arguments = withPrevious(step, given, operator.own().of(resource, step));
+            arguments =
+                    withPrevious(step, resolvedArguments, operator.dependents().of(resource, step));
             desired = call(step, settings, owner, arguments);
             claimAll(step, settings, desired, owner);
         }
         Set<HasMetadata> previous = shared(step, arguments).keySet();
-        List<HasMetadata> decidedFrom = step.takesPrevious() ? List.copyOf(previous) : null;
+        List<HasMetadata> decidedFrom = step.hasPreviousParameter() ? List.copyOf(previous) : null;
         List<HasMetadata> result = new ArrayList<>();
         Waiting blocked = null;
         for (Map.Entry<Target, HasMetadata> each : desired.entrySet()) {
             HasMetadata object = each.getValue();
             if (operator.kinds().isMissing(object)) {
-                unserved.add(each.getKey());
+                unservedTargets.add(each.getKey());
                 blocked = blocked == null && step.desired().awaited() ? missingKind(Kind.of(object)) : blocked;
                 continue;
             }
@@ -124,7 +125,8 @@ final class DesiredObjects<P extends HasMetadata> {
                 result.add(
                         previous.contains(object)
                                 ? object
-                                : applied(step, settings, object, each.getKey().key(), owner, decidedFrom));
+                                : applyObject(
+                                        step, settings, object, each.getKey().key(), owner, decidedFrom));
             } catch (Waiting e) {
                 // A name conflict does not block the other objects in the list.
                 blocked = blocked == null ? e : blocked;
@@ -163,16 +165,17 @@ final class DesiredObjects<P extends HasMetadata> {
         shared.forEach((object, hash) -> rejectChanged(object, hash, method));
         Map<Target, HasMetadata> desired = new LinkedHashMap<>();
         for (Object each : each(result)) {
-            if (!(each instanceof HasMetadata given)) {
+            if (!(each instanceof HasMetadata returnedObject)) {
                 throw returnedNull(method);
             }
-            if (!shared.containsKey(given) && given.getMetadata() instanceof ObservedMeta) {
+            if (!shared.containsKey(returnedObject) && returnedObject.getMetadata() instanceof ObservedMeta) {
                 throw new InvalidResultException(
                         "%s returned %s, which the operator does not manage; return a new object"
-                                .formatted(method, Kind.describe(given)));
+                                .formatted(method, Kind.describe(returnedObject)));
             }
-            HasMetadata object =
-                    shared.containsKey(given) ? given : ReturnedObjects.complete(operator, step, given, arguments);
+            HasMetadata object = shared.containsKey(returnedObject)
+                    ? returnedObject
+                    : ReturnedObjects.complete(operator, step, returnedObject, arguments);
             Key key = settings.keyOf(
                     object, owner, it -> claimable(object, it, settings, owner).isPresent());
             if (desired.put(new Target(object.getClass(), key), object) != null) {
@@ -191,17 +194,17 @@ final class DesiredObjects<P extends HasMetadata> {
 
     private Optional<? extends HasMetadata> claimable(
             HasMetadata desired, Key key, ComponentSettings settings, P owner) {
-        return operator.own()
+        return operator.dependents()
                 .of(desired.getClass())
                 .get(key)
-                .filter(present -> operator.marks().mayClaim(present, owner, settings));
+                .filter(live -> operator.ownershipMetadata().canAdopt(live, owner, settings));
     }
 
     /** Adopts the existing objects with these keys, and returns whether any was changed. */
     private boolean claimAll(Step step, ComponentSettings settings, Map<Target, HasMetadata> desired, P owner) {
         int writes = actions.size();
-        desired.forEach((target, object) -> claimable(object, target.key(), settings, owner)
-                .ifPresent(present -> claim(step, settings, present, owner)));
+        desired.forEach((target, object) ->
+                claimable(object, target.key(), settings, owner).ifPresent(live -> claim(step, settings, live, owner)));
         return actions.size() > writes;
     }
 
@@ -211,13 +214,13 @@ final class DesiredObjects<P extends HasMetadata> {
                         object,
                         owner,
                         settings,
-                        operator.own().of(Kind.of(object).type()))) {
+                        operator.dependents().of(Kind.of(object).type()))) {
             actions.add(new Action(step.name(), "adopted", Kind.describe(object), List.of()));
         }
     }
 
     @SuppressWarnings("unchecked")
-    private <T extends HasMetadata> T applied(
+    private <T extends HasMetadata> T applyObject(
             Step step,
             ComponentSettings settings,
             T object,
@@ -225,7 +228,8 @@ final class DesiredObjects<P extends HasMetadata> {
             P owner,
             @Nullable List<HasMetadata> decidedFrom) {
         String method = operator.methods().describe(step);
-        InformerCache<T> informerCache = operator.own().of(Kind.of(object).type());
+        InformerCache<T> informerCache =
+                operator.dependents().of(Kind.of(object).type());
         List<HasMetadata> ofKind = decidedFrom == null
                 ? null
                 : decidedFrom.stream().filter(object.getClass()::isInstance).toList();
@@ -246,22 +250,22 @@ final class DesiredObjects<P extends HasMetadata> {
         List<Step> steps = operator.plan().steps(Role.DESIRED).toList().reversed();
         List<Map.Entry<String, HasMetadata>> undesired = new ArrayList<>();
         for (Step step : steps) {
-            List<HasMetadata> wanted = returned.get(step);
-            if (wanted != null && !uninformed.contains(step)) {
-                Set<Target> names = new HashSet<>(unserved);
-                wanted.forEach(object -> names.add(Target.of(object)));
-                operator.own().of(resource, step).stream()
+            List<HasMetadata> desired = returnedObjects.get(step);
+            if (desired != null && !incompleteSteps.contains(step)) {
+                Set<Target> names = new HashSet<>(unservedTargets);
+                desired.forEach(object -> names.add(Target.of(object)));
+                operator.dependents().of(resource, step).stream()
                         .filter(object -> !names.contains(Target.of(object)))
                         .forEach(object -> undesired.add(Map.entry(step.name(), object)));
             }
         }
         // A method that has not returned may still want the name of an object whose part was renamed.
-        operator.own()
+        operator.dependents()
                 .all(resource)
                 .filter(object -> operator.partOf(object) == null
                         && steps.stream()
                                 .filter(step -> OperatorContext.isSameKind(step, object))
-                                .allMatch(step -> returned.containsKey(step) && !uninformed.contains(step)))
+                                .allMatch(step -> returnedObjects.containsKey(step) && !incompleteSteps.contains(step)))
                 .forEach(object -> undesired.add(Map.entry("retired", object)));
         undesired.removeIf(each -> !operator.isDeletable(each.getValue(), owner));
         if (!undesired.isEmpty()) {
@@ -272,7 +276,7 @@ final class DesiredObjects<P extends HasMetadata> {
 
     private void delete(String method, HasMetadata object, Problems problems) {
         try {
-            operator.applier().delete(object, operator.own().of(object.getClass()));
+            operator.applier().delete(object, operator.dependents().of(object.getClass()));
             actions.add(new Action(method, "deleted", Kind.describe(object), List.of()));
         } catch (KubernetesClientException e) {
             problems.thrown(method, e);

@@ -13,37 +13,37 @@ import java.util.function.BiConsumer;
 final class EventMapper<P extends HasMetadata> {
 
     private final OperatorContext<P> operator;
-    private final BiConsumer<Key, String> wake;
+    private final BiConsumer<Key, String> enqueue;
 
     /**
-     * @param wake receives the key of the resource to enqueue, and the reason
+     * @param enqueue receives the key of the resource to enqueue, and the reason
      */
-    EventMapper(OperatorContext<P> operator, BiConsumer<Key, String> wake) {
+    EventMapper(OperatorContext<P> operator, BiConsumer<Key, String> enqueue) {
         this.operator = operator;
-        this.wake = wake;
-        operator.resources().onChange(this::resourceChanged);
-        operator.own().watches().forEach(informerCache -> informerCache.onChange(this::ownObjectChanged));
-        operator.own().watches().forEach(informerCache -> informerCache.onEviction(operator.applier()::forget));
-        operator.related().onChange(wake);
+        this.enqueue = enqueue;
+        operator.resources().onChange(this::onResourceChange);
+        operator.dependents().watches().forEach(informerCache -> informerCache.onChange(this::onDependentChange));
+        operator.dependents().watches().forEach(informerCache -> informerCache.onEviction(operator.applier()::forget));
+        operator.related().onChange(enqueue);
     }
 
-    private void resourceChanged(ObjectChange<P> change) {
-        if (matters(change)) {
-            wake.accept(Key.of(change.object()), operator.kind().name() + " " + change.verb());
+    private void onResourceChange(ObjectChange<P> change) {
+        if (triggersReconcile(change)) {
+            enqueue.accept(Key.of(change.object()), operator.kind().name() + " " + change.verb());
         }
     }
 
-    private void ownObjectChanged(ObjectChange<? extends HasMetadata> change) {
+    private void onDependentChange(ObjectChange<? extends HasMetadata> change) {
         if (change.after() == null) {
             operator.applier().forget(change.object());
         }
-        operator.marks()
+        operator.ownershipMetadata()
                 .resourceOf(change.object())
-                .ifPresent(resource -> wake.accept(resource, Kind.describe(change.object()) + " " + change.verb()));
+                .ifPresent(resource -> enqueue.accept(resource, Kind.describe(change.object()) + " " + change.verb()));
     }
 
     /** Returns whether a change triggers a reconciliation. Status-only changes do not. */
-    static boolean matters(ObjectChange<? extends HasMetadata> change) {
+    static boolean triggersReconcile(ObjectChange<? extends HasMetadata> change) {
         if (change.before() == null || change.after() == null) {
             return true;
         }

@@ -48,10 +48,10 @@ record ExternalCleanup<P extends HasMetadata>(
         StateRecord stored = state.store().get();
         List<String> undone = plan.undoneBy(step).stream().map(Step::storedName).toList();
         // The general cleanup also covers methods that an earlier release of the operator had.
-        boolean begun = undone.isEmpty()
-                || undone.stream().anyMatch(stored::hasBegun)
-                || (step.cleanup().value().isEmpty() && stored.begun().anyMatch(this::isRetired));
-        if (begun && !stored.isCleaned(step.name())) {
+        boolean started = undone.isEmpty()
+                || undone.stream().anyMatch(stored::hasStarted)
+                || (step.cleanup().value().isEmpty() && stored.startedMethods().anyMatch(this::isRetired));
+        if (started && !stored.isCleaned(step.name())) {
             Object[] arguments = new CleanupArguments<>(this, resource, step).resolve();
             state.store().flush();
             state.method(step).call(arguments, now, problems, actions);
@@ -96,10 +96,10 @@ record ExternalCleanup<P extends HasMetadata>(
                     resource, "CleanupSkipped", "the resource fails its checks, and has no record of external work");
             return null;
         }
-        Optional<P> earlier = new CleanupCopies<>(operator, state.store()).accepted(resource);
-        if (earlier.isEmpty()) {
+        Optional<P> previous = new CleanupCopies<>(operator, state.store()).accepted(resource);
+        if (previous.isEmpty()) {
             rejections.all().forEach(problems::addRetried);
         }
-        return earlier.orElse(null);
+        return previous.orElse(null);
     }
 }

@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExternalMethod {
     /** How long a reconciliation waits for a call before it frees its worker. */
-    private static final Duration WAIT = Duration.ofSeconds(3);
+    private static final Duration INLINE_TIMEOUT = Duration.ofSeconds(3);
 
     /** The same for a call that is expected to be slow. */
-    private static final Duration BRIEF_WAIT = Duration.ofMillis(100);
+    private static final Duration SHORT_INLINE_TIMEOUT = Duration.ofMillis(100);
 
     private static final String TIMEOUT = "Timeout";
 
@@ -52,7 +52,7 @@ final class ExternalMethod {
     private @Nullable Attempt running;
 
     /** The inputs of the last call that ended; null if its outcome is unknown. */
-    private @Nullable Inputs called;
+    private @Nullable Inputs lastInputs;
 
     private @Nullable CallFailure failure;
     private Instant resyncAt = Instant.MIN;
@@ -69,9 +69,10 @@ final class ExternalMethod {
     /**
      * Returns the result for these arguments, and calls the method if that is due.
      *
-     * @throws ArgumentResolver.NotYet if the call failed or is in progress
+     * @throws ArgumentResolver.UnresolvedArgumentException if the call failed or is in progress
      */
-    Object call(Object[] arguments, Now now, Problems problems, List<Action> actions) throws ArgumentResolver.NotYet {
+    Object call(Object[] arguments, Now now, Problems problems, List<Action> actions)
+            throws ArgumentResolver.UnresolvedArgumentException {
         Long generation = arguments[0] instanceof CustomResource<?, ?> custom
                 ? custom.getMetadata().getGeneration()
                 : null;
@@ -79,11 +80,11 @@ final class ExternalMethod {
                 ArgumentDigest.of(operator.api(), step, arguments),
                 generation,
                 operator.background().term());
-        boolean ended = collect(now, problems, actions);
-        if (ended && failure == null && step.runsInBackground()) {
+        boolean finished = collect(now, problems, actions);
+        if (finished && failure == null && step.runsInBackground()) {
             // The result is passed on once even if it is outdated, so that frequent changes cannot starve its readers.
-            if (!inputs.equals(called)) {
-                now.reached(now.instant().plus(BRIEF_WAIT));
+            if (!inputs.equals(lastInputs)) {
+                now.reached(now.instant().plus(SHORT_INLINE_TIMEOUT));
                 if (step.external().awaited()) {
                     problems.add(inProgress(step));
                 }
@@ -95,17 +96,17 @@ final class ExternalMethod {
         if (running != null) {
             return whileRunning(running, inputs, now);
         }
-        if (called == null) {
+        if (lastInputs == null) {
             throw new NotLeadingException();
         }
         if (failure != null) {
             failure.isDue(now);
-            throw new ArgumentResolver.NotYet(failure.problem());
+            throw new ArgumentResolver.UnresolvedArgumentException(failure.problem());
         }
         if (step.role() == Role.EXTERNAL && now.reached(resyncAt)) {
             now.reached(now.instant().plus(step.every()));
         }
-        return result.returned();
+        return result.returnedValue();
     }
 
     static Problem inProgress(Step step) {
@@ -131,14 +132,14 @@ final class ExternalMethod {
     /** Returns whether this replica's first call is running with the current arguments, and has reported nothing yet. */
     boolean isFirstCallRunning() {
         return running != null
-                && called == null
+                && lastInputs == null
                 && !outdated
-                && !running.call().isEndless()
+                && !running.call().hasNoTimeout()
                 && running.call().value().isEmpty();
     }
 
     private boolean isDue(Inputs inputs, Now now) {
-        if (triggered || !inputs.equals(called)) {
+        if (triggered || !inputs.equals(lastInputs)) {
             return true;
         }
         return failure != null && failure.retryAt() != null
@@ -146,9 +147,9 @@ final class ExternalMethod {
                 : !now.instant().isBefore(resyncAt);
     }
 
-    private void start(Object[] arguments, Inputs inputs) throws ArgumentResolver.NotYet {
+    private void start(Object[] arguments, Inputs inputs) throws ArgumentResolver.UnresolvedArgumentException {
         if (operator.background().isRunning(key, step)) {
-            throw new ArgumentResolver.NotYet(inProgress(step));
+            throw new ArgumentResolver.UnresolvedArgumentException(inProgress(step));
         }
         result.recordIntent((HasMetadata) arguments[0]);
         Now time = Now.at(operator.clock().now());
@@ -172,30 +173,30 @@ final class ExternalMethod {
         triggered = false;
         boolean slow = step.runsInBackground()
                 || (failure != null && failure.problem().reason().equals(TIMEOUT));
-        call.detachAfter(slow ? BRIEF_WAIT : WAIT);
+        call.detachAfter(slow ? SHORT_INLINE_TIMEOUT : INLINE_TIMEOUT);
     }
 
     /** Takes over the outcome of a call that has ended, and returns whether there was one. */
     private boolean collect(Now now, Problems problems, List<Action> actions) {
         Attempt attempt = running;
-        if (attempt == null || !attempt.call().hasEnded()) {
+        if (attempt == null || !attempt.call().isFinished()) {
             return false;
         }
         running = null;
         Call call = attempt.call();
         if (call.isInterrupted() && !call.hasTimedOut()) {
-            called = null;
+            lastInputs = null;
             return false;
         }
-        called = attempt.inputs();
+        lastInputs = attempt.inputs();
         attempt.now().next().ifPresent(now::reached);
         Exception thrown = call.hasTimedOut() ? timeout() : call.thrown();
         failure = thrown == null ? null : CallFailure.of(operator, key, step, thrown, failure);
         result.setRejected(thrown instanceof Stalled || thrown instanceof IllegalArgumentException);
         if (step.role() == Role.EXTERNAL) {
-            resyncAt = (call.isEndless() ? attempt.now() : now).instant().plus(step.every());
+            resyncAt = (call.hasNoTimeout() ? attempt.now() : now).instant().plus(step.every());
         } else {
-            resyncAt = failure == null ? Instant.MAX : now.instant().plus(BRIEF_WAIT);
+            resyncAt = failure == null ? Instant.MAX : now.instant().plus(SHORT_INLINE_TIMEOUT);
         }
         if (failure == null) {
             actions.add(new Action(step.name(), "called", operator.methods().describe(step), List.of()));
@@ -205,14 +206,15 @@ final class ExternalMethod {
         return true;
     }
 
-    private Object whileRunning(Attempt attempt, Inputs inputs, Now now) throws ArgumentResolver.NotYet {
+    private Object whileRunning(Attempt attempt, Inputs inputs, Now now)
+            throws ArgumentResolver.UnresolvedArgumentException {
         Call call = attempt.call();
         outdated = !inputs.equals(attempt.inputs());
         call.enforceTimeout(now);
         if (call.hasTimedOut()) {
             throw timeout();
         }
-        if (call.isEndless()) {
+        if (call.hasNoTimeout()) {
             if (!Objects.equals(inputs.generation(), attempt.inputs().generation())) {
                 call.interrupt();
             }
@@ -221,15 +223,15 @@ final class ExternalMethod {
                 return reported.get();
             }
         }
-        if (inputs.equals(called) && !outdated) {
+        if (inputs.equals(lastInputs) && !outdated) {
             if (failure == null) {
-                return result.returned();
+                return result.returnedValue();
             }
             if (!step.runsInBackground() || !step.external().awaited()) {
-                throw new ArgumentResolver.NotYet(failure.problem());
+                throw new ArgumentResolver.UnresolvedArgumentException(failure.problem());
             }
         }
-        throw new ArgumentResolver.NotYet(inProgress(step));
+        throw new ArgumentResolver.UnresolvedArgumentException(inProgress(step));
     }
 
     private Waiting timeout() {

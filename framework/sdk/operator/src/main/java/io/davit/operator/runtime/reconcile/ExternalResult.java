@@ -29,7 +29,7 @@ final class ExternalResult {
     private final ExternalPlan external;
     private final Step step;
     private final StateStore store;
-    private volatile @Nullable Object returned;
+    private volatile @Nullable Object returnedValue;
     private volatile boolean unstorable;
     private boolean confirmed;
     private boolean rejected;
@@ -45,9 +45,9 @@ final class ExternalResult {
     void recordIntent(HasMetadata resource) {
         if (external.isRecorded(step)) {
             store.update(state -> {
-                state.begin(step.storedName(), resource.getMetadata().getUid());
+                state.markStarted(step.storedName(), resource.getMetadata().getUid());
                 if (!confirmed
-                        && step.takesPrevious()
+                        && step.hasPreviousParameter()
                         && state.result(step.storedName()).isEmpty()) {
                     // The cache may lack the result that another replica has stored, in which case this write
                     // conflicts.
@@ -61,17 +61,17 @@ final class ExternalResult {
     /** Returns the arguments with the previous result and the identity filled in. */
     Object[] addTo(Object[] arguments) {
         Object[] complete = arguments;
-        if (step.takesPrevious()) {
+        if (step.hasPreviousParameter()) {
             List<?> previous = last().<List<?>>map(DesiredObjects::each).orElse(List.of());
             complete = ArgumentResolver.with(
                     step,
                     complete,
                     Input.Previous.class,
-                    step.gives().many() == Shape.Many.LIST
+                    step.resultShape().cardinality() == Shape.Cardinality.LIST
                             ? previous
                             : previous.stream().findFirst());
         }
-        if (step.takesIdentity()) {
+        if (step.hasIdentityParameter()) {
             Step owner = step.role() == Role.CLEANUP ? plan.step(step.cleanup().value()) : step;
             Optional<String> name =
                     Annotations.get((HasMetadata) arguments[0], EXTERNAL_NAME).filter(each -> !each.isBlank());
@@ -86,7 +86,7 @@ final class ExternalResult {
 
     /** Stores a result. This runs on the call's thread, so it does not depend on another reconciliation. */
     void record(Object value) {
-        returned = value;
+        returnedValue = value;
         if (!external.storesResult(step)) {
             return;
         }
@@ -106,7 +106,7 @@ final class ExternalResult {
             return json;
         } catch (Stalled e) {
             unstorable = true;
-            if (step.takesPrevious()) {
+            if (step.hasPreviousParameter()) {
                 throw e;
             }
             LOG.warn("After a restart, the cleanup must call {} again: {}", step.name(), e.getMessage());
@@ -115,15 +115,15 @@ final class ExternalResult {
     }
 
     /** Returns the result of this replica's last successful call. */
-    Object returned() {
-        return Objects.requireNonNull(returned);
+    Object returnedValue() {
+        return Objects.requireNonNull(returnedValue);
     }
 
     /** Returns the last result, which may be that of another replica. */
     Optional<Object> last() {
         Optional<String> stored =
                 external.storesResult(step) && !unstorable ? store.get().result(step.storedName()) : Optional.empty();
-        return stored.map(json -> ResultCodec.decode(plan, step, json)).or(() -> Optional.ofNullable(returned));
+        return stored.map(json -> ResultCodec.decode(plan, step, json)).or(() -> Optional.ofNullable(returnedValue));
     }
 
     /** Returns whether the last call rejected its arguments, so that repeating it cannot yield a result. */

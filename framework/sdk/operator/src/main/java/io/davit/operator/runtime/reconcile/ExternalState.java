@@ -21,7 +21,7 @@ final class ExternalState {
     private final StateStore store;
     private final Map<String, ExternalMethod> methods = new HashMap<>();
     private final Map<String, TaskMethod> tasks = new HashMap<>();
-    private boolean cleaning;
+    private boolean cleaningUp;
 
     ExternalState(OperatorContext<?> operator, HasMetadata resource) {
         this.operator = operator;
@@ -66,7 +66,7 @@ final class ExternalState {
         }
         store.update(state -> {
             if (isInherited(resource)) {
-                beginAll(state, resource);
+                markAllStarted(state, resource);
             }
             state.forgetCleaned();
         });
@@ -74,20 +74,20 @@ final class ExternalState {
 
     boolean isInherited(HasMetadata resource) {
         return !store.get().exists()
-                && operator.finalizer().isOn(resource)
+                && operator.finalizer().isPresentOn(resource)
                 && operator.external().annotation().value(resource.getMetadata()) == null;
     }
 
-    private void beginAll(StateRecord state, HasMetadata resource) {
-        plan.recorded()
-                .forEach(step ->
-                        state.begin(step.storedName(), resource.getMetadata().getUid()));
+    private void markAllStarted(StateRecord state, HasMetadata resource) {
+        plan.recordedSteps()
+                .forEach(step -> state.markStarted(
+                        step.storedName(), resource.getMetadata().getUid()));
     }
 
     /** Ends the retry delays of earlier calls, which must not delay a deletion. */
     void beginCleanup() {
-        if (!cleaning) {
-            cleaning = true;
+        if (!cleaningUp) {
+            cleaningUp = true;
             trigger();
         }
     }
@@ -98,12 +98,12 @@ final class ExternalState {
      * @throws Waiting while a cleanup method is still running
      */
     void abortCleanup() {
-        if (cleaning) {
+        if (cleaningUp) {
             if (operator.background().of(key).findAny().isPresent()) {
                 throw new Waiting("Stopping", "its cleanup has not finished yet");
             }
             methods.clear();
-            cleaning = false;
+            cleaningUp = false;
         }
     }
 
@@ -118,7 +118,8 @@ final class ExternalState {
                                 written.getMetadata().getDeletionTimestamp())
                         && Objects.equals(
                                 before.getLabels(), written.getMetadata().getLabels())
-                        && StateAnnotation.others(before).equals(StateAnnotation.others(written.getMetadata()))
+                        && StateAnnotation.otherAnnotations(before)
+                                .equals(StateAnnotation.otherAnnotations(written.getMetadata()))
                         && operator.status()
                                 .conditions(resource)
                                 .equals(operator.status().conditions(written)))

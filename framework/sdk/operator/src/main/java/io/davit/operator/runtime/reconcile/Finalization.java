@@ -35,16 +35,16 @@ final class Finalization<P extends HasMetadata> {
     }
 
     /**
-     * @param stays whether the resource continues to exist, so that its dependents are not garbage collected
+     * @param resourceRemains whether the resource continues to exist, so that its dependents are not garbage collected
      */
-    ReconcileResult<P> run(P resource, ExternalState state, boolean stays) {
+    ReconcileResult<P> run(P resource, ExternalState state, boolean resourceRemains) {
         Key key = Key.of(resource);
         Now now = Now.at(operator.clock().now());
         Problems problems = new Problems(Kind.describe(resource));
         List<Action> actions = new ArrayList<>();
         P written = null;
-        boolean ordered = finalizer.teardown().isOn(resource);
-        boolean finalized = finalizer.isOn(resource) && (!stays || wasManaged(resource));
+        boolean ordered = finalizer.teardown().isPresentOn(resource);
+        boolean finalized = finalizer.isPresentOn(resource) && (!resourceRemains || wasManaged(resource));
         operator.background().interrupt(key);
         operator.background().of(key).forEach(call -> call.enforceTimeout(now));
         Optional<Step> running = operator.background()
@@ -55,21 +55,21 @@ final class Finalization<P extends HasMetadata> {
         if (running.isPresent()) {
             problems.add(
                     new Problem(running.get().name(), Severity.WAITING, "Stopping", "the call has not stopped yet"));
-        } else if (stays && operator.plan().releasesUnselected()) {
+        } else if (resourceRemains && operator.plan().releasesUnselected()) {
             written = release(resource, state, finalized);
-        } else if (stays || ordered || finalized) {
+        } else if (resourceRemains || ordered || finalized) {
             // Without the finalizer nothing was done that needs a cleanup.
             if (finalized) {
                 new ExternalCleanup<>(operator, state, now, problems, actions).run(resource);
             }
             if (problems.all().isEmpty() && !ordered) {
-                delete(deletable(key, stays ? resource : null), problems, actions);
+                delete(deletable(key, resourceRemains ? resource : null), problems, actions);
             }
             if (problems.all().isEmpty() && finalized) {
                 written = finalizer.remove(state.refresh(resource));
             }
             if (problems.all().isEmpty() && ordered) {
-                if (written != null && !stays) {
+                if (written != null && !resourceRemains) {
                     operator.resources().wrote(written);
                 }
                 OrderedTeardown.advance(operator, resource, problems, actions);
@@ -82,7 +82,7 @@ final class Finalization<P extends HasMetadata> {
 
             operator.related().forget(key);
             operator.partial().forget(key);
-        } else if (!stays) {
+        } else if (!resourceRemains) {
             written = operator.status()
                     .write(
                             written != null ? written : state.refresh(resource),
@@ -124,7 +124,7 @@ final class Finalization<P extends HasMetadata> {
      * next.
      */
     void sweep(Key key) {
-        operator.background().end(key);
+        operator.background().cancelAll(key);
 
         operator.related().forget(key);
         operator.partial().forget(key);
@@ -134,14 +134,14 @@ final class Finalization<P extends HasMetadata> {
         if (!left.isEmpty()
                 && LiveMetadata.of(operator.api(), operator.kind(), key.namespace(), key.name())
                         .isEmpty()) {
-            left.forEach(
-                    object -> operator.applier().delete(object, operator.own().of(object.getClass())));
+            left.forEach(object ->
+                    operator.applier().delete(object, operator.dependents().of(object.getClass())));
         }
     }
 
     /** @param owner the resource, if what it owns is to be deleted too */
     private List<? extends HasMetadata> deletable(Key key, @Nullable P owner) {
-        return operator.own()
+        return operator.dependents()
                 .all(key)
                 .filter(object -> operator.isDeletable(object, owner))
                 .toList();
@@ -150,7 +150,7 @@ final class Finalization<P extends HasMetadata> {
     private void delete(List<? extends HasMetadata> objects, Problems problems, List<Action> actions) {
         for (HasMetadata object : objects) {
             try {
-                operator.applier().delete(object, operator.own().of(object.getClass()));
+                operator.applier().delete(object, operator.dependents().of(object.getClass()));
                 actions.add(new Action("deletion", "deleted", Kind.describe(object), List.of()));
             } catch (KubernetesClientException e) {
                 problems.thrown("deletion", e);

@@ -42,12 +42,12 @@ final class Finalizer {
         return new Finalizer(api, manager, manager + "/teardown", Set.of());
     }
 
-    boolean isOn(HasMetadata resource) {
+    boolean isPresentOn(HasMetadata resource) {
         List<String> finalizers = resource.getMetadata().getFinalizers();
-        return finalizers != null && finalizers.stream().anyMatch(this::isOurs);
+        return finalizers != null && finalizers.stream().anyMatch(this::isOwnFinalizer);
     }
 
-    private boolean isOurs(String finalizer) {
+    private boolean isOwnFinalizer(String finalizer) {
         return finalizer.equals(name()) || former.contains(finalizer);
     }
 
@@ -56,7 +56,7 @@ final class Finalizer {
     }
 
     <P extends HasMetadata> P remove(P resource) {
-        return write(resource, each -> !isOurs(each), false);
+        return write(resource, each -> !isOwnFinalizer(each), false);
     }
 
     /** Removes this finalizer if it is present, unless an earlier implementation has the same one. */

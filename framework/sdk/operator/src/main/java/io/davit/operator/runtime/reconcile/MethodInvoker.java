@@ -60,9 +60,9 @@ public final class MethodInvoker {
      * Invokes the method. Exceptions and {@code OutOfMemoryError} propagate unchanged; other errors are wrapped in an
      * exception.
      */
-    public @Nullable Object call(Step step, Object[] given) throws Exception {
-        UnreadableObjects.reject(Arrays.asList(given));
-        Object[] arguments = given.clone();
+    public @Nullable Object call(Step step, Object[] resolved) throws Exception {
+        UnreadableObjects.reject(Arrays.asList(resolved));
+        Object[] arguments = resolved.clone();
         if (arguments[0] instanceof HasMetadata resource) {
             HasMetadata copied = copy.apply(resource);
             hideState(resource, copied);
@@ -92,7 +92,7 @@ public final class MethodInvoker {
     @SuppressWarnings("ReferenceEquality")
     private static void hideState(HasMetadata cached, HasMetadata copied) {
         if (copied != cached) {
-            copied.getMetadata().setAnnotations(StateAnnotation.others(copied.getMetadata()));
+            copied.getMetadata().setAnnotations(StateAnnotation.otherAnnotations(copied.getMetadata()));
         }
     }
 

@@ -44,13 +44,13 @@ record OperatorContext<P extends HasMetadata>(
         InformerCache<P> resources,
         ResourceStates states,
         MethodInvoker methods,
-        OwnershipMetadata marks,
+        OwnershipMetadata ownershipMetadata,
         ApiClient api,
         Ownership ownership,
         Applier applier,
         PartialApplier partial,
         StatusWriter<P> status,
-        DependentCaches own,
+        DependentCaches dependents,
         RelatedObjects related,
         OptionalKinds kinds,
         Finalizer finalizer,
@@ -76,7 +76,7 @@ record OperatorContext<P extends HasMetadata>(
         Kind<P> kind = Kind.of((Class<P>) plan.resource());
         OwnershipMetadata metadata = new OwnershipMetadata(plan.name(), kind);
         Ownership ownership = new Ownership(api, metadata, plan.formerFieldManagers());
-        DependentCaches own = new DependentCaches(plan, metadata, informerFactory, namespaces);
+        DependentCaches dependents = new DependentCaches(plan, metadata, informerFactory, namespaces);
         RelatedObjects related = new RelatedObjects(plan, informerFactory, namespaces);
         return new OperatorContext<>(
                 plan,
@@ -102,10 +102,13 @@ record OperatorContext<P extends HasMetadata>(
                         plan.name(),
                         ownership::claimStatus,
                         plan.steps(Role.TASK).map(TaskCondition::type).collect(Collectors.toSet())),
-                own,
+                dependents,
                 related,
                 new OptionalKinds(
-                        plan, api, informerFactory, Stream.concat(own.watches().stream(), related.watches().stream())),
+                        plan,
+                        api,
+                        informerFactory,
+                        Stream.concat(dependents.watches().stream(), related.watches().stream())),
                 new Finalizer(api, plan.name(), plan.formerFinalizers()),
                 ExternalSupport.of(plan, api, clock, backoff),
                 new BackgroundWork(),
@@ -127,7 +130,7 @@ record OperatorContext<P extends HasMetadata>(
     Optional<Step> stepOf(HasMetadata object) {
         return plan.steps(Role.DESIRED)
                 .filter(step ->
-                        isSameKind(step, object) && step.desired().value().equals(marks.partOf(object)))
+                        isSameKind(step, object) && step.desired().value().equals(ownershipMetadata.partOf(object)))
                 .findFirst();
     }
 
@@ -142,8 +145,9 @@ record OperatorContext<P extends HasMetadata>(
 
     /** Like {@link #isDeletable}, but also true for an object that is already being deleted. */
     boolean isDisposable(HasMetadata object, @Nullable HasMetadata owner) {
-        return !marks.isKept(object, partOf(object))
-                && (marks.isUnowned(object) || (owner != null && marks.isOwnedBy(object, owner)));
+        return !ownershipMetadata.isRetained(object, partOf(object))
+                && (ownershipMetadata.isUnowned(object)
+                        || (owner != null && ownershipMetadata.isOwnedBy(object, owner)));
     }
 
     /** Whether a method returns objects of this kind, in any version. */
@@ -161,7 +165,7 @@ record OperatorContext<P extends HasMetadata>(
 
     /** Returns the caches of the kinds that the cluster serves. */
     Stream<InformerCache<?>> watches() {
-        return Stream.of(List.of(resources), own.watches(), related.watches())
+        return Stream.of(List.of(resources), dependents.watches(), related.watches())
                 .<InformerCache<?>>flatMap(Collection::stream)
                 .filter(cache -> !kinds.isMissing(cache.scope().kind()));
     }

@@ -71,18 +71,18 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
         new UnwatchedResources<>(operator, operator.finalizer()).forEach(managed::add);
         managed.stream()
                 .filter(key ->
-                        !isElsewhere(key) && operator.resources().get(key).isEmpty())
-                .forEach(key -> add(key, () -> unselected(key), report));
+                        !isOutOfScope(key) && operator.resources().get(key).isEmpty())
+                .forEach(key -> add(key, () -> previewFinalization(key), report));
     }
 
-    private boolean isElsewhere(Key key) {
+    private boolean isOutOfScope(Key key) {
         return key.namespace() != null
                 && !operator.namespaces().isEmpty()
                 && !operator.namespaces().contains(key.namespace());
     }
 
     /** Previews the finalization of a resource that is gone, or that the selector no longer matches. */
-    private List<Finding> unselected(Key key) {
+    private List<Finding> previewFinalization(Key key) {
         P resource = operator.api()
                 .find(operator.kind(), key.namespace(), key.name())
                 .orElse(null);
@@ -93,15 +93,15 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
         if (operator.plan().releasesUnselected()) {
             return List.of();
         }
-        operator.own()
+        operator.dependents()
                 .all(key)
                 .filter(object -> operator.isDeletable(object, resource))
                 .toList()
                 .forEach(object ->
-                        operator.applier().delete(object, operator.own().of(object.getClass())));
+                        operator.applier().delete(object, operator.dependents().of(object.getClass())));
         return operator.plan()
                 .steps(Role.CLEANUP)
-                .filter(step -> operator.finalizer().isOn(resource))
+                .filter(step -> operator.finalizer().isPresentOn(resource))
                 .map(step -> new Finding(
                         Finding.Type.DELETE,
                         "the external resources of %s, because the selector no longer matches".formatted(step.name()),

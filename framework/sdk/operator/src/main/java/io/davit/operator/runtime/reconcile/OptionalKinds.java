@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks which of the kinds that {@linkplain OperatorPlan#mayBeMissing may be missing} the cluster serves, and starts
+ * Tracks which of the kinds that {@linkplain OperatorPlan#toleratesMissing may be missing} the cluster serves, and starts
  * their informers when they appear. It polls discovery, which unlike a watch on CRDs needs no permission, and only while
  * a kind is missing or its watch fails.
  */
@@ -58,7 +58,7 @@ final class OptionalKinds implements AutoCloseable {
         this.informers = informers;
         Set<Resource> optional = Stream.concat(
                         plan.steps().stream().flatMap(step -> step.kinds().stream()), plan.retired().stream())
-                .filter(plan::mayBeMissing)
+                .filter(plan::toleratesMissing)
                 .map(type -> Resource.of(Kind.of(type)))
                 .collect(Collectors.toSet());
         this.caches = watches.filter(
@@ -71,9 +71,9 @@ final class OptionalKinds implements AutoCloseable {
     void discover() {
         Map<String, Set<String>> served = new HashMap<>();
         caches.keySet().stream()
-                .filter(it ->
-                        !served.computeIfAbsent(it.apiVersion(), this::served).contains(it.plural()))
-                .forEach(this::lost);
+                .filter(it -> !served.computeIfAbsent(it.apiVersion(), this::servedResources)
+                        .contains(it.plural()))
+                .forEach(this::markMissing);
     }
 
     boolean isMissing(Kind<?> kind) {
@@ -105,7 +105,7 @@ final class OptionalKinds implements AutoCloseable {
             return;
         }
         try {
-            boolean served = served(resource.apiVersion()).contains(resource.plural());
+            boolean served = servedResources(resource.apiVersion()).contains(resource.plural());
             if (served && wasMissing && closed.getCount() > 0) {
                 informers.start(watches, SYNC_TIMEOUT);
                 if (watches.stream().allMatch(InformerCache::isHealthy)) {
@@ -114,7 +114,7 @@ final class OptionalKinds implements AutoCloseable {
                     onChange.accept("the cluster now serves " + resource);
                 }
             } else if (!served && !wasMissing) {
-                lost(resource);
+                markMissing(resource);
                 onChange.accept("the cluster no longer serves " + resource);
             }
         } catch (RuntimeException e) {
@@ -122,12 +122,12 @@ final class OptionalKinds implements AutoCloseable {
         }
     }
 
-    private void lost(Resource resource) {
+    private void markMissing(Resource resource) {
         missing.add(resource);
         LOG.info("{} continues without {}, which the cluster does not serve", operator, resource);
     }
 
-    private Set<String> served(String apiVersion) {
+    private Set<String> servedResources(String apiVersion) {
         try {
             return api.read("/apis/" + apiVersion, "application/json", APIResourceList.class).getResources().stream()
                     .map(resource -> resource.getName())

@@ -22,16 +22,17 @@ final class OrderedTeardown {
     /** Deletes the objects on which no remaining object depends, and adds a problem for each until it is gone. */
     static void advance(OperatorContext<?> operator, HasMetadata resource, Problems problems, List<Action> actions) {
         HasMetadata owner = resource.hasFinalizer("orphan") ? null : resource;
-        List<? extends HasMetadata> remaining = operator.own()
+        List<? extends HasMetadata> remaining = operator.dependents()
                 .all(Key.of(resource))
                 .filter(object -> operator.isDisposable(object, owner)
                         && !operator.kinds().isMissing(object))
                 .toList();
-        Set<String> needed = new HashSet<>();
-        remaining.forEach(object -> operator.stepOf(object).ifPresent(step -> addDependencies(operator, step, needed)));
+        Set<String> required = new HashSet<>();
+        remaining.forEach(
+                object -> operator.stepOf(object).ifPresent(step -> addDependencies(operator, step, required)));
         for (HasMetadata object : remaining) {
             if (operator.stepOf(object)
-                    .filter(step -> needed.contains(step.name()))
+                    .filter(step -> required.contains(step.name()))
                     .isPresent()) {
                 continue;
             }
@@ -52,7 +53,7 @@ final class OrderedTeardown {
     }
 
     private static void addDependencies(OperatorContext<?> operator, Step step, Set<String> found) {
-        step.takes()
+        step.inputNames()
                 .filter(found::add)
                 .forEach(name -> addDependencies(operator, operator.plan().step(name), found));
     }

@@ -37,7 +37,7 @@ final class PartialObjects {
             throw DesiredObjects.returnedNull(method);
         }
         Map<String, HasMetadata> related = new LinkedHashMap<>();
-        step.takes()
+        step.inputNames()
                 .filter(source -> operator.plan().step(source).role() == Role.RELATED)
                 .forEach(source -> {
                     if (results.get(source) instanceof StepResult.Objects(var objects)) {
@@ -49,7 +49,7 @@ final class PartialObjects {
             if (!(each instanceof HasMetadata returned)) {
                 throw DesiredObjects.returnedNull(method);
             }
-            HasMetadata fields = ReturnedObjects.typed(operator.api(), step, returned, method);
+            HasMetadata fields = ReturnedObjects.toDeclaredType(operator.api(), step, returned, method);
             String target = target(step, resource, fields, method);
             if (!related.containsKey(target)) {
                 throw new InvalidResultException("%s returned fields for %s, which is not among its @Related arguments"

@@ -48,7 +48,7 @@ final class PreviewReconciliation<P extends HasMetadata> {
         desired.claimExisting(resource, problems);
         if (complete != null && Specs.check(operator, complete, problems)) {
             ArgumentResolver arguments = new ArgumentResolver(
-                    operator, complete, Now.at(operator.clock().now()), results, this::present);
+                    operator, complete, Now.at(operator.clock().now()), results, this::previousResult);
             operator.plan().steps().forEach(step -> run(step, arguments));
             desired.prune(resource, problems);
         }
@@ -68,7 +68,7 @@ final class PreviewReconciliation<P extends HasMetadata> {
             return;
         }
         List<String> unknown =
-                step.takes().filter(name -> !results.containsKey(name)).toList();
+                step.inputNames().filter(name -> !results.containsKey(name)).toList();
         if (!unknown.isEmpty()) {
             findings.add(Finding.unknown(step.name() + ": depends on " + String.join(", ", unknown)));
             return;
@@ -80,19 +80,19 @@ final class PreviewReconciliation<P extends HasMetadata> {
                     switch (step.role()) {
                         case DESIRED ->
                             new StepResult.Objects(
-                                    desired.apply(step, resource, arguments, from.areKnown(step, arguments)));
+                                    desired.apply(step, resource, arguments, from.areResolved(step, arguments)));
                         case PARTIAL ->
                             new StepResult.Objects(
                                     PartialObjects.apply(operator, key, step, arguments, results, new ArrayList<>()));
-                        default -> Reconciliation.related(operator, key, step, arguments, problems);
+                        default -> Reconciliation.resolveRelated(operator, key, step, arguments, problems);
                     });
         } catch (Exception e) {
             problems.thrown(step.name(), e);
         }
     }
 
-    private List<?> present(String method) {
+    private List<?> previousResult(String method) {
         Step step = operator.plan().step(method);
-        return step.role() == Role.DESIRED ? operator.own().of(key, step) : List.of();
+        return step.role() == Role.DESIRED ? operator.dependents().of(key, step) : List.of();
     }
 }

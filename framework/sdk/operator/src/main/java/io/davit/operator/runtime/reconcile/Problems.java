@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class Problems {
 
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
-    private static final Duration AFTER_A_LOOP = Duration.ofMinutes(10);
+    private static final Duration HOT_LOOP_DELAY = Duration.ofMinutes(10);
 
     private final String resource;
     private final List<Problem> all = new ArrayList<>();
@@ -70,14 +70,14 @@ final class Problems {
     /** Records an exception from a method or from applying its result. */
     Problem thrown(String method, Exception thrown) {
         Problem problem = switch (thrown) {
-            case ArgumentResolver.NotYet notYet -> notYet.problem();
+            case ArgumentResolver.UnresolvedArgumentException unresolved -> unresolved.problem();
             case Waiting waiting -> {
                 waiting.retryAfter().ifPresentOrElse(this::after, () -> retry = true);
                 yield new Problem(method, Severity.WAITING, waiting.reason(), message(waiting));
             }
             case Stalled stalled -> new Problem(method, Severity.STALLED, stalled.reason(), message(stalled));
             case WriteLoopException loop -> {
-                after(AFTER_A_LOOP);
+                after(HOT_LOOP_DELAY);
                 yield new Problem(method, Severity.STALLED, "WriteLoop", message(loop));
             }
             case StaleObjectException conflict -> {
@@ -88,18 +88,19 @@ final class Problems {
                 retry = true;
                 yield new Problem(method, Severity.FAILED, "InvalidResult", message(unusable));
             }
-            case KubernetesClientException refused -> {
+            case KubernetesClientException rejection -> {
                 retry = true;
-                String reason =
-                        refused.getStatus() == null ? null : refused.getStatus().getReason();
+                String reason = rejection.getStatus() == null
+                        ? null
+                        : rejection.getStatus().getReason();
                 yield new Problem(
                         method,
                         Severity.FAILED,
                         reason == null || reason.isEmpty() ? "ApiError" : reason,
                         // fabric8's own message dumps the whole Status.
-                        refused.getStatus() == null || refused.getStatus().getMessage() == null
-                                ? Causes.describe(refused)
-                                : refused.getStatus().getMessage());
+                        rejection.getStatus() == null || rejection.getStatus().getMessage() == null
+                                ? Causes.describe(rejection)
+                                : rejection.getStatus().getMessage());
             }
             default -> {
                 retry = true;

@@ -22,7 +22,7 @@ record ReadinessRules(OperatorContext<?> operator, HasMetadata resource) {
     /** Returns why a method waits for its {@code @Ready} argument. */
     Optional<Problem> ofArgument(Step source, HasMetadata object, Step waiting) throws Exception {
         Optional<Problem> problem = problem(source, object, waiting.name(), "waits for ");
-        return problem.isEmpty() && operator.plan().readinessOf(source).isEmpty() && Readiness.lacksStatus(object)
+        return problem.isEmpty() && operator.plan().readinessOf(source).isEmpty() && Readiness.hasNoStatus(object)
                 ? progressing(waiting.name(), "waits for ", object, "its operator has not reported a status")
                 : problem;
     }

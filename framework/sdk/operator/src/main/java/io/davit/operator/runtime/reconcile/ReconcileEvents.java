@@ -17,7 +17,7 @@ final class ReconcileEvents {
 
     private ReconcileEvents() {}
 
-    static boolean areWanted(HasMetadata resource) {
+    static boolean areEnabled(HasMetadata resource) {
         return Annotations.isTrue(resource, ANNOTATION);
     }
 

@@ -13,25 +13,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of one reconciliation.
  *
- * @param written the resource, if it was written
- * @param alarm the time of a scheduled requeue
+ * @param updated the resource, if it was written
+ * @param requeueAt the time of a scheduled requeue
  * @param retry whether to retry with backoff
  * @param retryAfter the explicit retry delay, if any
  * @param callRetries the number of calls that failed and are retried on their own schedule
  */
 record ReconcileResult<P extends HasMetadata>(
-        @Nullable P written,
+        @Nullable P updated,
         Map<String, String> observed,
         List<Action> actions,
         List<Problem> problems,
-        @Nullable Instant alarm,
+        @Nullable Instant requeueAt,
         boolean retry,
         @Nullable Duration retryAfter,
         int callRetries) {
     static <P extends HasMetadata> ReconcileResult<P> of(
-            @Nullable P written, Map<String, String> observed, List<Action> actions, Problems problems, Now now) {
+            @Nullable P updated, Map<String, String> observed, List<Action> actions, Problems problems, Now now) {
         return new ReconcileResult<>(
-                written,
+                updated,
                 observed,
                 actions,
                 List.copyOf(problems.all()),

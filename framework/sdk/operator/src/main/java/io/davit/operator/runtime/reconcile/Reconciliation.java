@@ -114,7 +114,7 @@ final class Reconciliation<P extends HasMetadata> {
     }
 
     private void runSteps(P complete) {
-        ArgumentResolver arguments = new ArgumentResolver(operator, complete, now, results, this::present);
+        ArgumentResolver arguments = new ArgumentResolver(operator, complete, now, results, this::previousResult);
         for (Step step : operator.plan().steps()) {
             if (step.role() == Role.TASK) {
                 results.put(step.name(), tasks.result(step, resource, () -> arguments.of(step)));
@@ -146,7 +146,7 @@ final class Reconciliation<P extends HasMetadata> {
                                         : unreadable)
                                 .ifPresent(problems::add);
                     } catch (Exception e) {
-                        failed(step.name(), e);
+                        toProblem(step.name(), e);
                     }
                 }
             }
@@ -157,11 +157,11 @@ final class Reconciliation<P extends HasMetadata> {
         try {
             action.run();
         } catch (RuntimeException e) {
-            failed(activity, e);
+            toProblem(activity, e);
         }
     }
 
-    private Problem failed(String method, Exception thrown) {
+    private Problem toProblem(String method, Exception thrown) {
         if (thrown instanceof NotLeadingException || (thrown instanceof StaleObjectException && !reportsConflicts)) {
             throw (RuntimeException) thrown;
         }
@@ -191,7 +191,7 @@ final class Reconciliation<P extends HasMetadata> {
     }
 
     private void add(Finalizer finalizer) {
-        if (!finalizer.isOn(resource)) {
+        if (!finalizer.isPresentOn(resource)) {
             resource = finalizer.add(state.refresh(resource));
             operator.resources().wrote(resource);
             state.load(resource);
@@ -210,23 +210,24 @@ final class Reconciliation<P extends HasMetadata> {
         try {
             Object[] arguments = from.of(step);
             observe(step, arguments);
-            results.put(step.name(), result(step, arguments, from.areKnown(step, arguments)));
+            results.put(step.name(), result(step, arguments, from.areResolved(step, arguments)));
         } catch (Exception e) {
-            results.put(step.name(), new StepResult.None(failed(step.name(), e)));
+            results.put(step.name(), new StepResult.None(toProblem(step.name(), e)));
         }
     }
 
     private StepResult result(Step step, Object[] arguments, boolean informed) throws Exception {
 
         return switch (step.role()) {
-            case RELATED -> related(operator, key, step, arguments, problems);
+            case RELATED -> resolveRelated(operator, key, step, arguments, problems);
             case DESIRED -> new StepResult.Objects(desired.apply(step, state.refresh(resource), arguments, informed));
             case PARTIAL ->
                 new StepResult.Objects(PartialObjects.apply(operator, key, step, arguments, results, actions));
             case EXTERNAL -> new StepResult.Value(external(step, arguments));
             case REPORTED -> {
                 report(operator.methods().callForValue(step, arguments));
-                statusIsComplete |= informed && status != null && step.gives().type() != Condition.class;
+                statusIsComplete |=
+                        informed && status != null && step.resultShape().type() != Condition.class;
                 yield new StepResult.Value(null);
             }
             case DEFAULTS, CHECK, TASK, READY, CLEANUP ->
@@ -234,12 +235,12 @@ final class Reconciliation<P extends HasMetadata> {
         };
     }
 
-    static StepResult related(OperatorContext<?> operator, Key key, Step step, Object[] arguments, Problems problems)
-            throws Exception {
+    static StepResult resolveRelated(
+            OperatorContext<?> operator, Key key, Step step, Object[] arguments, Problems problems) throws Exception {
         String method = operator.methods().describe(step);
         return switch (operator.related().find(key, step, operator.methods().callForValue(step, arguments), method)) {
-            case RelatedObjects.Found.Objects(var objects) -> new StepResult.Objects(objects);
-            case RelatedObjects.Found.Missing(var object, var ignored) -> {
+            case RelatedObjects.Resolution.Objects(var objects) -> new StepResult.Objects(objects);
+            case RelatedObjects.Resolution.Missing(var object, var ignored) -> {
                 Problem missing = new Problem(step.name(), Severity.WAITING, "Missing", object + " does not exist");
                 if (step.related().required()) {
                     problems.add(missing);
@@ -266,10 +267,10 @@ final class Reconciliation<P extends HasMetadata> {
     }
 
     /** Returns a method's previous result: its live objects, or its cached return value. */
-    private List<?> present(String method) {
+    private List<?> previousResult(String method) {
         Step step = operator.plan().step(method);
         return switch (step.role()) {
-            case DESIRED -> operator.own().of(key, step);
+            case DESIRED -> operator.dependents().of(key, step);
             case EXTERNAL ->
                 state.method(step).latest().<List<?>>map(DesiredObjects::each).orElse(List.of());
             case TASK -> state.task(step).latest(resource).stream().toList();

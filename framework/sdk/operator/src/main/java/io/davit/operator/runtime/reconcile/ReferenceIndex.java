@@ -20,24 +20,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReferenceIndex {
 
-    private static final String EVERYTHING = "";
+    private static final String MATCH_ALL = "";
 
     private final Map<String, Set<Key>> resources = new HashMap<>();
     private final Map<Key, Set<String>> topics = new HashMap<>();
 
     /** Registers references by name, which replace the resource's earlier ones. */
-    void inObject(Key resource, Key... objects) {
+    void registerNames(Key resource, Key... objects) {
         set(resource, Stream.of(objects).map(object -> "=" + object).collect(Collectors.toSet()));
     }
 
     /** Registers a reference by labels. Matching one of the labels is enough to enqueue the resource. */
-    void inLabels(Key resource, Map<String, String> labels) {
+    void registerLabels(Key resource, Map<String, String> labels) {
         set(
                 resource,
                 Set.of(labels.entrySet().stream()
                         .map(label -> label.getKey() + "=" + label.getValue())
                         .max(Comparator.naturalOrder())
-                        .orElse(EVERYTHING)));
+                        .orElse(MATCH_ALL)));
     }
 
     synchronized void forget(Key resource) {
@@ -50,19 +50,19 @@ final class ReferenceIndex {
     }
 
     /** Returns the resources that may reference a changed object by its name, or by its old or new labels. */
-    synchronized Set<Key> concernedBy(ObjectChange<?> change) {
-        Set<Key> concerned = new HashSet<>();
-        Stream.of(Stream.of(EVERYTHING, "=" + Key.of(change.object())), labels(change.before()), labels(change.after()))
+    synchronized Set<Key> affectedBy(ObjectChange<?> change) {
+        Set<Key> affected = new HashSet<>();
+        Stream.of(Stream.of(MATCH_ALL, "=" + Key.of(change.object())), labels(change.before()), labels(change.after()))
                 .flatMap(topics -> topics)
-                .forEach(topic -> concerned.addAll(resources.getOrDefault(topic, Set.of())));
-        return concerned;
+                .forEach(topic -> affected.addAll(resources.getOrDefault(topic, Set.of())));
+        return affected;
     }
 
-    private synchronized void set(Key resource, Set<String> given) {
-        if (!given.equals(topics.get(resource))) {
+    private synchronized void set(Key resource, Set<String> newKeys) {
+        if (!newKeys.equals(topics.get(resource))) {
             forget(resource);
-            topics.put(resource, given);
-            given.forEach(topic ->
+            topics.put(resource, newKeys);
+            newKeys.forEach(topic ->
                     resources.computeIfAbsent(topic, any -> new HashSet<>()).add(resource));
         }
     }

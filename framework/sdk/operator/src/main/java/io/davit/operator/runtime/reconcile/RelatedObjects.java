@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 /** Resolves the objects that an operator's {@code @Related} methods reference. */
 final class RelatedObjects {
 
-    private record Source(RelatedCache<?> objects, ReferenceIndex interests) {
+    private record Source(RelatedCache<?> objects, ReferenceIndex references) {
 
-        InformerCache<?> watched() {
-            return objects.watched();
+        InformerCache<?> informer() {
+            return objects.informer();
         }
 
         void forget(Key resource) {
-            interests.forget(resource);
+            references.forget(resource);
             objects.forget(resource);
         }
     }
@@ -42,7 +42,7 @@ final class RelatedObjects {
 
     RelatedObjects(OperatorPlan plan, InformerFactory shared, Set<String> namespaces) {
         plan.steps(Role.RELATED).forEach(step -> {
-            Class<? extends HasMetadata> type = step.gives().type().asSubclass(HasMetadata.class);
+            Class<? extends HasMetadata> type = step.resultShape().type().asSubclass(HasMetadata.class);
             Set<String> where = !plan.namespaced() || step.related().anyNamespace() ? Set.of() : namespaces;
             sources.put(step.name(), new Source(watch(type, step, shared, where), new ReferenceIndex()));
         });
@@ -51,48 +51,48 @@ final class RelatedObjects {
     private static <T extends HasMetadata> RelatedCache<T> watch(
             Class<T> type, Step step, InformerFactory shared, Set<String> namespaces) {
         WatchScope<T> scope = new WatchScope<>(Kind.of(type), step.related().selector(), "", namespaces, "");
-        return shared.related(scope, step.method().getReturnType() == Selection.class);
+        return shared.relatedCache(scope, step.method().getReturnType() == Selection.class);
     }
 
     Collection<InformerCache<?>> watches() {
         return sources.values().stream()
-                .<InformerCache<?>>map(Source::watched)
+                .<InformerCache<?>>map(Source::informer)
                 .distinct()
                 .toList();
     }
 
     /** The result of resolving a reference. */
-    sealed interface Found {
+    sealed interface Resolution {
 
-        record Objects(List<? extends HasMetadata> objects) implements Found {}
+        record Objects(List<? extends HasMetadata> objects) implements Resolution {}
 
         /**
          * A referenced object does not exist.
          *
-         * @param others the referenced objects that exist
+         * @param objects the referenced objects that exist
          */
-        record Missing(String object, List<? extends HasMetadata> others) implements Found {}
+        record Missing(String object, List<? extends HasMetadata> objects) implements Resolution {}
     }
 
     /** Resolves a method's references and registers the resource to be enqueued when they change. */
-    Found find(Key resource, Step step, Object result, String method) {
+    Resolution find(Key resource, Step step, Object result, String method) {
         Source source = source(step);
         return switch (result) {
             case Optional<?> optional
             when optional.isEmpty() -> {
                 source.forget(resource);
-                yield new Found.Objects(List.of());
+                yield new Resolution.Objects(List.of());
             }
             case Optional<?> optional -> find(resource, step, optional.get(), method);
-            case Ref<?> ref -> named(resource, step, List.of(ref), source, method);
-            case List<?> refs -> named(resource, step, refs, source, method);
+            case Ref<?> ref -> resolveByName(resource, step, List.of(ref), source, method);
+            case List<?> refs -> resolveByName(resource, step, refs, source, method);
             case Selection<?> selection -> {
-                source.interests().inLabels(resource, selection.labels());
+                source.references().registerLabels(resource, selection.labels());
                 String namespace = step.related().anyNamespace()
-                                || !source.watched().scope().kind().namespaced()
+                                || !source.informer().scope().kind().namespaced()
                         ? null
                         : resource.namespace();
-                yield new Found.Objects(source.objects().labelled(resource, namespace, selection.labels()));
+                yield new Resolution.Objects(source.objects().listByLabels(resource, namespace, selection.labels()));
             }
             default ->
                 throw new InvalidResultException(
@@ -100,8 +100,8 @@ final class RelatedObjects {
         };
     }
 
-    private static Found named(Key resource, Step step, List<?> refs, Source source, String method) {
-        Kind<?> kind = source.watched().scope().kind();
+    private static Resolution resolveByName(Key resource, Step step, List<?> refs, Source source, String method) {
+        Kind<?> kind = source.informer().scope().kind();
         Key[] keys = refs.stream()
                 .map(each -> {
                     if (each instanceof Ref<?> ref) {
@@ -110,25 +110,25 @@ final class RelatedObjects {
                     throw new InvalidResultException(method + " returned a list with null; omit it");
                 })
                 .toArray(Key[]::new);
-        source.interests().inObject(resource, keys);
-        List<HasMetadata> found = new ArrayList<>();
-        Map<Key, ? extends HasMetadata> existing = source.objects().named(resource, List.of(keys));
+        source.references().registerNames(resource, keys);
+        List<HasMetadata> objects = new ArrayList<>();
+        Map<Key, ? extends HasMetadata> existing = source.objects().getByNames(resource, List.of(keys));
         List<Key> missing = new ArrayList<>();
         for (Key key : keys) {
-            Optional.ofNullable(existing.get(key)).ifPresentOrElse(found::add, () -> missing.add(key));
+            Optional.ofNullable(existing.get(key)).ifPresentOrElse(objects::add, () -> missing.add(key));
         }
         return missing.isEmpty()
-                ? new Found.Objects(found)
-                : new Found.Missing(
+                ? new Resolution.Objects(objects)
+                : new Resolution.Missing(
                         kind.describe(
                                 missing.getFirst().namespace(),
                                 missing.getFirst().name()),
-                        found);
+                        objects);
     }
 
     private static Key key(Key resource, Step step, Ref<?> ref, Kind<?> kind, String method) {
         String namespace = !kind.namespaced() ? null : ref.namespace() == null ? resource.namespace() : ref.namespace();
-        refuseOtherNamespace(resource, step, namespace, method);
+        rejectOtherNamespace(resource, step, namespace, method);
         if (kind.namespaced() && namespace == null) {
             throw new InvalidResultException(
                     "%s references %s without a namespace; set one, because the resource is cluster-scoped"
@@ -137,11 +137,11 @@ final class RelatedObjects {
         return new Key(namespace, ref.name());
     }
 
-    private static void refuseOtherNamespace(Key resource, Step step, @Nullable String namespace, String method) {
-        String home = resource.namespace();
-        if (home != null
+    private static void rejectOtherNamespace(Key resource, Step step, @Nullable String namespace, String method) {
+        String homeNamespace = resource.namespace();
+        if (homeNamespace != null
                 && namespace != null
-                && !namespace.equals(home)
+                && !namespace.equals(homeNamespace)
                 && !step.related().anyNamespace()) {
             throw new InvalidResultException(
                     "%s references an object in namespace %s; set anyNamespace = true if that is intended"
@@ -156,9 +156,9 @@ final class RelatedObjects {
     /** Calls the listener with each change and the resources that it may concern. */
     void onChange(BiConsumer<Key, String> listener) {
         sources.values()
-                .forEach(source -> source.watched()
-                        .onChange(change -> source.interests()
-                                .concernedBy(change)
+                .forEach(source -> source.informer()
+                        .onChange(change -> source.references()
+                                .affectedBy(change)
                                 .forEach(resource -> listener.accept(
                                         resource, describe(source, change.object()) + " " + change.verb()))));
     }
@@ -166,7 +166,7 @@ final class RelatedObjects {
     /** The object may have only metadata, which does not tell its kind. */
     private static String describe(Source source, HasMetadata object) {
         Key key = Key.of(object);
-        return source.watched().scope().kind().describe(key.namespace(), key.name());
+        return source.informer().scope().kind().describe(key.namespace(), key.name());
     }
 
     private Source source(Step step) {

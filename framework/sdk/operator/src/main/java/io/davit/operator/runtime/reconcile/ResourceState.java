@@ -32,9 +32,9 @@ final class ResourceState {
      *
      * @param trigger whether its {@code @External} methods become due
      */
-    synchronized void enqueued(String why, boolean trigger) {
+    synchronized void recordEnqueue(String explanation, boolean trigger) {
         if (reason == null) {
-            reason = why;
+            reason = explanation;
         }
         triggered |= trigger;
     }
@@ -45,22 +45,22 @@ final class ResourceState {
         if (operator.plan().steps().stream().anyMatch(step -> step.role().hasSideEffects())) {
             external = state;
         }
-        if (takeTrigger()) {
+        if (consumeTrigger()) {
             state.trigger();
         }
         return state;
     }
 
-    synchronized Optional<String> takeReason() {
-        Optional<String> taken = Optional.ofNullable(reason);
+    synchronized Optional<String> consumeReason() {
+        Optional<String> previous = Optional.ofNullable(reason);
         reason = null;
-        return taken;
+        return previous;
     }
 
-    synchronized boolean takeTrigger() {
-        boolean taken = triggered;
+    synchronized boolean consumeTrigger() {
+        boolean previous = triggered;
         triggered = false;
-        return taken;
+        return previous;
     }
 
     /** Returns the number of consecutive reconciliations that had a conflict. */

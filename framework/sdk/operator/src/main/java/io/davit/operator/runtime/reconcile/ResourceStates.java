@@ -14,11 +14,11 @@ final class ResourceStates {
         return states.computeIfAbsent(key, any -> new ResourceState());
     }
 
-    /** Calls {@link ResourceState#enqueued}, atomically with respect to {@link #reset}. */
-    void enqueued(Key key, String reason, boolean trigger) {
-        states.compute(key, (any, present) -> {
-            ResourceState state = present == null ? new ResourceState() : present;
-            state.enqueued(reason, trigger);
+    /** Calls {@link ResourceState#recordEnqueue}, atomically with respect to {@link #reset}. */
+    void recordEnqueue(Key key, String reason, boolean trigger) {
+        states.compute(key, (any, existing) -> {
+            ResourceState state = existing == null ? new ResourceState() : existing;
+            state.recordEnqueue(reason, trigger);
             return state;
         });
     }
@@ -27,10 +27,10 @@ final class ResourceStates {
     void reset(Key key) {
         states.computeIfPresent(
                 key,
-                (any, old) -> old.takeReason()
+                (any, old) -> old.consumeReason()
                         .map(reason -> {
                             ResourceState state = new ResourceState();
-                            state.enqueued(reason, old.takeTrigger());
+                            state.recordEnqueue(reason, old.consumeTrigger());
                             return state;
                         })
                         .orElse(null));

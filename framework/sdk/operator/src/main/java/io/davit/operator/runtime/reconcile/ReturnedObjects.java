@@ -27,7 +27,7 @@ final class ReturnedObjects {
 
     static HasMetadata complete(OperatorContext<?> operator, Step step, HasMetadata returned, Object[] arguments) {
         String method = operator.methods().describe(step);
-        HasMetadata object = typed(operator.api(), step, returned, method);
+        HasMetadata object = toDeclaredType(operator.api(), step, returned, method);
         boolean once = step.desired().once();
         if (once
                 && object instanceof Job job
@@ -56,7 +56,7 @@ final class ReturnedObjects {
     }
 
     /** Converts an object to the class that the method declares for its kind. */
-    static HasMetadata typed(ApiClient api, Step step, HasMetadata object, String method) {
+    static HasMetadata toDeclaredType(ApiClient api, Step step, HasMetadata object, String method) {
         if (step.kinds().contains(object.getClass())) {
             return object;
         }

@@ -43,10 +43,10 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     private static final Logger LOG = LoggerFactory.getLogger(RunningOperator.class);
 
     /** After this many consecutive conflicts, they are reported and retried with backoff. */
-    private static final int MOST_CONFLICTS = 10;
+    private static final int MAX_CONFLICTS = 10;
 
     /** The work queue key for the scan for stray resources. No object has an empty name. */
-    private static final Key STRAYS = new Key(null, "");
+    private static final Key UNWATCHED_SCAN_KEY = new Key(null, "");
 
     private static final String START = "the operator started";
 
@@ -68,14 +68,14 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         this.finalization = new Finalization<>(operator);
         this.loop = shared.loop(operator.plan().name(), new Handler());
         watches().forEach(cache -> cache.onAccessRestored(this::resume));
-        operator.resources().onEviction(resource -> handOver(Key.of(resource)));
+        operator.resources().onEviction(resource -> release(Key.of(resource)));
         operator.resources().onChange(change -> {
             if (!started && isOutdated(change.object())) {
                 outdated.add(Key.of(change.object()));
             }
         });
-        new EventMapper<>(operator, this::wake);
-        operator.background().onNews(this::wake);
+        new EventMapper<>(operator, this::enqueueKey);
+        operator.background().onEvent(this::enqueueKey);
     }
 
     public OperatorPlan plan() {
@@ -103,7 +103,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 operator.plan().name(),
                 operator.resources().scope());
         started = true;
-        operator.kinds().start(reason -> operator.resources().keys().forEach(key -> wake(key, reason)));
+        operator.kinds().start(reason -> operator.resources().keys().forEach(key -> enqueueKey(key, reason)));
         addToBacklog(operator.resources().keys().stream(), outdated::contains);
         outdated.clear();
     }
@@ -125,7 +125,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     /** Enqueues a watched resource, and makes its {@code @External} methods due. */
     public void trigger(Key key) {
         if (operator.resources().get(key).isPresent()) {
-            wake(key, "a reconciliation was triggered", true);
+            enqueueKey(key, "a reconciliation was triggered", true);
         }
     }
 
@@ -138,8 +138,9 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     public boolean reconciles(HasMetadata object) {
         return operator.resources()
                 .get(Key.of(object))
-                .filter(known ->
-                        known.getMetadata().getUid().equals(object.getMetadata().getUid()))
+                .filter(cached -> cached.getMetadata()
+                        .getUid()
+                        .equals(object.getMetadata().getUid()))
                 .isPresent();
     }
 
@@ -148,7 +149,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         addToBacklog(
                 operator.resources().keys().stream().filter(resources),
                 key -> operator.resources().get(key).filter(this::isOutdated).isPresent());
-        loop.addToBacklog(STRAYS);
+        loop.addToBacklog(UNWATCHED_SCAN_KEY);
     }
 
     /** Returns the resources that have a background task. */
@@ -163,7 +164,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** Cancels the background tasks of these resources, and waits up to the timeout for them. */
     public void interrupt(Predicate<Key> resources, Duration timeout) {
-        operator.background().end(resources, timeout);
+        operator.background().cancelAll(resources, timeout);
     }
 
     /** Returns the number of cached resources. */
@@ -172,8 +173,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     }
 
     /** Returns whether the operator is idle. */
-    public boolean isQuiet() {
-        return loop.isQuiet() && operator.background().isQuiet() && watches().allMatch(InformerCache::isCaughtUp);
+    public boolean isIdle() {
+        return loop.isIdle() && operator.background().isIdle() && watches().allMatch(InformerCache::isCaughtUp);
     }
 
     public boolean isHealthy() {
@@ -191,20 +192,20 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                     loop.addToBacklog(key);
                 }
             });
-            loop.resetBackoff(STRAYS);
+            loop.resetBackoff(UNWATCHED_SCAN_KEY);
         } catch (RuntimeException e) {
             LOG.warn("{} could not list the resources that left its selector: {}", plan().name(), e.getMessage());
-            loop.retry(STRAYS);
+            loop.retry(UNWATCHED_SCAN_KEY);
         }
     }
 
     /** Allows background tasks. Called before the first reconciliation as the leader. */
-    public void lead() {
+    public void startLeading() {
         operator.background().open();
     }
 
     /** Cancels background tasks after the leadership is lost. */
-    public void follow() {
+    public void stopLeading() {
         operator.background().interruptAll();
     }
 
@@ -221,13 +222,13 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         loop.close();
     }
 
-    private void wake(Key key, String reason) {
-        wake(key, reason, false);
+    private void enqueueKey(Key key, String reason) {
+        enqueueKey(key, reason, false);
     }
 
-    private void wake(Key key, String reason, boolean trigger) {
+    private void enqueueKey(Key key, String reason, boolean trigger) {
         if (started) {
-            operator.states().enqueued(key, reason, trigger);
+            operator.states().recordEnqueue(key, reason, trigger);
             loop.enqueue(key);
         }
     }
@@ -236,12 +237,12 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     private void resume() {
         if (started) {
             loop.resume();
-            loop.addToBacklog(STRAYS);
+            loop.addToBacklog(UNWATCHED_SCAN_KEY);
         }
     }
 
     /** Discards the state of a resource that another replica may reconcile before this one does again. */
-    private void handOver(Key key) {
+    private void release(Key key) {
         operator.states().remove(key);
 
         operator.related().forget(key);
@@ -257,23 +258,23 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             forget(key);
             return; // another installation may serve that namespace
         }
-        Optional<P> stays = operator.plan().selector().isEmpty()
+        Optional<P> remaining = operator.plan().selector().isEmpty()
                 ? Optional.empty()
                 : operator.api().find(operator.kind(), key.namespace(), key.name());
-        if (stays.isPresent()) {
+        if (remaining.isPresent()) {
             LabelSelector selector = LabelSelector.parse(operator.plan().selector());
             if (selector.matches(
-                    Objects.requireNonNullElse(stays.get().getMetadata().getLabels(), Map.of()))) {
+                    Objects.requireNonNullElse(remaining.get().getMetadata().getLabels(), Map.of()))) {
                 return; // the watch is behind, and will report it
             }
-            if (!isCleared(key, stays.get().getMetadata().getUid())) {
+            if (!isCleared(key, remaining.get().getMetadata().getUid())) {
                 loop.retry(key);
                 return;
             }
-            ReconcileResult<P> done =
-                    finalization.run(stays.get(), operator.states().of(key).external(operator, stays.get()), true);
+            ReconcileResult<P> done = finalization.run(
+                    remaining.get(), operator.states().of(key).external(operator, remaining.get()), true);
             if (!done.problems().isEmpty()) {
-                done.problems().forEach(problem -> tell(stays.get(), problem));
+                done.problems().forEach(problem -> reportProblem(remaining.get(), problem));
                 // No watch reports a change that would solve the problem.
                 loop.retry(key);
                 return;
@@ -298,7 +299,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         if (operator.states().of(key).bind(uid)) {
             return true;
         }
-        if (!operator.background().end(key)) {
+        if (!operator.background().cancelAll(key)) {
             return false;
         }
 
@@ -307,7 +308,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     }
 
     private void run(Key key, String trigger) {
-        Instant began = operator.clock().now();
+        Instant startTime = operator.clock().now();
         try {
             Optional<P> latest = operator.resources().get(key);
             if (latest.isEmpty()) {
@@ -323,14 +324,14 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             ExternalState external = state.external(operator, resource);
             ReconcileResult<P> done = resource.isMarkedForDeletion()
                     ? finalization.run(resource, external, false)
-                    : new Reconciliation<>(operator, resource, external, state.conflicts() >= MOST_CONFLICTS).run();
+                    : new Reconciliation<>(operator, resource, external, state.conflicts() >= MAX_CONFLICTS).run();
             if (done.problems().stream().noneMatch(problem -> problem.reason().equals("Conflict"))) {
                 operator.states().of(key).resetConflicts();
             }
-            finish(key, resource, done, trigger, began);
+            finish(key, resource, done, trigger, startTime);
         } catch (StaleObjectException e) {
-            if (!e.isAdoption() && operator.states().of(key).countConflict() > MOST_CONFLICTS) {
-                failed(key, e);
+            if (!e.isAdoption() && operator.states().of(key).countConflict() > MAX_CONFLICTS) {
+                handleFailure(key, e);
             } else {
                 LOG.debug("{}: {}", key, e.getMessage());
                 loop.requeueSoon(key);
@@ -338,12 +339,12 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         } catch (NotLeadingException e) {
             loop.requeueSoon(key);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
-            failed(key, e);
+            handleFailure(key, e);
         }
     }
 
     /** Reports a failure outside of the methods, such as a rejected finalizer, as far as the API server allows. */
-    private void failed(Key key, Throwable thrown) {
+    private void handleFailure(Key key, Throwable thrown) {
         String name = operator.kind().describe(key.namespace(), key.name());
         CredentialRedactor.warn(LOG, name + " was not reconciled: " + thrown.getMessage(), thrown);
         Instant now = operator.clock().now();
@@ -351,7 +352,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         Problem problem = new Problem(null, Severity.FAILED, "ReconcileFailed", Causes.describe(thrown));
         try {
             operator.resources().get(key).ifPresent(resource -> {
-                tell(resource, problem);
+                reportProblem(resource, problem);
                 operator.status().write(resource, null, List.of(), List.of(problem), now);
             });
         } catch (RuntimeException e) {
@@ -359,16 +360,16 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         }
     }
 
-    private void finish(Key key, P resource, ReconcileResult<P> done, String trigger, Instant began) {
-        if (done.written() != null) {
-            operator.resources().wrote(done.written());
+    private void finish(Key key, P resource, ReconcileResult<P> done, String trigger, Instant startTime) {
+        if (done.updated() != null) {
+            operator.resources().wrote(done.updated());
             // Removing the last finalizer deletes the resource, but the cache has it until the watch reports that.
-            boolean released = done.written().isMarkedForDeletion()
-                    && done.written().getFinalizers().isEmpty();
-            if (!released && EventMapper.matters(new ObjectChange<>(resource, done.written()))) {
+            boolean released = done.updated().isMarkedForDeletion()
+                    && done.updated().getFinalizers().isEmpty();
+            if (!released && EventMapper.triggersReconcile(new ObjectChange<>(resource, done.updated()))) {
                 // The response includes another client's change, which the informer will later suppress as already
                 // seen.
-                wake(key, operator.kind().name() + " changed");
+                enqueueKey(key, operator.kind().name() + " changed");
             }
         }
         Instant next = next(key, done);
@@ -376,14 +377,14 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         Explanation explanation = new Explanation(
                 Kind.describe(resource),
                 trigger,
-                began,
-                Duration.between(began, operator.clock().now()),
+                startTime,
+                Duration.between(startTime, operator.clock().now()),
                 done.observed(),
                 done.actions(),
                 done.problems(),
                 next);
         explanations.add(key.toString(), explanation);
-        if (ReconcileEvents.areWanted(resource)) {
+        if (ReconcileEvents.areEnabled(resource)) {
             ReconcileEvents.record(operator.events(), operator.plan().name(), resource, explanation);
         }
         if (!done.actions().isEmpty()) {
@@ -393,24 +394,24 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         boolean hasConditions = operator.status().storesConditions();
         done.problems().stream()
                 .filter(problem -> problem.severity() != Severity.WAITING || !hasConditions)
-                .forEach(problem -> tell(resource, problem));
+                .forEach(problem -> reportProblem(resource, problem));
     }
 
-    private void tell(P resource, Problem problem) {
+    private void reportProblem(P resource, Problem problem) {
         operator.warn(resource, problem.reason(), problem.toString());
     }
 
     private @Nullable Instant next(Key key, ReconcileResult<P> done) {
         Instant now = operator.clock().now();
-        Instant again = done.retry() ? now.plus(loop.nextBackoff(key)) : null;
-        if (again == null) {
+        Instant requeueAt = done.retry() ? now.plus(loop.nextBackoff(key)) : null;
+        if (requeueAt == null) {
             loop.resetBackoff(key);
         }
         loop.countRetries(done.callRetries());
         return Stream.of(
-                        Optional.ofNullable(again),
+                        Optional.ofNullable(requeueAt),
                         Optional.ofNullable(done.retryAfter()).map(now::plus),
-                        Optional.ofNullable(done.alarm()))
+                        Optional.ofNullable(done.requeueAt()))
                 .flatMap(Optional::stream)
                 .min(Instant::compareTo)
                 .orElse(null);
@@ -431,15 +432,15 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
         @Override
         public void due(Key key) {
-            operator.states().enqueued(key, "a scheduled requeue was due", false);
+            operator.states().recordEnqueue(key, "a scheduled requeue was due", false);
         }
 
         @Override
         public void admit(Key key, Runnable reconciliation) {
-            if (key.equals(STRAYS)) {
+            if (key.equals(UNWATCHED_SCAN_KEY)) {
                 adoptStrays();
             } else if (!shards.run(key, () -> throttle(key, reconciliation))) {
-                handOver(key);
+                release(key);
             }
         }
 
@@ -453,7 +454,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         @Override
         public void reconcile(Key key) {
             ResourceState state = operator.states().of(key);
-            String reason = state.takeReason().orElse(START);
+            String reason = state.consumeReason().orElse(START);
 
             run(key, reason);
         }

@@ -38,15 +38,15 @@ public record SharedRuntime(
         Supplier<Backoff<Key>> backoff) {
 
     /** Returns a copy for a controller that has its own client. */
-    public SharedRuntime through(KubernetesClient client) {
-        ApiClient own = api.through(client);
+    public SharedRuntime withClient(KubernetesClient client) {
+        ApiClient dedicatedApi = api.through(client);
         return new SharedRuntime(
-                own,
+                dedicatedApi,
                 asLeader,
                 shards,
-                watches.forAnother(),
+                watches.newView(),
                 turns,
-                new EventRecorder(own, clock),
+                new EventRecorder(dedicatedApi, clock),
                 clock,
                 telemetry,
                 namespaces,
@@ -58,15 +58,15 @@ public record SharedRuntime(
      *
      * @param client a client whose writes are not restricted yet
      */
-    public SharedRuntime guardedBy(BooleanSupplier mayAct, KubernetesClient client, WorkerPool workers) {
-        ApiClient own = api.through(ClientVariant.of(client, "leader", new LeaderWriteInterceptor(mayAct)));
+    public SharedRuntime guardedBy(BooleanSupplier guard, KubernetesClient client, WorkerPool workers) {
+        ApiClient dedicatedApi = api.through(ClientVariant.of(client, "leader", new LeaderWriteInterceptor(guard)));
         return new SharedRuntime(
-                own,
-                new LeaderCallGuard(mayAct),
+                dedicatedApi,
+                new LeaderCallGuard(guard),
                 shards,
                 watches,
                 workers,
-                new EventRecorder(own, clock),
+                new EventRecorder(dedicatedApi, clock),
                 clock,
                 telemetry,
                 namespaces,
@@ -87,7 +87,7 @@ public record SharedRuntime(
                         api,
                         asLeader,
                         externalCalls,
-                        watches.forAnother(),
+                        watches.newView(),
                         namespaces,
                         events,
                         clock,

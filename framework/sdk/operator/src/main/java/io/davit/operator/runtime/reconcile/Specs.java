@@ -33,7 +33,7 @@ public final class Specs {
 
     /** Runs the {@code @Check} methods, adds their failures to the problems, and returns whether all of them passed. */
     static boolean check(OperatorContext<?> operator, HasMetadata resource, Problems problems) {
-        int known = problems.all().size();
+        int previousProblemCount = problems.all().size();
         operator.plan()
                 .steps(Role.CHECK)
                 .filter(step -> !step.isForAdmissionOnly())
@@ -44,7 +44,7 @@ public final class Specs {
                         problems.thrown(step.name(), e);
                     }
                 });
-        return problems.all().size() == known;
+        return problems.all().size() == previousProblemCount;
     }
 
     /** @param method that returned the spec, for messages */

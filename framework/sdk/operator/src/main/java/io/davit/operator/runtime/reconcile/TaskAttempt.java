@@ -60,7 +60,7 @@ final class TaskAttempt implements TaskContext<Object> {
         });
         call.complete(started);
         started.detachAfter(Duration.ZERO);
-        if (started.hasEnded()) {
+        if (started.isFinished()) {
             started.enqueue();
         }
     }

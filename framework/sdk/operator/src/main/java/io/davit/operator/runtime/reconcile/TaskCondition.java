@@ -96,8 +96,8 @@ record TaskCondition(String status, String reason, String message, int failedAtt
                 "True", "Succeeded", "The task has completed", failedAttempts, now.truncatedTo(ChronoUnit.SECONDS));
     }
 
-    TaskCondition failed(String why, String cause, Instant now) {
+    TaskCondition failed(String reason, String cause, Instant now) {
         return new TaskCondition(
-                "False", why, CredentialRedactor.redact(cause), failedAttempts, now.truncatedTo(ChronoUnit.SECONDS));
+                "False", reason, CredentialRedactor.redact(cause), failedAttempts, now.truncatedTo(ChronoUnit.SECONDS));
     }
 }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The state machine of a {@code @Task} method for one resource. A reconciliation calls {@link #advance}, writes the
- * resulting condition and status, and then calls {@link #written}, so an attempt starts only after it has been recorded.
+ * resulting condition and status, and then calls {@link #onStatusWritten}, so an attempt starts only after it has been recorded.
  */
 final class TaskMethod {
     private static final Logger LOG = LoggerFactory.getLogger(TaskMethod.class);
@@ -54,7 +54,7 @@ final class TaskMethod {
 
     // What the current reconciliation has decided.
     private @Nullable TaskCondition condition;
-    private Object @Nullable [] starting;
+    private Object @Nullable [] pendingArguments;
     private List<CompletableFuture<Boolean>> waiters = List.of();
 
     TaskMethod(OperatorContext<?> operator, Key key, Step step) {
@@ -65,9 +65,9 @@ final class TaskMethod {
 
     /** Takes in what has happened since the last reconciliation. This does not need the method's arguments. */
     void advance(HasMetadata resource, Now now) throws Exception {
-        starting = null;
+        pendingArguments = null;
         waiters = List.of();
-        condition = stored(resource).orElse(null);
+        condition = storedCondition(resource).orElse(null);
         TaskCondition current = condition == null ? TaskCondition.initial(now.instant()) : condition;
         if (current.isFinished() && (attempt != null || outcome != null)) {
             // Another replica, or a write whose response was lost, has stored the final status.
@@ -90,13 +90,13 @@ final class TaskMethod {
         Call call = running.call();
         // In this order, because the thread sets the value before it waits or ends.
         waiters = running.waiters();
-        boolean ended = call.hasEnded();
+        boolean finished = call.isFinished();
         status = step.isVoid() ? null : call.value().orElse(null);
         deadline = running.requestedDeadline().orElse(deadline);
         if (call.isInterrupted()) {
             waiters = List.of();
         }
-        if (!ended) {
+        if (!finished) {
             cancellation(resource, current, now).ifPresent(running::cancel);
             if (!call.isInterrupted()) {
                 condition = current.running(!running.isQueued());
@@ -105,7 +105,7 @@ final class TaskMethod {
         }
         if (call.isInterrupted()) {
             outcome = running.cancellation()
-                    .map(cause -> failed(current, cause, now))
+                    .map(cause -> failedCondition(current, cause, now))
                     .orElse(null);
         } else if (call.thrown() instanceof Exception thrown) {
             waitingSince = thrown instanceof Waiting ? running.waitingSince().orElse(now.instant()) : null;
@@ -118,7 +118,7 @@ final class TaskMethod {
 
     private TaskCondition afterException(Exception thrown, TaskCondition current, Now now) {
         if (thrown instanceof Stalled stalled) {
-            return failed(current, stalled, now);
+            return failedCondition(current, stalled, now);
         }
         failure = CallFailure.of(operator, key, step, thrown, failure);
         if (thrown instanceof Waiting) {
@@ -133,7 +133,7 @@ final class TaskMethod {
             return current; // a call from before a shard moved is still stopping
         }
         Optional<TaskCondition> finished = readOutcome(resource, current, now)
-                .or(() -> cancellation(resource, current, now).map(cause -> failed(current, cause, now)));
+                .or(() -> cancellation(resource, current, now).map(cause -> failedCondition(current, cause, now)));
         if (finished.isPresent() || !current.isRunning() || announced) {
             return finished.orElse(current.running(false));
         }
@@ -152,7 +152,7 @@ final class TaskMethod {
         return current.failedAttempts() >= step.task().attempts();
     }
 
-    private static TaskCondition failed(TaskCondition current, Stalled cause, Now now) {
+    private static TaskCondition failedCondition(TaskCondition current, Stalled cause, Now now) {
         return current.failed(cause.reason(), String.valueOf(cause.getMessage()), now.instant());
     }
 
@@ -184,7 +184,7 @@ final class TaskMethod {
                     ? Optional.of(current.succeeded(now.instant()))
                     : Optional.empty();
         } catch (Stalled e) {
-            return Optional.of(failed(current, e, now));
+            return Optional.of(failedCondition(current, e, now));
         }
     }
 
@@ -205,7 +205,7 @@ final class TaskMethod {
     /**
      * Returns the result of a task that has succeeded, and otherwise announces an attempt if one is due.
      *
-     * @throws ArgumentResolver.NotYet if the task has failed or has not finished
+     * @throws ArgumentResolver.UnresolvedArgumentException if the task has failed or has not finished
      */
     @Nullable
     Object result(HasMetadata resource, Callable<Object[]> arguments, Now now, Problems problems) throws Exception {
@@ -214,7 +214,7 @@ final class TaskMethod {
             return step.isVoid() ? Done.INSTANCE : latest(resource).orElse(null);
         }
         if (current.isFinished()) {
-            throw new ArgumentResolver.NotYet(
+            throw new ArgumentResolver.UnresolvedArgumentException(
                     new Problem(null, Severity.STALLED, current.reason(), "failed: " + current.message()));
         }
         if (attempt == null && !operator.background().isRunning(key, step)) {
@@ -227,18 +227,19 @@ final class TaskMethod {
                     now.reached(now.instant().plusMillis(1));
                 }
                 cancellation(resource, current, now); // schedules the deadline
-                throw new ArgumentResolver.NotYet(failure.problem());
+                throw new ArgumentResolver.UnresolvedArgumentException(failure.problem());
             }
             lastArguments = digest;
-            starting = resolved;
-            announced |= stored(resource).filter(TaskCondition::isRunning).isEmpty();
+            pendingArguments = resolved;
+            announced |=
+                    storedCondition(resource).filter(TaskCondition::isRunning).isEmpty();
             condition = current.running(true);
         }
         problems.add(ExternalMethod.inProgress(step));
         if (current.message().startsWith(STOPPED)) {
             problems.add(new Problem(null, Severity.WAITING, RESTARTED, current.message()));
         }
-        throw new ArgumentResolver.NotYet(ExternalMethod.inProgress(step));
+        throw new ArgumentResolver.UnresolvedArgumentException(ExternalMethod.inProgress(step));
     }
 
     /** Returns the status that the task has reported and that may not be stored yet. */
@@ -253,16 +254,16 @@ final class TaskMethod {
     /** Returns what an {@code Optional} parameter receives. */
     Optional<Object> latest(HasMetadata resource) {
         return step.isVoid()
-                ? stored(resource).filter(TaskCondition::hasSucceeded).map(any -> Done.INSTANCE)
+                ? storedCondition(resource).filter(TaskCondition::hasSucceeded).map(any -> Done.INSTANCE)
                 : reportedStatus().or(() -> Optional.ofNullable(((CustomResource<?, ?>) resource).getStatus()));
     }
 
     TaskState<Object> state(HasMetadata resource) {
-        Optional<TaskCondition> known = Optional.ofNullable(condition);
+        Optional<TaskCondition> current = Optional.ofNullable(condition);
         return new TaskState<>(
                 step.isVoid() ? Optional.empty() : latest(resource),
-                known.map(TaskCondition::failedAttempts).orElse(0),
-                known.flatMap(TaskCondition::failure));
+                current.map(TaskCondition::failedAttempts).orElse(0),
+                current.flatMap(TaskCondition::failure));
     }
 
     /**
@@ -270,14 +271,14 @@ final class TaskMethod {
      *
      * @param accepted false if the API server rejected the reported status, so that only the conditions were written
      */
-    void written(HasMetadata before, HasMetadata after, boolean accepted) {
+    void onStatusWritten(HasMetadata before, HasMetadata after, boolean accepted) {
         if (condition == null) {
             return;
         }
-        TaskCondition stored = stored(after)
+        TaskCondition stored = storedCondition(after)
                 .orElseThrow(() -> new InvalidResultException(
                         "a task stores its outcome in status.conditions; add them to the CRD"));
-        if (stored(before).filter(each -> !each.isFinished()).isPresent()) {
+        if (storedCondition(before).filter(each -> !each.isFinished()).isPresent()) {
             stored.failure()
                     .ifPresent(cause ->
                             LOG.warn("{} failed ({}): {}", Kind.describe(after), cause.reason(), cause.message()));
@@ -288,15 +289,15 @@ final class TaskMethod {
             status = null;
         }
         waiters.forEach(waiter -> waiter.complete(accepted));
-        if (starting != null && stored.isRunning()) {
+        if (pendingArguments != null && stored.isRunning()) {
             TaskAttempt next = new TaskAttempt(stored, waitingSince);
-            next.start(operator, step, starting, after);
+            next.start(operator, step, pendingArguments, after);
             attempt = next;
         }
-        starting = null;
+        pendingArguments = null;
     }
 
-    private Optional<TaskCondition> stored(HasMetadata resource) {
+    private Optional<TaskCondition> storedCondition(HasMetadata resource) {
         return TaskCondition.find(step, operator.status().conditions(resource));
     }
 }

@@ -23,7 +23,7 @@ final class Tasks<P extends HasMetadata> {
     private final OperatorContext<P> operator;
     private final Now now;
     private final Problems problems;
-    private final Map<Step, TaskMethod> advanced = new LinkedHashMap<>();
+    private final Map<Step, TaskMethod> advancedTasks = new LinkedHashMap<>();
     private final Map<Step, Problem> broken = new HashMap<>();
 
     /** Advances the tasks, so that their checkpoints and outcomes are stored even if no method can run. */
@@ -35,7 +35,7 @@ final class Tasks<P extends HasMetadata> {
             operator.plan().steps(Role.TASK).forEach(step -> {
                 try {
                     state.task(step).advance(resource, now);
-                    advanced.put(step, state.task(step));
+                    advancedTasks.put(step, state.task(step));
                 } catch (Exception e) {
                     broken.put(step, problems.thrown(step.name(), e));
                 }
@@ -45,7 +45,7 @@ final class Tasks<P extends HasMetadata> {
 
     /** @param arguments called only if an attempt may start, so that a finished task does not depend on them */
     StepResult result(Step step, P resource, Callable<Object[]> arguments) {
-        TaskMethod task = advanced.get(step);
+        TaskMethod task = advancedTasks.get(step);
         if (task == null) {
             return new StepResult.None(Objects.requireNonNull(broken.get(step)));
         }
@@ -66,7 +66,7 @@ final class Tasks<P extends HasMetadata> {
     Optional<P> writeStatus(P resource, @Nullable Object reported, List<Condition> others) {
         List<Condition> conditions = new ArrayList<>();
         Object status = reported;
-        for (Map.Entry<Step, TaskMethod> each : advanced.entrySet()) {
+        for (Map.Entry<Step, TaskMethod> each : advancedTasks.entrySet()) {
             TaskMethod task = each.getValue();
             task.condition().ifPresent(conditions::add);
             status = status == null ? task.reportedStatus().orElse(null) : status;
@@ -77,13 +77,13 @@ final class Tasks<P extends HasMetadata> {
             }
         }
         conditions.addAll(others);
-        int known = problems.all().size();
+        int previousProblemCount = problems.all().size();
         Optional<P> written = operator.status()
                 .write(resource, status, conditions, problems.all(), now.instant(), problems::addRetried);
-        boolean accepted = problems.all().size() == known;
-        advanced.forEach((step, task) -> {
+        boolean accepted = problems.all().size() == previousProblemCount;
+        advancedTasks.forEach((step, task) -> {
             try {
-                task.written(resource, written.orElse(resource), accepted);
+                task.onStatusWritten(resource, written.orElse(resource), accepted);
             } catch (InvalidResultException e) {
                 problems.thrown(step.name(), e);
             }

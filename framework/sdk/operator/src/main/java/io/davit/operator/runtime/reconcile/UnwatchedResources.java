@@ -23,20 +23,20 @@ final class UnwatchedResources<P extends HasMetadata> {
 
     /** Passes each resource with dependents or the finalizer to the action. A failing namespace does not hide the others. */
     void forEach(Consumer<Key> action) {
-        operator.own().resources().forEach(action);
+        operator.dependents().resources().forEach(action);
         // Only resources that do not match the selector can be missing from the cache.
         if (operator.plan().selector().isEmpty() || !operator.plan().needsFinalizer()) {
             return;
         }
         Set<String> namespaces = operator.resources().scope().namespaces();
         if (namespaces.isEmpty()) {
-            finalized(namespaces).forEach(action);
+            keysWithFinalizer(namespaces).forEach(action);
         }
         KubernetesClientException failure = null;
         for (String namespace : namespaces) {
             try {
                 if (!operator.resources().isForbidden(namespace)) {
-                    finalized(Set.of(namespace)).forEach(action);
+                    keysWithFinalizer(Set.of(namespace)).forEach(action);
                 }
             } catch (KubernetesClientException e) {
                 failure = e;
@@ -47,10 +47,10 @@ final class UnwatchedResources<P extends HasMetadata> {
         }
     }
 
-    private Stream<Key> finalized(Set<String> namespaces) {
+    private Stream<Key> keysWithFinalizer(Set<String> namespaces) {
         return operator.api()
                 .list(operator.kind(), namespaces)
-                .filter(it -> finalizer.isOn(it) || finalizer.teardown().isOn(it))
+                .filter(it -> finalizer.isPresentOn(it) || finalizer.teardown().isPresentOn(it))
                 .map(Key::of);
     }
 }

@@ -17,7 +17,7 @@ public final class LocalShards {
 
     private final BooleanSupplier hasLease;
     private final int[] running = new int[Shards.COUNT];
-    private Shards held;
+    private Shards owned;
     private Shards loading = Shards.NONE;
     private volatile Shards cached;
     private volatile Shards open;
@@ -25,7 +25,7 @@ public final class LocalShards {
     /** @param hasLease whether this replica has renewed the Lease recently enough to act */
     LocalShards(Shards initial, BooleanSupplier hasLease) {
         this.hasLease = hasLease;
-        this.held = initial;
+        this.owned = initial;
         this.cached = initial;
         this.open = initial;
     }
@@ -86,8 +86,8 @@ public final class LocalShards {
         }
     }
 
-    synchronized Shards held() {
-        return held;
+    synchronized Shards owned() {
+        return owned;
     }
 
     /** Returns whether no reconciliation is running. */
@@ -97,14 +97,14 @@ public final class LocalShards {
 
     /** Returns whether exactly the held shards are cached and open. */
     synchronized boolean isSettled() {
-        return open.equals(held) && cached.equals(held);
+        return open.equals(owned) && cached.equals(owned);
     }
 
     /** Sets the held shards, and closes all others immediately. */
     synchronized void hold(Shards shards) {
-        held = shards;
-        open = open.within(shards);
-        loading = loading.within(shards);
+        owned = shards;
+        open = open.intersect(shards);
+        loading = loading.intersect(shards);
         notifyAll();
     }
 
@@ -121,7 +121,7 @@ public final class LocalShards {
                         .thenComparing(Comparator.<Integer>reverseOrder()))
                 .limit(count)
                 .mapToInt(Integer::intValue));
-        hold(held.minus(closed));
+        hold(owned.minus(closed));
         return closed;
     }
 
@@ -138,13 +138,13 @@ public final class LocalShards {
     }
 
     /** Starts caching the held shards that are not cached, and returns whether there are any. */
-    synchronized boolean beginLoading() {
-        loading = held.minus(cached);
+    synchronized boolean startLoading() {
+        loading = owned.minus(cached);
         cached = cached.plus(loading);
         return !loading.isEmpty();
     }
 
-    /** Opens and returns the shards that have been held without interruption since {@link #beginLoading}. */
+    /** Opens and returns the shards that have been held without interruption since {@link #startLoading}. */
     synchronized Shards finishLoading() {
         Shards loaded = loading;
         open = open.plus(loaded);

@@ -14,7 +14,7 @@ record ShardLoader(LocalShards shards, ShardedWork work) implements Runnable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 shards.awaitChange();
-                follow();
+                sync();
                 LOG.info("This replica reconciles {} of {} shards", shards.openCount(), Shards.COUNT);
             }
         } catch (InterruptedException e) {
@@ -23,10 +23,10 @@ record ShardLoader(LocalShards shards, ShardedWork work) implements Runnable {
     }
 
     /** Evicts the shards that were closed, then loads and opens the newly held ones. */
-    void follow() throws InterruptedException {
+    void sync() throws InterruptedException {
         shards.uncacheClosed();
         work.evict();
-        if (shards.beginLoading()) {
+        if (shards.startLoading()) {
             work.load();
             work.enqueue(shards.finishLoading()::contains);
         }

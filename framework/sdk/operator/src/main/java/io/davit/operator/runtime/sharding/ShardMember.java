@@ -29,12 +29,12 @@ final class ShardMember implements LeaseHolder {
 
     private final String identity;
     private final LeaseTimes times;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final LocalShards local;
     private final ShardedWork work;
     private final Listener listener;
     private final Map<String, Sighting> sightings = new HashMap<>();
-    private Set<String> known = Set.of();
+    private Set<String> knownReplicas = Set.of();
     private long joinedAt;
     private long renewals;
     private ShardTable proposed = ShardTable.EMPTY;
@@ -46,19 +46,19 @@ final class ShardMember implements LeaseHolder {
         boolean isMember();
 
         /** Called after each successful renewal. */
-        void assigned(Replica entry, int replicas);
+        void onRenewed(Replica entry, int replicas);
     }
 
     ShardMember(
             String identity,
             LeaseTimes times,
-            LongSupplier nanos,
+            LongSupplier nanoTime,
             LocalShards local,
             ShardedWork work,
             Listener listener) {
         this.identity = identity;
         this.times = times;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
         this.local = local;
         this.work = work;
         this.listener = listener;
@@ -80,23 +80,23 @@ final class ShardMember implements LeaseHolder {
         ShardTable table = renewal ? withoutExpired(ShardTable.of(lease).orElseThrow()) : ShardTable.EMPTY;
         Replica before = table.replicas().get(identity);
         if (listener.isMember()
-                ? before == null || !local.held().minus(before.shards()).isEmpty()
+                ? before == null || !local.owned().minus(before.shards()).isEmpty()
                 : !local.isIdle()) {
             // This replica was removed, or a reconciliation of its previous term could still write.
             return false;
         }
-        Shards mine = before == null ? Shards.NONE : before.shards();
+        Shards owned = before == null ? Shards.NONE : before.shards();
         boolean leader = (before != null && before.leader()) || !table.hasLeader();
         int seconds = Math.toIntExact(Math.ceilDiv(times.lease().toMillis(), 1000));
-        table = table.with(identity, new Replica(mine, leader, ++renewals, seconds));
-        proposed = table.with(identity, new Replica(rebalanced(table, mine), leader, renewals, seconds));
+        table = table.with(identity, new Replica(owned, leader, ++renewals, seconds));
+        proposed = table.with(identity, new Replica(rebalance(table, owned), leader, renewals, seconds));
         proposed.writeTo(lease);
         return true;
     }
 
     @Override
-    public void written() {
-        listener.assigned(
+    public void onWritten() {
+        listener.onRenewed(
                 proposed.replicas().getOrDefault(identity, new Replica(Shards.NONE, false, 0, 0)),
                 proposed.replicas().size());
     }
@@ -123,7 +123,7 @@ final class ShardMember implements LeaseHolder {
     }
 
     private ShardTable withoutExpired(ShardTable table) {
-        long now = nanos.getAsLong();
+        long now = nanoTime.getAsLong();
         sightings.keySet().retainAll(table.replicas().keySet());
         Map<String, Boolean> expired = new HashMap<>();
         table.replicas().forEach((other, replica) -> {
@@ -137,30 +137,30 @@ final class ShardMember implements LeaseHolder {
         return table.without(other -> expired.getOrDefault(other, false));
     }
 
-    private Shards rebalanced(ShardTable table, Shards mine) {
-        int missing = table.quota(identity) - mine.size();
+    private Shards rebalance(ShardTable table, Shards owned) {
+        int missing = table.quota(identity) - owned.size();
         if (isForming(table)) {
-            return mine;
+            return owned;
         }
         return missing >= 0
-                ? mine.plus(Shards.of(table.free().stream().limit(missing)))
-                : mine.minus(release(mine, -missing));
+                ? owned.plus(Shards.of(table.free().stream().limit(missing)))
+                : owned.minus(release(owned, -missing));
     }
 
     /** Replicas that start together wait for each other, so that the first does not load all resources. */
     private boolean isForming(ShardTable table) {
-        long now = nanos.getAsLong();
-        if (!known.containsAll(table.replicas().keySet()) || !listener.isMember()) {
+        long now = nanoTime.getAsLong();
+        if (!knownReplicas.containsAll(table.replicas().keySet()) || !listener.isMember()) {
             joinedAt = now;
         }
-        known = Set.copyOf(table.replicas().keySet());
+        knownReplicas = Set.copyOf(table.replicas().keySet());
         return table.free().equals(Shards.ALL)
                 && now - joinedAt < times.retry().multipliedBy(2).toNanos();
     }
 
     /** Returns up to {@code count} shards in which nothing runs any more. One whose background task does not stop is kept. */
-    private Shards release(Shards mine, int count) {
-        Shards closed = local.closeIdle(mine, count, shardsOf(work.hardToMove()));
+    private Shards release(Shards owned, int count) {
+        Shards closed = local.closeIdle(owned, count, shardsOf(work.hardToMove()));
         work.interrupt(closed::contains, times.retry().dividedBy(4));
         return closed.minus(shardsOf(work.busy()));
     }

@@ -19,11 +19,11 @@ public final class Sharding implements Leadership {
 
     private final LocalShards local = new LocalShards(Shards.NONE, this::hasLease);
     private final ShardedWork work;
-    private final Runnable onLead;
-    private final Runnable onFollow;
+    private final Runnable onStartLeading;
+    private final Runnable onStopLeading;
     private final LeaderElection election;
     private final ShardLoader loader;
-    private final Thread loading;
+    private final Thread loaderThread;
     private volatile boolean member;
     private volatile boolean leader;
     private volatile int replicas;
@@ -31,23 +31,23 @@ public final class Sharding implements Leadership {
     /**
      * @param identity distinct for each replica
      * @param elect creates the election for a holder, and with a callback for the end of a term
-     * @param onLead called when this replica begins to lead
-     * @param onFollow called when it no longer does
+     * @param onStartLeading called when this replica begins to lead
+     * @param onStopLeading called when it no longer does
      */
     public Sharding(
             String identity,
             LeaseTimes times,
-            LongSupplier nanos,
+            LongSupplier nanoTime,
             BiFunction<LeaseHolder, Runnable, LeaderElection> elect,
             ShardedWork work,
-            Runnable onLead,
-            Runnable onFollow) {
+            Runnable onStartLeading,
+            Runnable onStopLeading) {
         this.work = work;
-        this.onLead = onLead;
-        this.onFollow = onFollow;
-        this.election = elect.apply(new ShardMember(identity, times, nanos, local, work, new Term()), this::endTerm);
+        this.onStartLeading = onStartLeading;
+        this.onStopLeading = onStopLeading;
+        this.election = elect.apply(new ShardMember(identity, times, nanoTime, local, work, new Term()), this::endTerm);
         this.loader = new ShardLoader(local, work);
-        this.loading = Thread.ofVirtual().name("shard-loader").unstarted(loader);
+        this.loaderThread = Thread.ofVirtual().name("shard-loader").unstarted(loader);
     }
 
     public LocalShards shards() {
@@ -56,7 +56,7 @@ public final class Sharding implements Leadership {
 
     @Override
     public void start() {
-        loading.start();
+        loaderThread.start();
         election.start();
     }
 
@@ -83,7 +83,7 @@ public final class Sharding implements Leadership {
     /** Gives up the shards, and releases the Lease if this is the last replica. */
     @Override
     public void close() {
-        loading.interrupt();
+        loaderThread.interrupt();
         election.close();
     }
 
@@ -102,11 +102,11 @@ public final class Sharding implements Leadership {
     private void lead(boolean leads) {
         if (leads != leader) {
             leader = leads;
-            (leads ? onLead : onFollow).run();
+            (leads ? onStartLeading : onStopLeading).run();
         }
     }
 
-    /** The election serializes {@link #assigned} with {@link #endTerm}. */
+    /** The election serializes {@link #onRenewed} with {@link #endTerm}. */
     private final class Term implements ShardMember.Listener {
 
         @Override
@@ -115,7 +115,7 @@ public final class Sharding implements Leadership {
         }
 
         @Override
-        public void assigned(Replica entry, int count) {
+        public void onRenewed(Replica entry, int count) {
             if (!member) {
                 if (!local.isIdle()) {
                     return; // the previous term ended during this renewal

@@ -79,7 +79,7 @@ public final class Shards {
         return of(stream().filter(shard -> !other.contains(shard)));
     }
 
-    Shards within(Shards other) {
+    Shards intersect(Shards other) {
         return of(stream().filter(other::contains));
     }
 

@@ -53,7 +53,7 @@ public final class ResultCodec {
     private static Stalled notStorable(Step step) {
         return new Stalled(
                 "ResultNotStored",
-                "%s cannot be converted to JSON and back; return a record or a string".formatted(step.gives()));
+                "%s cannot be converted to JSON and back; return a record or a string".formatted(step.resultShape()));
     }
 
     /** @throws Stalled if the method's return type has changed incompatibly */
@@ -64,7 +64,7 @@ public final class ResultCodec {
             throw new Stalled(
                     "ResultUnreadable",
                     "the stored result of %s is not a %s; use a type that can read earlier results"
-                            .formatted(step.name(), step.gives()));
+                            .formatted(step.name(), step.resultShape()));
         }
     }
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateAnnotation {
     private static final String SUFFIX = "/external-state";
-    private static final Pattern FORM = Pattern.compile("v1:([-0-9a-f]{36}):([-._a-zA-Z0-9]{1,253}):(.+)");
+    private static final Pattern PATTERN = Pattern.compile("v1:([-0-9a-f]{36}):([-._a-zA-Z0-9]{1,253}):(.+)");
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
@@ -45,7 +45,7 @@ public final class StateAnnotation {
     }
 
     /** Returns the annotations without the state of any operator. */
-    public static Map<String, String> others(ObjectMeta metadata) {
+    public static Map<String, String> otherAnnotations(ObjectMeta metadata) {
         Map<String, String> annotations =
                 new LinkedHashMap<>(Objects.requireNonNullElse(metadata.getAnnotations(), Map.of()));
         annotations.keySet().removeIf(name -> name.endsWith(SUFFIX));
@@ -91,7 +91,7 @@ public final class StateAnnotation {
      * @throws Stalled if the value was modified
      */
     Optional<StateRecord> decrypt(Key resource, String value) {
-        Matcher parts = FORM.matcher(value);
+        Matcher parts = PATTERN.matcher(value);
         if (!parts.matches()) {
             throw corrupt();
         }

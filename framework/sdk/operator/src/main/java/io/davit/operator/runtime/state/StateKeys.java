@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class StateKeys {
     private static final Logger LOG = LoggerFactory.getLogger(StateKeys.class);
     private static final Kind<Secret> SECRETS = Kind.of(Secret.class);
-    private static final Duration REFRESH = Duration.ofMinutes(1);
+    private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int KEY_BYTES = 32;
 
@@ -52,7 +52,7 @@ public final class StateKeys {
         try {
             if (!clock.instant().isBefore(refreshAt)) {
                 refresh();
-                refreshAt = clock.instant().plus(REFRESH);
+                refreshAt = clock.instant().plus(REFRESH_INTERVAL);
             }
             return keys.lastKey();
         } finally {

@@ -82,17 +82,17 @@ public final class StateRecord {
     }
 
     /** Returns the methods that may have been called. */
-    public Stream<String> begun() {
+    public Stream<String> startedMethods() {
         return json.path(CALLS).propertyStream().map(Map.Entry::getKey);
     }
 
-    public boolean hasBegun(String method) {
+    public boolean hasStarted(String method) {
         return json.path(CALLS).has(method);
     }
 
     /** Records the intent to call a method. The key is derived from the UID, so that it survives even the loss of the record. */
-    public void begin(String method, String uid) {
-        if (!hasBegun(method)) {
+    public void markStarted(String method, String uid) {
+        if (!hasStarted(method)) {
             String seed = uid + "/" + method + "/" + json.path(EPOCH).asInt();
             call(method)
                     .put(

@@ -37,12 +37,12 @@ public final class StateStore {
     private final Lock lock = new ReentrantLock();
 
     /** Changes that describe what has already happened, and that are therefore kept until a write succeeds. */
-    private final List<Consumer<StateRecord>> unsaved = new CopyOnWriteArrayList<>();
+    private final List<Consumer<StateRecord>> pendingChanges = new CopyOnWriteArrayList<>();
 
     private volatile StateRecord stored = StateRecord.empty();
 
     /** The response to the last write, until the cache has caught up. */
-    private volatile @Nullable HasMetadata written;
+    private volatile @Nullable HasMetadata lastWritten;
 
     private long resourceVersion;
     private boolean needsRepair;
@@ -57,26 +57,26 @@ public final class StateStore {
 
     /** Reads the record from a version of the resource, unless a later one is known. */
     public void observe(ObjectMeta metadata) {
-        locked(() -> {
+        withLock(() -> {
             if (version(metadata) > resourceVersion) {
-                StateRecord found = Optional.ofNullable(annotation.value(metadata))
+                StateRecord record = Optional.ofNullable(annotation.value(metadata))
                         .flatMap(value -> annotation.decrypt(key, value))
                         .orElseGet(StateRecord::empty);
-                needsRepair = found.revision() < stored.revision();
+                needsRepair = record.revision() < stored.revision();
                 if (!needsRepair) {
-                    stored = found;
+                    stored = record;
                 }
                 resourceVersion = version(metadata);
             }
             if (version(metadata) == resourceVersion) {
-                written = null;
+                lastWritten = null;
             }
         });
     }
 
     /** Returns a copy of the record, including unsaved changes. */
     public StateRecord get() {
-        List<Consumer<StateRecord>> changes = List.copyOf(unsaved); // first, because a write clears them last
+        List<Consumer<StateRecord>> changes = List.copyOf(pendingChanges); // first, because a write clears them last
         StateRecord state = stored.copy();
         changes.forEach(change -> change.accept(state));
         return state;
@@ -84,7 +84,7 @@ public final class StateStore {
 
     /** Returns the version of the resource that this store has written since, if there is one. */
     public <P extends HasMetadata> Optional<P> writtenAfter(P resource) {
-        return Optional.ofNullable(written)
+        return Optional.ofNullable(lastWritten)
                 .filter(each -> version(each.getMetadata()) > version(resource.getMetadata()))
                 .map(Kind.of(resource).type()::cast);
     }
@@ -95,13 +95,13 @@ public final class StateStore {
      * @throws StaleObjectException if the resource has changed since it was observed
      */
     public void update(Consumer<StateRecord> change) {
-        locked(() -> {
+        withLock(() -> {
             StateRecord next = get();
             change.accept(next);
             if (needsRepair || !next.exists() || !next.isSameAs(stored)) {
                 write(next);
             }
-            unsaved.clear();
+            pendingChanges.clear();
         });
     }
 
@@ -118,16 +118,16 @@ public final class StateStore {
 
     /** Stores a fact, even if the resource has changed. If that fails, the next write includes it. */
     public void record(Consumer<StateRecord> fact) {
-        locked(() -> {
-            unsaved.add(fact);
+        withLock(() -> {
+            pendingChanges.add(fact);
             flush();
         });
     }
 
     /** Writes the unsaved changes and repairs the annotation, if either is necessary. */
     public void flush() {
-        locked(() -> {
-            for (int attempt = 1; needsRepair || !unsaved.isEmpty(); attempt++) {
+        withLock(() -> {
+            for (int attempt = 1; needsRepair || !pendingChanges.isEmpty(); attempt++) {
                 try {
                     update(state -> {});
                 } catch (StaleObjectException e) {
@@ -156,7 +156,7 @@ public final class StateStore {
         try {
             HasMetadata response = api.merge(kind, target, patch, annotation.operator());
             resourceVersion = version(response.getMetadata());
-            written = response;
+            lastWritten = response;
             stored = next;
             needsRepair = false;
         } catch (KubernetesClientException e) {
@@ -171,7 +171,7 @@ public final class StateStore {
     }
 
     /** On Java 21, a request inside {@code synchronized} would pin the virtual thread's carrier. */
-    private void locked(Runnable action) {
+    private void withLock(Runnable action) {
         lock.lock();
         try {
             action.run();

@@ -30,11 +30,11 @@ public record Problem(@Nullable String method, Severity severity, String reason,
 
     @Override
     public String toString() {
-        return method == null || isNamed(method) ? message : method + ": " + message;
+        return method == null || startsWithMethod(method) ? message : method + ": " + message;
     }
 
     /** Whether the message begins with the method itself, as in {@code WebPages.door returned null}. */
-    private boolean isNamed(String given) {
-        return message.substring(0, message.indexOf(' ') + 1).contains("." + given);
+    private boolean startsWithMethod(String text) {
+        return message.substring(0, message.indexOf(' ') + 1).contains("." + text);
     }
 }

@@ -63,17 +63,17 @@ public final class Readiness {
      * @param prefix the prefix of the message
      */
     public static Optional<Problem> problem(String method, String prefix, HasMetadata object) {
-        return missing(object).map(lack -> {
+        return missing(object).map(notReadyReason -> {
             String subject = prefix + Kind.describe(object) + ": ";
             return failure(object)
                     .map(cause -> new Problem(
                             method, Severity.STALLED, Kind.of(object).name() + "Failed", subject + cause))
-                    .orElseGet(() -> new Problem(method, Severity.WAITING, "Progressing", subject + lack));
+                    .orElseGet(() -> new Problem(method, Severity.WAITING, "Progressing", subject + notReadyReason));
         });
     }
 
     /** Returns whether the object is a custom resource for which no controller has written a status yet. */
-    public static boolean lacksStatus(HasMetadata object) {
+    public static boolean hasNoStatus(HasMetadata object) {
         boolean custom = object instanceof CustomResource<?, ?>
                 || (object instanceof GenericKubernetesResource
                         && Kind.of(object).apiVersion().contains("."));
@@ -124,16 +124,16 @@ public final class Readiness {
         if (status == null || isStale(deployment, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
         }
-        int wanted = or(deployment.getSpec().getReplicas(), 1);
+        int desired = or(deployment.getSpec().getReplicas(), 1);
         int updated = or(status.getUpdatedReplicas(), 0);
         int available = or(status.getAvailableReplicas(), 0);
-        if (updated < wanted) {
-            return "%d of %d replicas are updated".formatted(updated, wanted);
+        if (updated < desired) {
+            return "%d of %d replicas are updated".formatted(updated, desired);
         }
         if (or(status.getReplicas(), 0) > updated) {
             return "%d old replicas are still running".formatted(or(status.getReplicas(), 0) - updated);
         }
-        return available < wanted ? "%d of %d replicas are available".formatted(available, wanted) : null;
+        return available < desired ? "%d of %d replicas are available".formatted(available, desired) : null;
     }
 
     private static @Nullable String statefulSet(StatefulSet set) {
@@ -141,17 +141,17 @@ public final class Readiness {
         if (status == null || isStale(set, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
         }
-        int wanted = or(set.getSpec().getReplicas(), 1);
+        int desired = or(set.getSpec().getReplicas(), 1);
         int ready = or(status.getReadyReplicas(), 0);
-        if (ready < wanted) {
-            return "%d of %d replicas are ready".formatted(ready, wanted);
+        if (ready < desired) {
+            return "%d of %d replicas are ready".formatted(ready, desired);
         }
         boolean rolling = status.getUpdateRevision() != null
                 && !status.getUpdateRevision().equals(status.getCurrentRevision())
                 && (set.getSpec().getUpdateStrategy() == null
                         || !"OnDelete".equals(set.getSpec().getUpdateStrategy().getType()));
-        return rolling && or(status.getUpdatedReplicas(), 0) < wanted
-                ? "%d of %d replicas are updated".formatted(or(status.getUpdatedReplicas(), 0), wanted)
+        return rolling && or(status.getUpdatedReplicas(), 0) < desired
+                ? "%d of %d replicas are updated".formatted(or(status.getUpdatedReplicas(), 0), desired)
                 : null;
     }
 
@@ -160,10 +160,10 @@ public final class Readiness {
         if (status == null || isStale(set, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
         }
-        int wanted = or(status.getDesiredNumberScheduled(), 0);
+        int desired = or(status.getDesiredNumberScheduled(), 0);
         int available = or(status.getNumberAvailable(), 0);
-        return available < wanted || or(status.getUpdatedNumberScheduled(), 0) < wanted
-                ? "%d of %d pods are available".formatted(available, wanted)
+        return available < desired || or(status.getUpdatedNumberScheduled(), 0) < desired
+                ? "%d of %d pods are available".formatted(available, desired)
                 : null;
     }
 
@@ -172,9 +172,9 @@ public final class Readiness {
         if (status == null || isStale(set, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
         }
-        int wanted = or(set.getSpec().getReplicas(), 1);
+        int desired = or(set.getSpec().getReplicas(), 1);
         int available = or(status.getAvailableReplicas(), 0);
-        return available < wanted ? "%d of %d replicas are available".formatted(available, wanted) : null;
+        return available < desired ? "%d of %d replicas are available".formatted(available, desired) : null;
     }
 
     private static @Nullable String pod(Pod pod) {
@@ -241,8 +241,9 @@ public final class Readiness {
                         .get(object.getClass())
                         .map(accessor -> accessor.getValue(object))
                         .orElse(null);
-        ObjectNode status =
-                value != null && JSON.valueToTree(value) instanceof ObjectNode own ? own : JSON.createObjectNode();
+        ObjectNode status = value != null && JSON.valueToTree(value) instanceof ObjectNode ownFields
+                ? ownFields
+                : JSON.createObjectNode();
         if (object.getMetadata() instanceof ObservedMeta observed) {
             if (!observed.conditions().isEmpty()) {
                 status.set("conditions", JSON.valueToTree(observed.conditions()));

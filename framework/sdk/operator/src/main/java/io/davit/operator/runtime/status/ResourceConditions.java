@@ -28,29 +28,30 @@ final class ResourceConditions {
     static final String RECONCILING = "Reconciling";
     static final String STALLED = "Stalled";
 
-    private static final int LONGEST_MESSAGE = 2000;
-    private static final int MOST_PROBLEMS = 5;
+    private static final int MAX_MESSAGE_LENGTH = 2000;
+    private static final int MAX_PROBLEMS = 5;
 
-    private static final int LONGEST_REPORTED_MESSAGE = 32_000;
-    private static final int LONGEST_REASON = 1024;
+    private static final int MAX_REPORTED_MESSAGE_LENGTH = 32_000;
+    private static final int MAX_REASON_LENGTH = 1024;
     private static final Pattern REASON = Pattern.compile("[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?");
-    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9]+");
+    private static final Pattern REASON_PATTERN = Pattern.compile("[A-Za-z0-9]+");
 
     private ResourceConditions() {}
 
     /** Returns the reason if {@code metav1.Condition} allows it, and otherwise converts it to CamelCase. */
-    static String reason(@Nullable String given) {
-        String reason = Objects.requireNonNullElse(given, "");
-        if (reason.length() <= LONGEST_REASON && REASON.matcher(reason).matches()) {
+    static String reason(@Nullable String raw) {
+        String reason = Objects.requireNonNullElse(raw, "");
+        if (reason.length() <= MAX_REASON_LENGTH && REASON.matcher(reason).matches()) {
             return reason;
         }
-        String words = WORD.matcher(reason)
+        String words = REASON_PATTERN
+                .matcher(reason)
                 .results()
                 .map(word -> Character.toUpperCase(word.group().charAt(0))
                         + word.group().substring(1))
                 .collect(Collectors.joining());
-        String named = words.isEmpty() ? "Unspecified" : Character.isDigit(words.charAt(0)) ? "Code" + words : words;
-        return named.substring(0, Math.min(named.length(), LONGEST_REASON));
+        String name = words.isEmpty() ? "Unspecified" : Character.isDigit(words.charAt(0)) ? "Code" + words : words;
+        return name.substring(0, Math.min(name.length(), MAX_REASON_LENGTH));
     }
 
     /**
@@ -58,7 +59,7 @@ final class ResourceConditions {
      *
      * @param rejected receives a message for each condition that must be omitted
      */
-    static List<Condition> repaired(List<Condition> reported, Consumer<String> rejected) {
+    static List<Condition> sanitize(List<Condition> reported, Consumer<String> rejected) {
         Set<String> types = new HashSet<>(Set.of(READY, RECONCILING, STALLED));
         List<Condition> repaired = new ArrayList<>();
         for (Condition each : reported) {
@@ -75,7 +76,7 @@ final class ResourceConditions {
                                 .findFirst()
                                 .orElse("Unknown"))
                         .withReason(reason(each.getReason()))
-                        .withMessage(truncated(message, LONGEST_REPORTED_MESSAGE))
+                        .withMessage(truncated(message, MAX_REPORTED_MESSAGE_LENGTH))
                         .build());
             }
         }
@@ -114,10 +115,10 @@ final class ResourceConditions {
 
     private static String message(List<Problem> problems) {
         String message =
-                problems.stream().limit(MOST_PROBLEMS).map(Problem::toString).collect(Collectors.joining("; "));
-        int more = problems.size() - MOST_PROBLEMS;
+                problems.stream().limit(MAX_PROBLEMS).map(Problem::toString).collect(Collectors.joining("; "));
+        int more = problems.size() - MAX_PROBLEMS;
         String all = more > 0 ? message + "; " + more + " more" : message;
-        return truncated(all, LONGEST_MESSAGE);
+        return truncated(all, MAX_MESSAGE_LENGTH);
     }
 
     private static Condition condition(String type, boolean status, String reason, String message) {

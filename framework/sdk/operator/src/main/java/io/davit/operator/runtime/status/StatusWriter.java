@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class StatusWriter<P extends HasMetadata> {
 
     /** The server may name only one undeclared field in each rejection. */
-    private static final int MOST_ATTEMPTS = 7;
+    private static final int MAX_ATTEMPTS = 7;
 
-    private static final Set<String> OURS =
+    private static final Set<String> MANAGED_CONDITIONS =
             Set.of(ResourceConditions.READY, ResourceConditions.RECONCILING, ResourceConditions.STALLED);
 
     private final ApiClient api;
@@ -66,14 +66,14 @@ public final class StatusWriter<P extends HasMetadata> {
 
     /** Returns the resource's stored conditions. */
     public List<Condition> conditions(HasMetadata resource) {
-        return conditions(present(resource));
+        return conditions(currentStatus(resource));
     }
 
     /** Returns whether the resource's status is that of its current generation. */
     public boolean isObserved(HasMetadata resource) {
         long observed = resource.getMetadata() instanceof ObservedMeta meta && meta.observedGeneration() != null
                 ? meta.observedGeneration()
-                : present(resource).path(UndeclaredFields.GENERATION).asLong();
+                : currentStatus(resource).path(UndeclaredFields.GENERATION).asLong();
         return Objects.equals(resource.getMetadata().getGeneration(), observed);
     }
 
@@ -135,7 +135,7 @@ public final class StatusWriter<P extends HasMetadata> {
                 failures.accept(problem);
             }
         };
-        List<Condition> conditions = ResourceConditions.repaired(reported, invalid);
+        List<Condition> conditions = ResourceConditions.sanitize(reported, invalid);
         Object values = status;
         while (true) {
             try {
@@ -175,10 +175,10 @@ public final class StatusWriter<P extends HasMetadata> {
         if (durable.isEmpty()) {
             return reported;
         }
-        Stream<Condition> kept = conditions(resource).stream()
+        Stream<Condition> retained = conditions(resource).stream()
                 .filter(each -> isDurable(each)
                         && reported.stream().noneMatch(other -> other.getType().equals(each.getType())));
-        return Stream.concat(kept, reported.stream()).toList();
+        return Stream.concat(retained, reported.stream()).toList();
     }
 
     /** Empty if the status was not found because the resource was deleted meanwhile. */
@@ -200,33 +200,33 @@ public final class StatusWriter<P extends HasMetadata> {
 
     private Optional<P> apply(
             P resource, @Nullable Object status, List<Condition> reported, List<Problem> problems, Instant now) {
-        ObjectNode present = present(resource);
+        ObjectNode existing = currentStatus(resource);
         long generation = Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
-        ObjectNode wanted = status == null ? present.deepCopy() : (ObjectNode) api.valueTree(status);
-        wanted.put(UndeclaredFields.GENERATION, generation);
-        wanted.set(
+        ObjectNode desired = status == null ? existing.deepCopy() : (ObjectNode) api.valueTree(status);
+        desired.put(UndeclaredFields.GENERATION, generation);
+        desired.set(
                 UndeclaredFields.CONDITIONS,
-                api.valueTree(ResourceConditions.of(problems, reported, conditions(present), generation, now)));
+                api.valueTree(ResourceConditions.of(problems, reported, conditions(existing), generation, now)));
         for (int attempt = 1; ; attempt++) {
-            undeclared.removeFrom(wanted, now);
-            if (!wanted.has(UndeclaredFields.CONDITIONS)) {
+            undeclared.removeFrom(desired, now);
+            if (!desired.has(UndeclaredFields.CONDITIONS)) {
                 storesConditions = false;
             }
-            if (comparable(wanted, reported).equals(comparable(present, reported))) {
+            if (comparable(desired, reported).equals(comparable(existing, reported))) {
                 return Optional.empty();
             }
             beforeWrite.accept(resource);
             try {
-                P answer = api.applyStatus(kind, body(resource, wanted), manager);
-                storesConditions = (answer.getMetadata() instanceof ObservedMeta meta
+                P response = api.applyStatus(kind, body(resource, desired), manager);
+                storesConditions = (response.getMetadata() instanceof ObservedMeta meta
                                 && !meta.conditions().isEmpty())
-                        || !present(answer).path("conditions").isEmpty();
-                if (!storesConditions && wanted.has(UndeclaredFields.CONDITIONS)) {
+                        || !currentStatus(response).path("conditions").isEmpty();
+                if (!storesConditions && desired.has(UndeclaredFields.CONDITIONS)) {
                     undeclared.add(UndeclaredFields.CONDITIONS, now);
                 }
-                return Optional.of(answer);
+                return Optional.of(response);
             } catch (KubernetesClientException e) {
-                if (attempt == MOST_ATTEMPTS || !undeclared.learn(String.valueOf(e.getMessage()), now)) {
+                if (attempt == MAX_ATTEMPTS || !undeclared.recordRejection(String.valueOf(e.getMessage()), now)) {
                     throw e;
                 }
             }
@@ -251,22 +251,22 @@ public final class StatusWriter<P extends HasMetadata> {
         return body;
     }
 
-    private ObjectNode present(HasMetadata resource) {
+    private ObjectNode currentStatus(HasMetadata resource) {
         if (Unreadable.of(resource).map(Unreadable::status).orElse(null) instanceof ObjectNode stored) {
             return stored.deepCopy();
         }
         Object status = resource instanceof CustomResource<?, ?> custom ? custom.getStatus() : null;
-        ObjectNode present =
+        ObjectNode existing =
                 status == null ? JsonNodeFactory.instance.objectNode() : (ObjectNode) api.valueTree(status);
         if (resource.getMetadata() instanceof ObservedMeta observed) {
             if (!observed.conditions().isEmpty()) {
-                present.set("conditions", api.valueTree(observed.conditions()));
+                existing.set("conditions", api.valueTree(observed.conditions()));
             }
             if (observed.observedGeneration() != null) {
-                present.put("observedGeneration", observed.observedGeneration());
+                existing.put("observedGeneration", observed.observedGeneration());
             }
         }
-        return present;
+        return existing;
     }
 
     private List<Condition> conditions(ObjectNode status) {
@@ -279,7 +279,8 @@ public final class StatusWriter<P extends HasMetadata> {
 
     /** Normalizes a status for comparison, ignoring other managers' conditions and the order of the operator's own. */
     private ObjectNode comparable(ObjectNode status, List<Condition> reported) {
-        Set<String> ours = Stream.concat(OURS.stream(), reported.stream().map(Condition::getType))
+        Set<String> ours = Stream.concat(
+                        MANAGED_CONDITIONS.stream(), reported.stream().map(Condition::getType))
                 .collect(Collectors.toSet());
         ObjectNode comparable = status.deepCopy();
         ArrayNode list = JsonNodeFactory.instance.arrayNode();

@@ -20,7 +20,7 @@ final class UndeclaredFields {
     static final String GENERATION = "observedGeneration";
 
     private static final Logger LOG = LoggerFactory.getLogger(UndeclaredFields.class);
-    private static final Duration MEMORY = Duration.ofMinutes(1);
+    private static final Duration TTL = Duration.ofMinutes(1);
     private static final Pattern REJECTED = Pattern.compile(
             "\\.status\\.(?:(conditions|observedGeneration)"
                     + "|conditions\\[[^\\]]*]\\.(observedGeneration|lastTransitionTime|reason|message)): field not declared in schema");
@@ -28,24 +28,24 @@ final class UndeclaredFields {
     private final String plural;
 
     /** The time since which each field has been omitted. Condition fields are named {@code conditions.<field>}. */
-    private final Map<String, Instant> omitted = new ConcurrentHashMap<>();
+    private final Map<String, Instant> omittedSince = new ConcurrentHashMap<>();
 
     UndeclaredFields(String plural) {
         this.plural = plural;
     }
 
     /** Records the fields that an API server error names, and returns whether there are any. */
-    boolean learn(String rejection, Instant now) {
+    boolean recordRejection(String rejection, Instant now) {
         List<String> fields = REJECTED.matcher(rejection)
                 .results()
-                .map(found -> found.group(1) != null ? found.group(1) : CONDITIONS + "." + found.group(2))
+                .map(match -> match.group(1) != null ? match.group(1) : CONDITIONS + "." + match.group(2))
                 .toList();
         fields.forEach(field -> add(field, now));
         return !fields.isEmpty();
     }
 
     void add(String field, Instant now) {
-        if (omitted.put(field, now) == null) {
+        if (omittedSince.put(field, now) == null) {
             LOG.warn(
                     "The CRD of {} does not declare status.{}, which is therefore not written; add the field, or generate the CRD",
                     plural,
@@ -54,8 +54,8 @@ final class UndeclaredFields {
     }
 
     void removeFrom(ObjectNode status, Instant now) {
-        omitted.forEach((field, since) -> {
-            if (now.isBefore(since.plus(MEMORY))) {
+        omittedSince.forEach((field, since) -> {
+            if (now.isBefore(since.plus(TTL))) {
                 status.remove(field);
                 if (field.startsWith(CONDITIONS + ".")) {
                     String name = field.substring(CONDITIONS.length() + 1);

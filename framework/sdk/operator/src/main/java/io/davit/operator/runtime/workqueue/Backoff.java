@@ -8,28 +8,28 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Backoff<K> {
 
     private final Duration initial;
-    private final Duration most;
+    private final Duration max;
     private final double multiplier;
-    private final Map<K, Integer> tries = new ConcurrentHashMap<>();
+    private final Map<K, Integer> attempts = new ConcurrentHashMap<>();
 
-    public Backoff(Duration initial, Duration most, double multiplier) {
+    public Backoff(Duration initial, Duration max, double multiplier) {
         this.initial = initial;
-        this.most = most;
+        this.max = max;
         this.multiplier = multiplier;
     }
 
     /** Returns the delay before the next attempt. */
     public Duration next(K resource) {
-        return delay(tries.merge(resource, 1, Integer::sum) - 1);
+        return delay(attempts.merge(resource, 1, Integer::sum) - 1);
     }
 
     /** Returns the delay after a failure that follows this many others. */
     public Duration delay(int failed) {
-        double pause = initial.toMillis() * Math.pow(multiplier, Math.min(failed, 100));
-        return Duration.ofMillis((long) Math.min(pause, (double) most.toMillis()));
+        double delayMillis = initial.toMillis() * Math.pow(multiplier, Math.min(failed, 100));
+        return Duration.ofMillis((long) Math.min(delayMillis, (double) max.toMillis()));
     }
 
     public void reset(K resource) {
-        tries.remove(resource);
+        attempts.remove(resource);
     }
 }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class ControllerLoop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ControllerLoop.class);
-    private static final Duration SOON = Duration.ofMillis(50);
+    private static final Duration REQUEUE_DELAY = Duration.ofMillis(50);
 
     /** What a loop runs. */
     public interface Handler {
@@ -71,13 +71,13 @@ public final class ControllerLoop implements AutoCloseable {
         this.queue = new WorkQueue<>(name, workers, meters, this::process);
         this.timer = new RequeueTimer<>(clock, key -> {
             handler.due(key);
-            queue.wake(key);
+            queue.add(key);
         });
     }
 
     /** Enqueues the key ahead of the backlog. */
     public void enqueue(Key key) {
-        queue.wake(key);
+        queue.add(key);
     }
 
     /** Enqueues the key with low priority. */
@@ -96,7 +96,7 @@ public final class ControllerLoop implements AutoCloseable {
 
     /** Requeues the key after a moment, without counting a failure. */
     public void requeueSoon(Key key) {
-        timer.set(key, clock.now().plus(SOON));
+        timer.set(key, clock.now().plus(REQUEUE_DELAY));
     }
 
     /** Requeues the key with backoff. */
@@ -106,7 +106,7 @@ public final class ControllerLoop implements AutoCloseable {
 
     /** Counts a failure, and returns the delay before the next attempt. */
     public Duration nextBackoff(Key key) {
-        meters.retried();
+        meters.recordRetry();
         return backoff.next(key);
     }
 
@@ -133,14 +133,14 @@ public final class ControllerLoop implements AutoCloseable {
     }
 
     /** Returns whether no key is being reconciled, queued or due. */
-    public boolean isQuiet() {
-        return queue.isQuiet() && !timer.isDue();
+    public boolean isIdle() {
+        return queue.isIdle() && !timer.isDue();
     }
 
     /** Counts retries that the controller schedules itself. */
     public void countRetries(int count) {
         for (int i = 0; i < count; i++) {
-            meters.retried();
+            meters.recordRetry();
         }
     }
 

@@ -8,23 +8,23 @@ import org.jspecify.annotations.Nullable;
 /** A set of FIFO queues that are served round-robin, so that a long one does not starve a short one. */
 final class FairQueue<T> {
 
-    private final SequencedMap<String, SequencedMap<Object, T>> lines = new LinkedHashMap<>();
+    private final SequencedMap<String, SequencedMap<Object, T>> queues = new LinkedHashMap<>();
     private int size;
 
-    void add(String line, Object key, T waiting) {
-        lines.computeIfAbsent(line, any -> new LinkedHashMap<>()).put(key, waiting);
+    void add(String queue, Object key, T waiting) {
+        queues.computeIfAbsent(queue, any -> new LinkedHashMap<>()).put(key, waiting);
         size++;
     }
 
     /** Removes an item from its queue, and returns null if it is not queued. */
     @Nullable
-    T remove(String line, Object key) {
-        SequencedMap<Object, T> waiting = lines.getOrDefault(line, new LinkedHashMap<>());
+    T remove(String queue, Object key) {
+        SequencedMap<Object, T> waiting = queues.getOrDefault(queue, new LinkedHashMap<>());
         T removed = waiting.remove(key);
         if (removed != null) {
             size--;
             if (waiting.isEmpty()) {
-                lines.remove(line);
+                queues.remove(queue);
             }
         }
         return removed;
@@ -32,11 +32,11 @@ final class FairQueue<T> {
 
     /** Removes and returns the head of the next queue. */
     T next() {
-        Map.Entry<String, SequencedMap<Object, T>> line = lines.pollFirstEntry();
-        T next = line.getValue().pollFirstEntry().getValue();
+        Map.Entry<String, SequencedMap<Object, T>> queue = queues.pollFirstEntry();
+        T next = queue.getValue().pollFirstEntry().getValue();
         size--;
-        if (!line.getValue().isEmpty()) {
-            lines.putLast(line.getKey(), line.getValue());
+        if (!queue.getValue().isEmpty()) {
+            queues.putLast(queue.getKey(), queue.getValue());
         }
         return next;
     }
@@ -46,7 +46,7 @@ final class FairQueue<T> {
     }
 
     void clear() {
-        lines.clear();
+        queues.clear();
         size = 0;
     }
 }

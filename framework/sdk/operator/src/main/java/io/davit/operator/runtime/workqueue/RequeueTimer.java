@@ -18,30 +18,30 @@ import org.jspecify.annotations.Nullable;
 /** Requeues keys at a scheduled time, with at most one entry per key and one thread for all. */
 public final class RequeueTimer<K> implements AutoCloseable {
 
-    private static final long LONGEST_WAIT = Duration.ofHours(1).toMillis();
+    private static final long MAX_WAIT_MILLIS = Duration.ofHours(1).toMillis();
 
     private final OperatorClock clock;
-    private final Consumer<K> wake;
-    private final Map<K, Instant> times = new HashMap<>();
+    private final Consumer<K> enqueue;
+    private final Map<K, Instant> dueTimes = new HashMap<>();
     private final TreeMap<Instant, List<K>> queue = new TreeMap<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("operator-alarms").factory());
-    private final Runnable ring = this::ring;
+    private final Runnable onDue = this::onDue;
     private @Nullable ScheduledFuture<?> next;
 
-    public RequeueTimer(OperatorClock clock, Consumer<K> wake) {
+    public RequeueTimer(OperatorClock clock, Consumer<K> enqueue) {
         this.clock = clock;
-        this.wake = wake;
-        clock.onAdvance(ring);
+        this.enqueue = enqueue;
+        clock.onAdvance(onDue);
     }
 
     /** Schedules the key, replacing any earlier schedule. */
     public synchronized void set(K resource, Instant time) {
         remove(resource);
-        times.put(resource, time);
+        dueTimes.put(resource, time);
         queue.computeIfAbsent(time, any -> new ArrayList<>(1)).add(resource);
         if (queue.firstKey().equals(time)) {
-            plan();
+            scheduleNext();
         }
     }
 
@@ -56,12 +56,12 @@ public final class RequeueTimer<K> implements AutoCloseable {
 
     @Override
     public void close() {
-        clock.forget(ring);
+        clock.forget(onDue);
         timer.shutdownNow();
     }
 
-    private void ring() {
-        due().forEach(wake);
+    private void onDue() {
+        due().forEach(enqueue);
     }
 
     private synchronized List<K> due() {
@@ -70,13 +70,13 @@ public final class RequeueTimer<K> implements AutoCloseable {
         while (!queue.isEmpty() && !queue.firstKey().isAfter(now)) {
             due.addAll(queue.pollFirstEntry().getValue());
         }
-        due.forEach(times::remove);
-        plan();
+        due.forEach(dueTimes::remove);
+        scheduleNext();
         return due;
     }
 
     private void remove(K resource) {
-        Instant time = times.remove(resource);
+        Instant time = dueTimes.remove(resource);
         if (time != null) {
             queue.computeIfPresent(time, (any, resources) -> {
                 resources.remove(resource);
@@ -85,13 +85,13 @@ public final class RequeueTimer<K> implements AutoCloseable {
         }
     }
 
-    private void plan() {
+    private void scheduleNext() {
         if (next != null) {
             next.cancel(false);
         }
         if (!queue.isEmpty() && !timer.isShutdown()) {
             long wait = Duration.between(clock.now(), queue.firstKey()).toMillis() + 1;
-            next = timer.schedule(ring, Math.clamp(wait, 0, LONGEST_WAIT), TimeUnit.MILLISECONDS);
+            next = timer.schedule(onDue, Math.clamp(wait, 0, MAX_WAIT_MILLIS), TimeUnit.MILLISECONDS);
         }
     }
 }

@@ -16,15 +16,15 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
     private final String name;
     private final WorkerPool workerPool;
     private final QueueMeters meters;
-    private final Consumer<K> work;
+    private final Consumer<K> handler;
 
     /** The queued keys, and whether each is in the low-priority backlog. */
-    private final Map<K, Boolean> waiting = new HashMap<>();
+    private final Map<K, Boolean> queued = new HashMap<>();
 
     /** The start time of each key in progress. */
     private final Map<K, Long> running = new HashMap<>();
 
-    private final Set<K> again = new HashSet<>();
+    private final Set<K> dirty = new HashSet<>();
 
     /** Keeps equal keys apart in the worker pool, even if their queues have the same name. */
     private record Item(WorkQueue<?> queue, Object key) {
@@ -35,32 +35,32 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
         }
     }
 
-    public WorkQueue(String name, WorkerPool workerPool, QueueMeters meters, Consumer<K> work) {
+    public WorkQueue(String name, WorkerPool workerPool, QueueMeters meters, Consumer<K> handler) {
         this.name = name;
         this.workerPool = workerPool;
         this.meters = meters;
-        this.work = work;
+        this.handler = handler;
         meters.show(this);
     }
 
     /** Enqueues the key ahead of the backlog. */
-    public void wake(K key) {
-        add(key, false);
+    public void add(K key) {
+        enqueue(key, false);
     }
 
     /** Enqueues the key with low priority. */
     public void addToBacklog(K key) {
-        add(key, true);
+        enqueue(key, true);
     }
 
     /** Returns whether no key is queued or in progress. */
-    public synchronized boolean isQuiet() {
-        return waiting.isEmpty() && running.isEmpty();
+    public synchronized boolean isIdle() {
+        return queued.isEmpty() && running.isEmpty();
     }
 
     @Override
-    public synchronized int waiting() {
-        return waiting.size();
+    public synchronized int depth() {
+        return queued.size();
     }
 
     @Override
@@ -68,41 +68,41 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
         return running.values().stream().mapToLong(Long::longValue).toArray();
     }
 
-    private synchronized void add(K key, boolean backlog) {
+    private synchronized void enqueue(K key, boolean backlog) {
         if (running.containsKey(key)) {
-            again.add(key);
+            dirty.add(key);
             return;
         }
-        Boolean before = waiting.putIfAbsent(key, backlog);
+        Boolean before = queued.putIfAbsent(key, backlog);
         if (before == null) {
-            meters.added();
+            meters.recordAdd();
             long added = System.nanoTime();
             workerPool.add(name, new Item(this, key), backlog, () -> run(key, added));
         } else if (before && !backlog) {
-            waiting.put(key, false);
-            workerPool.hurry(name, new Item(this, key));
+            queued.put(key, false);
+            workerPool.promote(name, new Item(this, key));
         }
     }
 
     private void run(K key, long added) {
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         synchronized (this) {
-            waiting.remove(key);
-            running.put(key, began);
+            queued.remove(key);
+            running.put(key, startTime);
         }
-        meters.waited(began - added);
+        meters.recordQueueDuration(startTime - added);
         try {
-            work.accept(key);
+            handler.accept(key);
         } finally {
-            meters.worked(System.nanoTime() - began);
+            meters.recordWorkDuration(System.nanoTime() - startTime);
             finish(key);
         }
     }
 
     private synchronized void finish(K key) {
         running.remove(key);
-        if (again.remove(key)) {
-            wake(key);
+        if (dirty.remove(key)) {
+            add(key);
         }
     }
 }

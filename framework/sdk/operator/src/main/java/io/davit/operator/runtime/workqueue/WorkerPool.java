@@ -13,37 +13,37 @@ public final class WorkerPool {
     /** After this many changes in a row, the backlog gets a turn, so that constant changes cannot starve it. */
     private static final int MAX_OVERTAKES = 4;
 
-    private final int most;
+    private final int max;
     private final FairQueue<Work> live = new FairQueue<>();
     private final FairQueue<Work> backlog = new FairQueue<>();
-    private int taken;
-    private int overtakes;
+    private int activeWorkers;
+    private int backlogSkips;
     private boolean open;
-    private boolean ended;
+    private boolean finished;
 
-    public WorkerPool(int most) {
-        this.most = most;
+    public WorkerPool(int max) {
+        this.max = max;
     }
 
-    private record Work(String line, Object resource, Runnable action) {}
+    private record Work(String queue, Object resource, Runnable action) {}
 
     /**
      * Queues an action. It never runs if the application stops first.
      *
-     * @param line the queue, such as the operator's name; a resource is in it at most once
+     * @param queue the queue, such as the operator's name; a resource is in it at most once
      */
-    synchronized void add(String line, Object resource, boolean fromBacklog, Runnable action) {
-        if (!ended) {
-            (fromBacklog ? backlog : live).add(line, resource, new Work(line, resource, action));
+    synchronized void add(String queue, Object resource, boolean fromBacklog, Runnable action) {
+        if (!finished) {
+            (fromBacklog ? backlog : live).add(queue, resource, new Work(queue, resource, action));
             admit();
         }
     }
 
     /** Promotes a changed resource from the backlog to normal priority. */
-    synchronized void hurry(String line, Object resource) {
-        Work work = backlog.remove(line, resource);
+    synchronized void promote(String queue, Object resource) {
+        Work work = backlog.remove(queue, resource);
         if (work != null) {
-            live.add(line, resource, work);
+            live.add(queue, resource, work);
         }
     }
 
@@ -58,13 +58,13 @@ public final class WorkerPool {
     }
 
     /** Discards the queued actions and waits up to the timeout for the running ones. */
-    public synchronized void stop(Duration patience) {
-        ended = true;
+    public synchronized void stop(Duration timeout) {
+        finished = true;
         live.clear();
         backlog.clear();
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         try {
-            while (taken > 0 && System.nanoTime() < end) {
+            while (activeWorkers > 0 && System.nanoTime() < end) {
                 wait(Math.max(1, Duration.ofNanos(end - System.nanoTime()).toMillis()));
             }
         } catch (InterruptedException e) {
@@ -72,21 +72,21 @@ public final class WorkerPool {
         }
     }
 
-    public synchronized int waiting() {
+    public synchronized int queueDepth() {
         return live.size() + backlog.size();
     }
 
     public synchronized int running() {
-        return taken;
+        return activeWorkers;
     }
 
     private void admit() {
-        while (open && taken < most && waiting() > 0) {
-            boolean fromBacklog = backlog.size() > 0 && (live.size() == 0 || overtakes == MAX_OVERTAKES);
-            overtakes = fromBacklog || backlog.size() == 0 ? 0 : overtakes + 1;
+        while (open && activeWorkers < max && queueDepth() > 0) {
+            boolean fromBacklog = backlog.size() > 0 && (live.size() == 0 || backlogSkips == MAX_OVERTAKES);
+            backlogSkips = fromBacklog || backlog.size() == 0 ? 0 : backlogSkips + 1;
             Work next = (fromBacklog ? backlog : live).next();
-            taken++;
-            Thread.ofVirtual().name(next.line() + " " + next.resource()).start(() -> run(next.action()));
+            activeWorkers++;
+            Thread.ofVirtual().name(next.queue() + " " + next.resource()).start(() -> run(next.action()));
         }
     }
 
@@ -94,12 +94,12 @@ public final class WorkerPool {
         try {
             action.run();
         } finally {
-            end();
+            releaseWorker();
         }
     }
 
-    private synchronized void end() {
-        taken--;
+    private synchronized void releaseWorker() {
+        activeWorkers--;
         admit();
         notifyAll();
     }

@@ -35,7 +35,7 @@ class ApiClientTest {
     private static ConfigMap firstEvent(ApiClient api) throws IOException {
         try (WatchStream<ConfigMap> events = api.watch(
                 "/api/v1/configmaps?fieldSelector=metadata.name%3Dpage", ConfigMap.class, "", Duration.ofMinutes(1))) {
-            return ((WatchStream.Present<ConfigMap>) Objects.requireNonNull(events.next())).object();
+            return ((WatchStream.Upserted<ConfigMap>) Objects.requireNonNull(events.next())).object();
         }
     }
 }

@@ -35,14 +35,14 @@ class AppliedFieldsTest {
     }
 
     @Test
-    void keepsItemsOfSetsAndWholeLists() throws JsonProcessingException {
+    void keepsItemsOfSetsAndAtomicLists() throws JsonProcessingException {
         assertThat(part("""
                         {"finalizers": ["a", "b"], "command": ["x", "y"]}""", """
                         {"f:finalizers": {"v:\\"b\\"": {}}, "f:command": {}}""")).isEqualTo("{'finalizers':['b'],'command':['x','y']}");
     }
 
     @Test
-    void digestsTellValuesApartAndForgiveTheOrderOfFields() throws JsonProcessingException {
+    void digestsDependOnValuesButNotOnFieldOrder() throws JsonProcessingException {
         long digest = Digest.of(json.readTree("{\"a\": 1, \"b\": [\"x\", \"y\"]}"));
 
         assertThat(Digest.of(json.readTree("{\"b\": [\"x\", \"y\"], \"a\": 1.0}")))

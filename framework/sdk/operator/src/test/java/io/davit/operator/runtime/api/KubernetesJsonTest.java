@@ -27,11 +27,11 @@ class KubernetesJsonTest {
 
     @Test
     void keepsConditionsThatAStatusHasNoFieldFor() {
-        assertKept(WithStatus.class);
-        assertKept(WithoutStatus.class);
+        assertRoundTrips(WithStatus.class);
+        assertRoundTrips(WithoutStatus.class);
     }
 
-    private static void assertKept(Class<? extends CustomResource<?, ?>> kind) {
+    private static void assertRoundTrips(Class<? extends CustomResource<?, ?>> kind) {
         ObservedMeta meta = (ObservedMeta)
                 new KubernetesJson().serialization().unmarshal(READY, kind).getMetadata();
 

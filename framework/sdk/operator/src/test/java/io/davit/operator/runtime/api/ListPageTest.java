@@ -40,7 +40,7 @@ class ListPageTest {
     }
 
     @Test
-    void readsObjectsAndWhereTheListGoesOn() throws IOException {
+    void readsItemsAndTheContinueToken() throws IOException {
         ListPage<ConfigMap> page = read("""
                 {"kind": "ConfigMapList", "items": [{"metadata": {"name": "a"}}, {"metadata": {"name": "b"}}],
                  "metadata": {"resourceVersion": "7", "continue": "here"}}""", ConfigMap.class);
@@ -53,7 +53,7 @@ class ListPageTest {
     }
 
     @Test
-    void takesNullForAnEmptyList() throws IOException {
+    void treatsNullItemsAsEmpty() throws IOException {
         assertThat(read("{\"items\": null, \"metadata\": {}}", ConfigMap.class).items())
                 .isEmpty();
     }

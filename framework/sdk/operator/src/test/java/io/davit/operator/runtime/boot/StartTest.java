@@ -58,7 +58,7 @@ class StartTest {
     }
 
     @Test
-    void operatorsNameWhatIsMissing() {
+    void reportsMissingPrerequisites() {
         Throwable failure = catchThrowable(() -> run(Application.class, Twins.class));
 
         assertThat(analyses(failure)).singleElement().satisfies(analysis -> {

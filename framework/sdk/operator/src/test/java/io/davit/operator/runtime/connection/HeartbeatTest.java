@@ -17,24 +17,24 @@ import org.junit.jupiter.api.Test;
 
 class HeartbeatTest {
 
-    private static final Duration SILENCE = Duration.ofMillis(200);
+    private static final Duration IDLE_TIMEOUT = Duration.ofMillis(200);
 
     @Test
-    void givesUpAServerThatStandsStillAndNoOther() throws Exception {
+    void disconnectsOnlyFromAnUnresponsiveServer() throws Exception {
         try (ScriptedServer server = new ScriptedServer(100);
                 KubernetesClient client = new KubernetesClientBuilder()
                         .withConfig(server.config())
-                        .withHttpClientFactory(new Http2(SILENCE))
+                        .withHttpClientFactory(new Http2(IDLE_TIMEOUT))
                         .build();
                 Reflector<ConfigMap> objects = watch(client)) {
             objects.start().join();
             Await.atMost(Duration.ofMinutes(1))
-                    .during(SILENCE.multipliedBy(5))
+                    .during(IDLE_TIMEOUT.multipliedBy(5))
                     .failFast("an idle connection was reported as broken", () -> objects.problem() != null)
                     .until(() -> objects.problem() == null);
             assertThat(server.connections()).isEqualTo(1);
 
-            server.standStill(SILENCE.toMillis() * 5);
+            server.freeze(IDLE_TIMEOUT.toMillis() * 5);
             TestServer.await("the end of the connection", () -> objects.problem() != null);
             TestServer.await("another one", () -> objects.problem() == null);
             assertThat(server.connections()).isEqualTo(2);

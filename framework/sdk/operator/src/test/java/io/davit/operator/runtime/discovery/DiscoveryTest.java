@@ -27,7 +27,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void anOlderServerIsNotTakenForOneWithoutResources() {
+    void doesNotTreatAnOlderServerAsEmpty() {
         assertThatThrownBy(() -> discover("none")).hasMessageContaining("Kubernetes 1.29 or later");
     }
 

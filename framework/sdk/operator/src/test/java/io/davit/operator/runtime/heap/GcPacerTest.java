@@ -28,7 +28,7 @@ class GcPacerTest {
 
     @Test
     void toleratesLessGrowthOnceThePauseIsAmortized() {
-        pacer.collected(100, Duration.ofMillis(400));
+        pacer.recordCollection(100, Duration.ofMillis(400));
 
         assertThat(pacer.isDue(140, BUSY, Duration.ofSeconds(19))).isFalse();
         assertThat(pacer.isDue(140, BUSY, SECOND)).isTrue();
@@ -37,7 +37,7 @@ class GcPacerTest {
 
     @Test
     void doesNotRepeatACollectionThatFreedNothing() {
-        pacer.collected(200, SECOND);
+        pacer.recordCollection(200, SECOND);
 
         assertThat(pacer.isDue(200, IDLE, SECOND)).isFalse();
     }

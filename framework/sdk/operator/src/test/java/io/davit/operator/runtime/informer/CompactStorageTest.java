@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class CompactStorageTest {
 
     private static final Kind<ConfigMap> KIND = Kind.of(ConfigMap.class);
-    private static final int COUNT = 3 * CompactStorage.DECODED;
+    private static final int COUNT = 3 * CompactStorage.DECODED_CACHE_SIZE;
 
     private static ConfigMap apply(ApiClient api, int number, String color) {
         ObjectNode tree = api.tree(new ConfigMapBuilder()

@@ -20,10 +20,11 @@ import org.junit.jupiter.api.Test;
 
 class InformerCacheTest {
 
-    private static List<String> news(InformerCache<ConfigMap> informerCache) {
-        List<String> news = new CopyOnWriteArrayList<>();
-        informerCache.onChange(change -> news.add(change.object().getMetadata().getResourceVersion()));
-        return news;
+    private static List<String> recordEvents(InformerCache<ConfigMap> informerCache) {
+        List<String> events = new CopyOnWriteArrayList<>();
+        informerCache.onChange(
+                change -> events.add(change.object().getMetadata().getResourceVersion()));
+        return events;
     }
 
     private static ConfigMap configMap(String name, int resourceVersion) {
@@ -64,17 +65,17 @@ class InformerCacheTest {
     }
 
     @Test
-    void whatOneWritesIsNewsToTheOthers() throws Exception {
+    void aWriteNotifiesOtherControllers() throws Exception {
         KubernetesJson json = new KubernetesJson();
         try (ScriptedServer server = new ScriptedServer(100);
                 KubernetesClient client = Connections.to(server.config(), json).build();
                 InformerFactory informerFactory =
                         new InformerFactory(new ApiClient(client, json, Duration.ofMinutes(1)))) {
             WatchScope<ConfigMap> scope = WatchScope.all(Kind.of(ConfigMap.class), Set.of());
-            InformerCache<ConfigMap> writer = informerFactory.forAnother().of(scope);
-            InformerCache<ConfigMap> reader = informerFactory.forAnother().of(scope);
-            List<String> own = news(writer);
-            List<String> others = news(reader);
+            InformerCache<ConfigMap> writer = informerFactory.newView().of(scope);
+            InformerCache<ConfigMap> reader = informerFactory.newView().of(scope);
+            List<String> own = recordEvents(writer);
+            List<String> others = recordEvents(reader);
             informerFactory.start(List.of(writer, reader), Duration.ofMinutes(1));
 
             ConfigMap written = configMap("a", 7);
@@ -82,8 +83,8 @@ class InformerCacheTest {
             assertThat(writer.get(Key.of(written))).contains(written);
             assertThat(reader.get(Key.of(written))).isEmpty();
 
-            server.tell("ADDED", "a", 7);
-            server.tell("MODIFIED", "a", 8);
+            server.sendEvent("ADDED", "a", 7);
+            server.sendEvent("MODIFIED", "a", 8);
             TestServer.await("both changes", () -> others.size() == 2 && own.size() == 1);
             assertThat(others).containsExactly("7", "8");
             assertThat(own).containsExactly("8");

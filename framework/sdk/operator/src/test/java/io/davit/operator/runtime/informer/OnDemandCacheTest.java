@@ -88,13 +88,13 @@ class OnDemandCacheTest {
 
     private RelatedCache<Secret> watch(String selector, boolean byLabels) {
         RelatedCache<Secret> cache =
-                informers.related(new WatchScope<>(Kind.of(Secret.class), selector, "", Set.of(), ""), byLabels);
-        informers.start(List.of(cache.watched()), Duration.ofMinutes(1));
+                informers.relatedCache(new WatchScope<>(Kind.of(Secret.class), selector, "", Set.of(), ""), byLabels);
+        informers.start(List.of(cache.informer()), Duration.ofMinutes(1));
         return cache;
     }
 
     private static List<String> values(RelatedCache<Secret> cache, Key resource, Key... objects) {
-        return cache.named(resource, List.of(objects)).values().stream()
+        return cache.getByNames(resource, List.of(objects)).values().stream()
                 .map(secret -> secret.getData().get("value"))
                 .toList();
     }
@@ -108,7 +108,7 @@ class OnDemandCacheTest {
         assertThat(values(cache, FIRST, login, new Key("default", "missing"))).containsExactly("AAAA");
         assertThat(values(cache, SECOND, login)).containsExactly("AAAA");
         assertThat(requested).containsExactly("login");
-        HasMetadata unrelated = cache.watched().get(other).orElseThrow();
+        HasMetadata unrelated = cache.informer().get(other).orElseThrow();
         assertThat(unrelated).isInstanceOf(PartialObjectMetadata.class);
         assertThat(unrelated.getMetadata().getAnnotations()).isEmpty();
 
@@ -141,7 +141,7 @@ class OnDemandCacheTest {
     void readsOnlySelectedSecrets() {
         Key mine = apply("mine", "a", "AAAA");
         apply("theirs", "b", "BBBB");
-        assertThat(watch("", true).labelled(FIRST, "default", Map.of("team", "a")))
+        assertThat(watch("", true).listByLabels(FIRST, "default", Map.of("team", "a")))
                 .extracting(Key::of)
                 .containsExactly(mine);
         assertThat(requested).containsExactly("mine");

@@ -21,7 +21,7 @@ class RecentWritesTest {
 
     @Test
     void keepsNothingOfAWriteWhoseResponseFollowsTheDeletion() {
-        recent.isKnown(new ObjectChange<>(object, null));
+        recent.isAlreadyObserved(new ObjectChange<>(object, null));
         recent.wrote(object);
 
         assertThat(recent.isEmpty()).isTrue();
@@ -29,11 +29,11 @@ class RecentWritesTest {
 
     @Test
     void recognizesAnEventThatWasHeldForTheResponse() {
-        recent.begin(Key.of(object));
+        recent.beginWrite(Key.of(object));
         recent.holds(new ObjectChange<>(null, object));
         recent.wrote(object);
 
-        assertThat(recent.end(Key.of(object))).singleElement().matches(recent::isKnown);
+        assertThat(recent.endWrite(Key.of(object))).singleElement().matches(recent::isAlreadyObserved);
         assertThat(recent.isEmpty()).isTrue();
     }
 }

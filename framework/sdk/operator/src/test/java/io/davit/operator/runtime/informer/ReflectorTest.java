@@ -35,14 +35,14 @@ class ReflectorTest {
     }
 
     @Test
-    void manyShareOneConnection() {
+    void watchesShareOneConnection() {
         ScriptedServer server = serve(100);
         watch(server, 40);
         assertThat(server.connections()).isEqualTo(1);
     }
 
     @Test
-    void moreThanAConnectionMayHaveOpenAnother() {
+    void opensAnotherConnectionAtTheStreamLimit() {
         ScriptedServer server = serve(4);
         watch(server, 10);
         assertThat(server.connections()).isBetween(3, 9);
@@ -56,12 +56,12 @@ class ReflectorTest {
     }
 
     @Test
-    void goOnWhereTheyWereWhenTheConnectionEnds() throws Exception {
+    void resumesFromTheLastVersionAfterADisconnect() throws Exception {
         ScriptedServer server = serve(100);
         server.objects.put("a", 5);
         watch(server, 1);
-        server.tell("MODIFIED", "a", 7);
-        server.tell("BOOKMARK", "", 9);
+        server.sendEvent("MODIFIED", "a", 7);
+        server.sendEvent("BOOKMARK", "", 9);
         TestServer.await("the change", () -> changes.contains("a changed"));
         server.hangUp();
         TestServer.await("another watch", () -> server.watches.size() == 2);
@@ -70,7 +70,7 @@ class ReflectorTest {
     }
 
     @Test
-    void reportWhatChangedWhileTheServerForgot() throws Exception {
+    void reportsMissedChangesAfterAnExpiredWatch() throws Exception {
         ScriptedServer server = serve(100);
         server.objects.put("gone", 2);
         server.objects.put("same", 3);
@@ -86,7 +86,7 @@ class ReflectorTest {
     }
 
     @Test
-    void listAgainAfterAMalformedEvent() throws Exception {
+    void relistsAfterAMalformedEvent() throws Exception {
         ScriptedServer server = serve(100);
         watch(server, 1);
         server.objects.put("missed", 4);
@@ -97,7 +97,7 @@ class ReflectorTest {
     }
 
     @Test
-    void listAgainWhenTheServerKeepsFailingTheWatch() throws Exception {
+    void relistsAfterRepeatedWatchFailures() throws Exception {
         ScriptedServer server = serve(100);
         watch(server, 1);
         server.objects.put("missed", 4);
@@ -110,13 +110,13 @@ class ReflectorTest {
 
     /** As when a definition changes again and again. Pauses that doubled each time would add up to minutes. */
     @Test
-    void pausesDoNotGrowWhileWatchesWork() throws Exception {
+    void backoffDoesNotGrowWhileWatchesSucceed() throws Exception {
         ScriptedServer server = serve(100);
         watch(server, 1);
         for (int round = 1; round <= 15; round++) {
             String name = "object-" + round;
             int watches = server.watches.size();
-            server.tell("ADDED", name, 100 + round);
+            server.sendEvent("ADDED", name, 100 + round);
             TestServer.await(name, () -> changes.contains(name + " was added"));
             server.forget();
             TestServer.await("another watch", () -> server.watches.size() > watches);
@@ -142,13 +142,13 @@ class ReflectorTest {
     }
 
     private Reflector<ConfigMap> watch(ApiClient api) {
-        Reflector<ConfigMap> watch =
-                new Reflector<>(api, "/api/v1/configmaps", ConfigMap.class, UnaryOperator.identity(), this::note);
+        Reflector<ConfigMap> watch = new Reflector<>(
+                api, "/api/v1/configmaps", ConfigMap.class, UnaryOperator.identity(), this::recordChange);
         open.push(watch);
         return watch;
     }
 
-    private void note(ObjectChange<ConfigMap> change) {
+    private void recordChange(ObjectChange<ConfigMap> change) {
         changes.add(change.object().getMetadata().getName() + " " + change.verb());
     }
 }

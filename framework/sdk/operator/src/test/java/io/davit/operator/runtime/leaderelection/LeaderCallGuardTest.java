@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class LeaderCallGuardTest {
 
     @Test
-    void beginsNoCallWithoutTheLeadership() {
+    void startsNoCallWithoutLeadership() {
         AtomicBoolean called = new AtomicBoolean();
 
         assertThatThrownBy(() -> new LeaderCallGuard(() -> false).call(() -> called.getAndSet(true)))

@@ -23,7 +23,7 @@ class LeaderElectionTest {
 
     private static TestServer server;
 
-    private final List<String> told = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
 
     @BeforeAll
     static void start() {
@@ -48,34 +48,34 @@ class LeaderElectionTest {
                 name,
                 TIMES,
                 () -> Duration.ofSeconds(seconds.get()).toNanos(),
-                () -> told.add(name + " leads"),
-                () -> told.add(name + " follows"));
+                () -> events.add(name + " leads"),
+                () -> events.add(name + " follows"));
     }
 
     @Test
-    void oneLeadsAndTheOtherTakesOverWhenItIsGone() {
+    void theStandbyTakesOverFromALostLeader() {
         AtomicLong time = new AtomicLong(100);
         LeaderElection one = replica("one", time);
         LeaderElection other = replica("other", time);
 
-        one.tryOnce();
-        other.tryOnce();
+        one.tryAcquireOrRenew();
+        other.tryAcquireOrRenew();
         assertThat(one.isLeading()).isTrue();
         assertThat(other.isLeading()).isFalse();
 
         time.addAndGet(14);
-        other.tryOnce();
+        other.tryAcquireOrRenew();
         assertThat(other.isLeading()).isFalse();
 
         time.addAndGet(1);
-        other.tryOnce();
+        other.tryAcquireOrRenew();
         assertThat(other.isLeading()).isTrue();
         assertThat(one.isLeading())
                 .as("its deadline is over before the Lease is")
                 .isFalse();
 
-        one.tryOnce();
-        assertThat(told).containsExactly("one leads", "other leads", "one follows");
+        one.tryAcquireOrRenew();
+        assertThat(events).containsExactly("one leads", "other leads", "one follows");
     }
 
     @Test
@@ -85,33 +85,33 @@ class LeaderElectionTest {
         LeaderElection one = replica("one", time);
         LeaderElection other = replica("other", ahead);
 
-        one.tryOnce();
+        one.tryAcquireOrRenew();
         for (int i = 0; i < 10; i++) {
-            other.tryOnce();
+            other.tryAcquireOrRenew();
             time.addAndGet(9);
             ahead.addAndGet(9);
-            one.tryOnce();
+            one.tryAcquireOrRenew();
         }
 
         assertThat(one.isLeading()).isTrue();
-        assertThat(told).containsExactly("one leads");
+        assertThat(events).containsExactly("one leads");
     }
 
     @Test
     void aLeaderThatWasPausedDoesNotActAndMayLeadAgain() {
         AtomicLong time = new AtomicLong(100);
         LeaderElection one = replica("one", time);
-        one.tryOnce();
+        one.tryAcquireOrRenew();
 
         time.addAndGet(60);
         assertThat(one.isLeading()).isFalse();
 
-        one.tryOnce();
+        one.tryAcquireOrRenew();
         assertThat(one.isLeading()).isTrue();
     }
 
     @Test
-    void aReplicaThatStopsGivesTheLeaseBack() throws InterruptedException {
+    void releasesTheLeaseOnStop() throws InterruptedException {
         LeaderElection one = replica("one", new AtomicLong(100));
         one.start();
         TestServer.await("one leads", one::isLeading);
@@ -127,7 +127,7 @@ class LeaderElectionTest {
     }
 
     @Test
-    void timesMustLeaveRoomForARenewal() {
+    void rejectsTimingsTooShortForARenewal() {
         assertThatThrownBy(() -> new LeaseTimes(Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(2)))
                 .hasMessageContaining("renew-deadline");
     }

@@ -26,12 +26,12 @@ class BackgroundWorkTest {
     @Operator(name = "gardeners")
     static class Gardeners {
 
-        private final AtomicInteger begun = new AtomicInteger();
+        private final AtomicInteger started = new AtomicInteger();
         private final CountDownLatch rain = new CountDownLatch(1);
 
         @External(keep = true)
         String water(ConfigMap garden, Progress<String> progress) {
-            begun.incrementAndGet();
+            started.incrementAndGet();
             progress.report("waters");
             try {
                 rain.await();
@@ -43,7 +43,7 @@ class BackgroundWorkTest {
     }
 
     @Test
-    void nothingBeginsBetweenTheEndAndTheNextTimeAsLeader() throws Exception {
+    void startsNoCallUntilLeadershipIsRegained() throws Exception {
         Gardeners gardeners = new Gardeners();
         OperatorPlan plan = OperatorPlan.of(Gardeners.class);
         Step water = plan.steps(Role.EXTERNAL).findFirst().orElseThrow();
@@ -57,17 +57,17 @@ class BackgroundWorkTest {
 
         work.endAll();
 
-        assertThat(first.hasEnded()).isTrue();
+        assertThat(first.isFinished()).isTrue();
         assertThat(first.value()).isEmpty();
         assertThatThrownBy(() -> work.start(GARDEN, water, Instant.EPOCH, body))
                 .isInstanceOf(NotLeadingException.class);
-        assertThat(work.isQuiet()).isTrue();
-        assertThat(gardeners.begun).hasValue(1);
+        assertThat(work.isIdle()).isTrue();
+        assertThat(gardeners.started).hasValue(1);
 
         work.open();
         gardeners.rain.countDown();
         Call second = work.start(GARDEN, water, Instant.EPOCH, body);
-        TestServer.await("the result", second::hasEnded);
+        TestServer.await("the result", second::isFinished);
         assertThat(second.value()).contains("done");
     }
 }

@@ -27,34 +27,34 @@ class ReferenceIndexTest {
     }
 
     @Test
-    void aChangeConcernsWhoeverNamesTheObject() {
-        referenceIndex.inObject(ONE, new Key("a", "ca"));
-        referenceIndex.inObject(OTHER, new Key("a", "cb"));
+    void aChangeAffectsResourcesThatReferenceTheObject() {
+        referenceIndex.registerNames(ONE, new Key("a", "ca"));
+        referenceIndex.registerNames(OTHER, new Key("a", "cb"));
 
-        assertThat(referenceIndex.concernedBy(new ObjectChange<>(null, map("ca", Map.of()))))
+        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, map("ca", Map.of()))))
                 .containsExactly(ONE);
 
-        referenceIndex.inObject(ONE, new Key("a", "cb"));
-        assertThat(referenceIndex.concernedBy(new ObjectChange<>(null, map("ca", Map.of()))))
+        referenceIndex.registerNames(ONE, new Key("a", "cb"));
+        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, map("ca", Map.of()))))
                 .isEmpty();
-        assertThat(referenceIndex.concernedBy(new ObjectChange<>(null, map("cb", Map.of()))))
+        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, map("cb", Map.of()))))
                 .containsExactlyInAnyOrder(ONE, OTHER);
     }
 
     @Test
-    void anObjectThatLosesALabelConcernsWhoeverSelectedIt() {
-        referenceIndex.inLabels(ONE, Map.of("app", "web", "tier", "front"));
-        referenceIndex.inLabels(OTHER, Map.of());
+    void aRemovedLabelAffectsResourcesThatSelectedIt() {
+        referenceIndex.registerLabels(ONE, Map.of("app", "web", "tier", "front"));
+        referenceIndex.registerLabels(OTHER, Map.of());
 
         ConfigMap labelled = map("x", Map.of("app", "web", "tier", "front"));
 
-        assertThat(referenceIndex.concernedBy(new ObjectChange<>(labelled, map("x", Map.of()))))
+        assertThat(referenceIndex.affectedBy(new ObjectChange<>(labelled, map("x", Map.of()))))
                 .containsExactlyInAnyOrder(ONE, OTHER);
-        assertThat(referenceIndex.concernedBy(new ObjectChange<>(null, map("y", Map.of("app", "db")))))
+        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, map("y", Map.of("app", "db")))))
                 .containsExactly(OTHER);
 
         referenceIndex.forget(ONE);
-        assertThat(referenceIndex.concernedBy(new ObjectChange<>(labelled, null)))
+        assertThat(referenceIndex.affectedBy(new ObjectChange<>(labelled, null)))
                 .containsExactly(OTHER);
     }
 }

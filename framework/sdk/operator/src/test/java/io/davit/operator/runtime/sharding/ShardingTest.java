@@ -94,14 +94,14 @@ class ShardingTest {
         }
 
         void renew() {
-            Objects.requireNonNull(election).tryOnce();
+            Objects.requireNonNull(election).tryAcquireOrRenew();
             assertExclusive();
         }
 
         void step() {
             renew();
             try {
-                sharding.loader().follow();
+                sharding.loader().sync();
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
@@ -207,7 +207,7 @@ class ShardingTest {
             seconds += 2;
             a.renew();
         }
-        assertThat(a.sharding.shards().held().size()).isEqualTo(Shards.COUNT);
+        assertThat(a.sharding.shards().owned().size()).isEqualTo(Shards.COUNT);
         assertThat(a.sharding.shards().run(KEYS.getFirst(), () -> {})).isFalse();
     }
 
@@ -269,20 +269,20 @@ class ShardingTest {
         LeaderElection old = electedReplica();
         Replica a = new Replica();
         for (int i = 0; i < 10; i++) {
-            old.tryOnce();
+            old.tryAcquireOrRenew();
             run(1, a);
         }
         assertThat(shares(a)).containsExactly(0);
         run(10, a);
         for (int i = 0; i < 10; i++) {
-            old.tryOnce();
+            old.tryAcquireOrRenew();
             run(1, a);
         }
         assertThat(shares(a)).containsExactly(256);
         seconds += 16;
-        old.tryOnce();
+        old.tryAcquireOrRenew();
         seconds += 16;
-        old.tryOnce();
+        old.tryAcquireOrRenew();
         run(1, a);
         assertThat(old.isLeading()).isTrue();
         assertThat(shares(a)).containsExactly(0);

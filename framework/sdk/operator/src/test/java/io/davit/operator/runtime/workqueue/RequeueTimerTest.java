@@ -16,40 +16,40 @@ class RequeueTimerTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     private final OperatorClock clock = new OperatorClock(Clock.fixed(START, ZoneOffset.UTC));
-    private final List<String> woken = new ArrayList<>();
-    private final RequeueTimer<String> requeueTimer = new RequeueTimer<>(clock, woken::add);
+    private final List<String> enqueued = new ArrayList<>();
+    private final RequeueTimer<String> requeueTimer = new RequeueTimer<>(clock, enqueued::add);
 
     @Test
-    void ringsWhenTheTimeHasCome() {
+    void enqueuesWhenDue() {
         requeueTimer.set("late", START.plusSeconds(7200));
         requeueTimer.set("soon", START.plusSeconds(60));
 
         clock.advance(Duration.ofSeconds(59));
-        assertThat(woken).isEmpty();
+        assertThat(enqueued).isEmpty();
 
         clock.advance(Duration.ofSeconds(1));
-        assertThat(woken).containsExactly("soon");
+        assertThat(enqueued).containsExactly("soon");
 
         clock.advance(Duration.ofHours(2));
-        assertThat(woken).containsExactly("soon", "late");
+        assertThat(enqueued).containsExactly("soon", "late");
     }
 
     @Test
-    void aResourceHasOneAlarm() {
+    void keepsOneTimerPerResource() {
         requeueTimer.set("a", START.plusSeconds(10));
         requeueTimer.set("a", START.plusSeconds(20));
         requeueTimer.set("b", START.plusSeconds(10));
         requeueTimer.clear("b");
 
         clock.advance(Duration.ofSeconds(10));
-        assertThat(woken).isEmpty();
+        assertThat(enqueued).isEmpty();
 
         clock.advance(Duration.ofSeconds(10));
-        assertThat(woken).containsExactly("a");
+        assertThat(enqueued).containsExactly("a");
     }
 
     @Test
-    void pausesGrowUntilTheLongest() {
+    void backoffGrowsUpToTheMaximum() {
         Backoff<String> backoff = new Backoff<>(Duration.ofSeconds(1), Duration.ofSeconds(5), 2);
 
         assertThat(List.of(backoff.next("a"), backoff.next("a"), backoff.next("a"), backoff.next("a")))

@@ -15,20 +15,20 @@ class WorkQueueTest {
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final WorkerPool workerPool = new WorkerPool(1);
-    private final Semaphore begun = new Semaphore(0);
+    private final Semaphore started = new Semaphore(0);
     private final Semaphore allowed = new Semaphore(0);
 
     @Test
-    void tellsWhatWaitsAndWhatTakesLong() throws InterruptedException {
+    void reportsQueueDepthAndLongRunningWork() throws InterruptedException {
         try (QueueMeters meters = new QueueMeters("things", new Telemetry(ObservationRegistry.NOOP, registry))) {
             WorkQueue<String> loop = new WorkQueue<>("things", workerPool, meters, key -> {
-                begun.release();
+                started.release();
                 allowed.acquireUninterruptibly();
             });
             workerPool.open();
-            loop.wake("a");
-            begun.acquire();
-            loop.wake("b");
+            loop.add("a");
+            started.acquire();
+            loop.add("b");
 
             assertThat(registry.get("workqueue.adds")
                             .tag("name", "things")
@@ -40,8 +40,8 @@ class WorkQueueTest {
             assertThat(gauge("workqueue.longest.running.processor.seconds")).isPositive();
 
             allowed.release(2);
-            begun.acquire();
-            Await.atMost(Duration.ofSeconds(30)).until(loop::isQuiet);
+            started.acquire();
+            Await.atMost(Duration.ofSeconds(30)).until(loop::isIdle);
             assertThat(registry.get("workqueue.work.duration").timer().count()).isEqualTo(2);
             assertThat(registry.get("workqueue.queue.duration").timer().count()).isEqualTo(2);
         }

@@ -52,10 +52,10 @@ class WorkerPoolTest {
     }
 
     @Test
-    void whatChangesWhileItWaitsComesForward() throws InterruptedException {
+    void promotesABacklogItemThatChanges() throws InterruptedException {
         queue("a", true);
         queue("b", true);
-        workerPool.hurry("line", "b");
+        workerPool.promote("line", "b");
 
         workerPool.open();
 
@@ -63,7 +63,7 @@ class WorkerPoolTest {
     }
 
     @Test
-    void aLongLineDoesNotHoldUpAShortOne() throws InterruptedException {
+    void aLongQueueDoesNotStarveAShortOne() throws InterruptedException {
         queue("long", "1", false);
         queue("long", "2", false);
         queue("long", "3", false);
@@ -76,7 +76,7 @@ class WorkerPoolTest {
     }
 
     @Test
-    void nobodyBeginsWhileClosed() throws InterruptedException {
+    void startsNoWorkWhileClosed() throws InterruptedException {
         workerPool.open();
         workerPool.close();
         queue("a", false);
@@ -89,7 +89,7 @@ class WorkerPoolTest {
     }
 
     @Test
-    void whoeverWaitsWhenItStopsIsSentAway() {
+    void releasesWaitersOnStop() {
         queue("a", true);
         queue("b", false);
 
@@ -97,7 +97,7 @@ class WorkerPoolTest {
         queue("c", false);
         workerPool.open();
 
-        assertThat(workerPool.waiting()).isZero();
+        assertThat(workerPool.queueDepth()).isZero();
         assertThat(workerPool.running()).isZero();
         assertThat(order).isEmpty();
     }

@@ -22,10 +22,10 @@ public record EventLimit(Type type, int perSecond, int burst, int remembered) {
         USER("User"),
         SOURCE_AND_OBJECT("SourceAndObject");
 
-        private final String word;
+        private final String value;
 
-        Type(String word) {
-            this.word = word;
+        Type(String value) {
+            this.value = value;
         }
 
         String keyOf(Attributes attributes, ObjectNode event) {
@@ -55,7 +55,7 @@ public record EventLimit(Type type, int perSecond, int burst, int remembered) {
         /** Returns the name used in configuration files. */
         @Override
         public String toString() {
-            return word;
+            return value;
         }
     }
 }

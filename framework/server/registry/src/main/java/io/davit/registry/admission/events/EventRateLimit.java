@@ -25,11 +25,11 @@ public final class EventRateLimit implements AdmissionPlugin {
     private final List<TokenBuckets> limits;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public EventRateLimit(List<EventLimit> limits, LongSupplier nanos) {
+    public EventRateLimit(List<EventLimit> limits, LongSupplier nanoTime) {
         this.limits =
-                limits.stream().map(limit -> new TokenBuckets(limit, nanos)).toList();
+                limits.stream().map(limit -> new TokenBuckets(limit, nanoTime)).toList();
     }
 
     @Override
@@ -51,7 +51,7 @@ public final class EventRateLimit implements AdmissionPlugin {
             return;
         }
         String reached = limits.stream()
-                .filter(each -> !each.take(each.limit().type().keyOf(attributes, event)))
+                .filter(each -> !each.tryAcquire(each.limit().type().keyOf(attributes, event)))
                 .map(each -> "limit reached on type " + each.limit().type() + " for key "
                         + each.limit().type().keyOf(attributes, event))
                 .collect(Collectors.joining(", "));

@@ -10,15 +10,15 @@ final class TokenBuckets {
     private static final double SECOND = 1e9;
 
     private final EventLimit limit;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final Map<String, Bucket> buckets;
 
     /** The remaining tokens at a point in time. */
     private record Bucket(double left, long at) {}
 
-    TokenBuckets(EventLimit limit, LongSupplier nanos) {
+    TokenBuckets(EventLimit limit, LongSupplier nanoTime) {
         this.limit = limit;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
         this.buckets = new LinkedHashMap<>(16, 0.75f, true) {
             @Override
             protected boolean removeEldestEntry(Map.Entry<String, Bucket> eldest) {
@@ -32,12 +32,12 @@ final class TokenBuckets {
     }
 
     /** Takes one token; false when there is none. */
-    synchronized boolean take(String key) {
-        long now = nanos.getAsLong();
+    synchronized boolean tryAcquire(String key) {
+        long now = nanoTime.getAsLong();
         Bucket before = buckets.getOrDefault(key, new Bucket(limit.burst(), now));
         double left = Math.min(limit.burst(), before.left + (now - before.at) / SECOND * limit.perSecond());
-        boolean enough = left >= 1;
-        buckets.put(key, new Bucket(enough ? left - 1 : left, now));
-        return enough;
+        boolean available = left >= 1;
+        buckets.put(key, new Bucket(available ? left - 1 : left, now));
+        return available;
     }
 }

@@ -9,15 +9,15 @@ public interface ImagePolicy {
 
     /** Denies all images, for use when no backend is configured. */
     ImagePolicy MISSING =
-            (spec, patience) -> new Verdict("ImagePolicyWebhook is enabled but has no backend configured", Map.of());
+            (spec, timeout) -> new Verdict("ImagePolicyWebhook is enabled but has no backend configured", Map.of());
 
     /**
      * The decision.
      *
-     * @param refusal why an image is denied; empty if all are allowed
+     * @param rejection why an image is denied; empty if all are allowed
      * @param notes audit annotations for the request
      */
-    record Verdict(String refusal, Map<String, String> notes) {
+    record Verdict(String rejection, Map<String, String> notes) {
 
         public Verdict {
             notes = Map.copyOf(notes);
@@ -28,7 +28,7 @@ public interface ImagePolicy {
      * Reviews the images of a pod. May block.
      *
      * @param spec the spec of an ImageReview
-     * @param patience the timeout
+     * @param timeout the timeout
      */
-    Verdict judge(ObjectNode spec, Duration patience);
+    Verdict judge(ObjectNode spec, Duration timeout);
 }

@@ -24,9 +24,9 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
     private static final String NOTES = "imagepolicywebhook.image-policy.k8s.io/";
 
     /** Pod annotations whose keys contain this are sent to the backend. */
-    private static final String ITS_ANNOTATIONS = ".image-policy.k8s.io/";
+    private static final String ANNOTATION_INFIX = ".image-policy.k8s.io/";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final ImagePolicy policy;
 
@@ -54,12 +54,12 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
             return;
         }
         ImagePolicy.Verdict verdict =
-                policy.judge(spec(attributes, pod, part), attributes.deadline().left(PATIENCE));
+                policy.judge(spec(attributes, pod, part), attributes.deadline().left(TIMEOUT));
         // a client must not be able to trigger fail-open with a short timeout
         attributes.deadline().check();
         verdict.notes().forEach((key, text) -> attributes.annotate().accept(NOTES + key, text));
-        if (!verdict.refusal().isEmpty()) {
-            throw attributes.forbidden(verdict.refusal());
+        if (!verdict.rejection().isEmpty()) {
+            throw attributes.forbidden(verdict.rejection());
         }
     }
 
@@ -75,7 +75,7 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
         }
         ObjectNode annotations = Json.object();
         Meta.of(pod).annotations().forEach((key, value) -> {
-            if (key.contains(ITS_ANNOTATIONS)) {
+            if (key.contains(ANNOTATION_INFIX)) {
                 annotations.put(key, value);
             }
         });

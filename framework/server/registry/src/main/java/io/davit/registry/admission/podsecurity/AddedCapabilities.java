@@ -13,7 +13,7 @@ final class AddedCapabilities {
 
     static final Check CHECK = Check.baseline("capabilities_baseline").since(0, AddedCapabilities::check);
 
-    private static final Set<String> USUAL = Set.of(
+    private static final Set<String> BASELINE_CAPABILITIES = Set.of(
             "AUDIT_WRITE",
             "CHOWN",
             "DAC_OVERRIDE",
@@ -31,15 +31,15 @@ final class AddedCapabilities {
     private AddedCapabilities() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
-        String problem = beyond(pod, USUAL);
+        String problem = describeDisallowed(pod, BASELINE_CAPABILITIES);
         return problem.isEmpty() ? null : new Violation("non-default capabilities", problem);
     }
 
     /** Describes the disallowed capabilities that containers add; empty if there are none. */
-    static String beyond(EvaluatedPod pod, Set<String> allowed) {
+    static String describeDisallowed(EvaluatedPod pod, Set<String> allowed) {
         SortedSet<String> added = new TreeSet<>();
         List<String> bad = pod.containersWith(context -> {
-            List<String> more = listed(context, "add").stream()
+            List<String> more = capabilities(context, "add").stream()
                     .filter(capability -> !allowed.contains(capability))
                     .toList();
             added.addAll(more);
@@ -47,12 +47,12 @@ final class AddedCapabilities {
         });
         return bad.isEmpty()
                 ? ""
-                : ViolationText.named("container", bad) + " must not include " + ViolationText.quoted(added)
+                : ViolationText.formatNames("container", bad) + " must not include " + ViolationText.quote(added)
                         + " in securityContext.capabilities.add";
     }
 
     /** The capabilities of a container under {@code add} or {@code drop}. */
-    static List<String> listed(JsonNode context, String field) {
+    static List<String> capabilities(JsonNode context, String field) {
         List<String> all = new ArrayList<>();
         context.path("capabilities").path(field).forEach(capability -> all.add(capability.asString("")));
         return all;

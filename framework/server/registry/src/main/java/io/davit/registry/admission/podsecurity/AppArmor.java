@@ -33,7 +33,7 @@ final class AppArmor {
                 : new Violation(
                         "forbidden AppArmor " + ViolationText.plural("profile", values.size()),
                         ViolationText.and(setters) + " must not set AppArmor profile type to "
-                                + ViolationText.quoted(values));
+                                + ViolationText.quote(values));
     }
 
     private static boolean isBad(JsonNode context) {

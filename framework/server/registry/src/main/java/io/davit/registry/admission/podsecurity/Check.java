@@ -23,7 +23,7 @@ record Check(String id, Level level, String replaces, NavigableMap<Long, PodRule
         return new Check(id, Level.RESTRICTED, "", new TreeMap<>());
     }
 
-    Check insteadOf(String other) {
+    Check overriding(String other) {
         return new Check(id, level, other, rules);
     }
 

@@ -35,7 +35,7 @@ final class Checks {
             .toList();
 
     /** The latest minor version that changed a check. */
-    private static final long NEWEST =
+    private static final long LATEST_MINOR =
             ALL.stream().mapToLong(check -> check.rules().lastKey()).max().orElse(0);
 
     private static final List<List<PodRule>> BASELINE = byVersion(Level.BASELINE);
@@ -53,7 +53,7 @@ final class Checks {
 
     private static List<PodRule> rules(LevelVersion levelVersion) {
         Version version = levelVersion.version();
-        int minor = (int) (version.isLatest() ? NEWEST : Math.min(version.minor(), NEWEST));
+        int minor = (int) (version.isLatest() ? LATEST_MINOR : Math.min(version.minor(), LATEST_MINOR));
         return switch (levelVersion.level()) {
             case PRIVILEGED -> List.of();
             case BASELINE -> BASELINE.get(minor);
@@ -62,7 +62,7 @@ final class Checks {
     }
 
     private static List<List<PodRule>> byVersion(Level level) {
-        return LongStream.rangeClosed(0, NEWEST)
+        return LongStream.rangeClosed(0, LATEST_MINOR)
                 .mapToObj(minor -> rules(level, minor))
                 .toList();
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class DroppedCapabilities {
 
     static final Check CHECK = Check.restricted("capabilities_restricted")
-            .insteadOf(AddedCapabilities.CHECK.id())
+            .overriding(AddedCapabilities.CHECK.id())
             .since(22, DroppedCapabilities::check)
             .since(25, ((PodRule) DroppedCapabilities::check).notOnWindows());
 
@@ -18,12 +18,12 @@ final class DroppedCapabilities {
     private static @Nullable Violation check(EvaluatedPod pod) {
         List<String> problems = new ArrayList<>();
         List<String> keeping = pod.containersWith(
-                context -> !AddedCapabilities.listed(context, "drop").contains("ALL"));
+                context -> !AddedCapabilities.capabilities(context, "drop").contains("ALL"));
         if (!keeping.isEmpty()) {
-            problems.add(ViolationText.named("container", keeping)
+            problems.add(ViolationText.formatNames("container", keeping)
                     + " must set securityContext.capabilities.drop=[\"ALL\"]");
         }
-        String adding = AddedCapabilities.beyond(pod, Set.of("NET_BIND_SERVICE"));
+        String adding = AddedCapabilities.describeDisallowed(pod, Set.of("NET_BIND_SERVICE"));
         if (!adding.isEmpty()) {
             problems.add(adding);
         }

@@ -30,8 +30,8 @@ public record EvaluatedPod(JsonNode metadata, JsonNode spec) {
     }
 
     /** Returns the names of the matching containers. */
-    List<String> containers(Predicate<JsonNode> such) {
-        return containers().stream().filter(such).map(EvaluatedPod::name).toList();
+    List<String> containers(Predicate<JsonNode> filter) {
+        return containers().stream().filter(filter).map(EvaluatedPod::name).toList();
     }
 
     /** Returns the names of the containers whose security context matches. A missing context is treated as empty. */
@@ -76,8 +76,8 @@ public record EvaluatedPod(JsonNode metadata, JsonNode spec) {
         return container.path("securityContext");
     }
 
-    static String name(JsonNode named) {
-        return named.path("name").asString("");
+    static String name(JsonNode item) {
+        return item.path("name").asString("");
     }
 
     static boolean isTrue(JsonNode node) {

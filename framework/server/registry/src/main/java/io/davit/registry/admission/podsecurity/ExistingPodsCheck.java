@@ -17,13 +17,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ExistingPodsCheck {
 
-    private static final int MOST = 3000;
-    private static final long LONGEST = Duration.ofSeconds(1).toNanos();
+    private static final int MAX_PODS = 3000;
+    private static final long TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final String namespace;
     private final LevelVersion enforce;
     private final PodSecuritySettings settings;
-    private final Map<String, Alike> byReasons = new HashMap<>();
+    private final Map<String, PodGroup> byReasons = new HashMap<>();
 
     private ExistingPodsCheck(String namespace, LevelVersion enforce, PodSecuritySettings settings) {
         this.namespace = namespace;
@@ -36,27 +36,27 @@ public final class ExistingPodsCheck {
      *
      * @param settings the exemptions
      * @param pods all pods in the namespace, each parsed lazily
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     public static List<String> warnings(
             String namespace,
             LevelVersion enforce,
             PodSecuritySettings settings,
             List<Supplier<ObjectNode>> pods,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         ExistingPodsCheck existing = new ExistingPodsCheck(namespace, enforce, settings);
-        int checked = existing.check(pods, nanos);
+        int checked = existing.check(pods, nanoTime);
         return existing.warnings(checked, pods.size());
     }
 
     /** Returns the number of pods checked. */
-    private int check(List<Supplier<ObjectNode>> pods, LongSupplier nanos) {
-        long start = nanos.getAsLong();
+    private int check(List<Supplier<ObjectNode>> pods, LongSupplier nanoTime) {
+        long start = nanoTime.getAsLong();
         Set<String> controllers = new HashSet<>();
-        List<Supplier<ObjectNode>> later = new ArrayList<>();
+        List<Supplier<ObjectNode>> deferred = new ArrayList<>();
         int checked = 0;
         for (Supplier<ObjectNode> each : pods) {
-            if (checked == MOST) {
+            if (checked == MAX_PODS) {
                 return checked;
             }
             ObjectNode pod = each.get();
@@ -65,14 +65,14 @@ public final class ExistingPodsCheck {
                 check(pod);
                 checked++;
             } else {
-                later.add(each);
+                deferred.add(each);
             }
-            if (nanos.getAsLong() - start > LONGEST) {
+            if (nanoTime.getAsLong() - start > TIMEOUT_NANOS) {
                 return checked;
             }
         }
-        for (Supplier<ObjectNode> each : later) {
-            if (checked == MOST || nanos.getAsLong() - start > LONGEST) {
+        for (Supplier<ObjectNode> each : deferred) {
+            if (checked == MAX_PODS || nanoTime.getAsLong() - start > TIMEOUT_NANOS) {
                 return checked;
             }
             check(each.get());
@@ -96,10 +96,10 @@ public final class ExistingPodsCheck {
         if (settings.exempts(pod)) {
             return;
         }
-        AggregateCheckResult found = Checks.find(enforce, pod);
-        if (!found.isEmpty()) {
+        AggregateCheckResult result = Checks.find(enforce, pod);
+        if (!result.isEmpty()) {
             String name = object.path("metadata").path("name").asString("");
-            byReasons.merge(found.reasons(), new Alike(name, 1), Alike::and);
+            byReasons.merge(result.reasons(), new PodGroup(name, 1), PodGroup::and);
         }
     }
 
@@ -114,17 +114,17 @@ public final class ExistingPodsCheck {
                     + enforce + "\"");
         }
         byReasons.entrySet().stream()
-                .map(alike -> alike.getValue() + ": " + alike.getKey())
+                .map(group -> group.getValue() + ": " + group.getKey())
                 .sorted()
                 .forEach(warnings::add);
         return warnings;
     }
 
     /** A group of pods with the same violations: the first name and the count. */
-    private record Alike(String first, int count) {
+    private record PodGroup(String first, int count) {
 
-        Alike and(Alike other) {
-            return new Alike(
+        PodGroup and(PodGroup other) {
+            return new PodGroup(
                     first.compareTo(other.first) <= 0 ? first : other.first, Math.addExact(count, other.count));
         }
 

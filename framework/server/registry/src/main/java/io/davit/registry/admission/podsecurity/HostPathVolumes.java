@@ -17,6 +17,6 @@ final class HostPathVolumes {
                 .filter(volume -> EvaluatedPod.isSet(volume.path("hostPath")))
                 .map(EvaluatedPod::name)
                 .toList();
-        return bad.isEmpty() ? null : new Violation("hostPath volumes", ViolationText.named("volume", bad));
+        return bad.isEmpty() ? null : new Violation("hostPath volumes", ViolationText.formatNames("volume", bad));
     }
 }

@@ -15,21 +15,21 @@ final class HostPorts {
     private static @Nullable Violation check(EvaluatedPod pod) {
         SortedSet<String> ports = new TreeSet<>();
         List<String> bad = pod.containers(container -> {
-            List<String> own = container
+            List<String> containerPorts = container
                     .path("ports")
                     .valueStream()
                     .map(port -> port.path("hostPort").asInt(0))
                     .filter(port -> port != 0)
                     .map(String::valueOf)
                     .toList();
-            ports.addAll(own);
-            return !own.isEmpty();
+            ports.addAll(containerPorts);
+            return !containerPorts.isEmpty();
         });
         return bad.isEmpty()
                 ? null
                 : new Violation(
                         "hostPort",
-                        ViolationText.named("container", bad) + " " + ViolationText.uses(bad.size()) + " "
+                        ViolationText.formatNames("container", bad) + " " + ViolationText.uses(bad.size()) + " "
                                 + ViolationText.plural("hostPort", ports.size()) + " " + String.join(", ", ports));
     }
 }

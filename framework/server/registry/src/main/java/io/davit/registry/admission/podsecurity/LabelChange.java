@@ -7,7 +7,7 @@ import java.util.List;
 public sealed interface LabelChange {
 
     /** No action is needed. */
-    record Fine() implements LabelChange {}
+    record NoAction() implements LabelChange {}
 
     /** The labels are invalid. */
     record Refused(List<Cause> causes) implements LabelChange {}
@@ -17,7 +17,7 @@ public sealed interface LabelChange {
 
     /** Evaluates the labels of a new namespace. */
     static LabelChange of(NamespacePolicy policy) {
-        return policy.errors().isEmpty() ? new Fine() : new Refused(policy.errors());
+        return policy.errors().isEmpty() ? new NoAction() : new Refused(policy.errors());
     }
 
     /** Evaluates a label update. Errors that the old labels already had are tolerated. */
@@ -28,6 +28,6 @@ public sealed interface LabelChange {
         LevelVersion enforce = policy.enforce();
         boolean relaxed = enforce.version().equals(old.enforce().version())
                 && !enforce.level().isStricterThan(old.enforce().level());
-        return relaxed || enforce.isPrivileged() ? new Fine() : new Tightened(enforce);
+        return relaxed || enforce.isPrivileged() ? new NoAction() : new Tightened(enforce);
     }
 }

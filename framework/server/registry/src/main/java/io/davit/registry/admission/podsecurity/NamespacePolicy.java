@@ -38,16 +38,16 @@ public record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVer
     }
 
     /**
-     * @param usual the defaults for missing labels
+     * @param defaults the defaults for missing labels
      */
-    static NamespacePolicy of(Map<String, String> labels, NamespacePolicy usual) {
+    static NamespacePolicy of(Map<String, String> labels, NamespacePolicy defaults) {
         if (labels.keySet().stream().noneMatch(label -> label.startsWith(PREFIX))) {
-            return usual;
+            return defaults;
         }
         FieldErrors errors = new FieldErrors();
-        LevelVersion enforce = read(labels, ENFORCE, usual.enforce, Level.RESTRICTED, errors);
-        LevelVersion audit = read(labels, AUDIT, usual.audit, Level.PRIVILEGED, errors);
-        LevelVersion warn = read(labels, WARN, usual.warn, Level.PRIVILEGED, errors);
+        LevelVersion enforce = read(labels, ENFORCE, defaults.enforce, Level.RESTRICTED, errors);
+        LevelVersion audit = read(labels, AUDIT, defaults.audit, Level.PRIVILEGED, errors);
+        LevelVersion warn = read(labels, WARN, defaults.warn, Level.PRIVILEGED, errors);
         String enforced = labels.get(ENFORCE);
         if (enforced != null
                 && Level.parse(enforced) != null
@@ -60,32 +60,32 @@ public record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVer
     }
 
     private static LevelVersion read(
-            Map<String, String> labels, String mode, LevelVersion usual, Level whenWrong, FieldErrors errors) {
+            Map<String, String> labels, String mode, LevelVersion defaults, Level fallback, FieldErrors errors) {
         String level = labels.get(mode);
-        Level wanted = usual.level();
+        Level desired = defaults.level();
         if (level != null) {
-            wanted = orElse(
+            desired = orElse(
                     Level.parse(level),
-                    whenWrong,
+                    fallback,
                     () -> errors.invalid(path(mode), level, "must be one of privileged, baseline, restricted"));
         }
         String version = labels.get(mode + VERSION);
-        Version since = usual.version();
+        Version since = defaults.version();
         if (version != null) {
             since = orElse(
                     Version.parse(version),
                     Version.LATEST,
                     () -> errors.invalid(path(mode + VERSION), version, "must be \"latest\" or \"v1.x\""));
         }
-        return new LevelVersion(wanted, since);
+        return new LevelVersion(desired, since);
     }
 
-    private static <T> T orElse(@Nullable T parsed, T whenWrong, Runnable complain) {
+    private static <T> T orElse(@Nullable T parsed, T fallback, Runnable onError) {
         if (parsed != null) {
             return parsed;
         }
-        complain.run();
-        return whenWrong;
+        onError.run();
+        return fallback;
     }
 
     private static FieldPath path(String label) {
@@ -93,7 +93,7 @@ public record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVer
     }
 
     /** Returns whether all modes allow every pod. */
-    public boolean allowsEverything() {
+    public boolean isFullyPrivileged() {
         return errors.isEmpty() && enforce.isPrivileged() && neverWarnsOrAudits();
     }
 

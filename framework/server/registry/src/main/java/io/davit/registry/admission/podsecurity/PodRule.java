@@ -16,7 +16,7 @@ interface PodRule {
     }
 
     /** Exempts pods that run in a user namespace. */
-    default PodRule notWithOwnUsers() {
+    default PodRule exceptInUserNamespace() {
         return pod -> pod.usesUserNamespace() ? null : check(pod);
     }
 }

@@ -7,11 +7,11 @@ import java.util.TreeMap;
 /**
  * The result of evaluating a pod or a pod template.
  *
- * @param refusal the reason for rejecting it; empty if it is allowed
+ * @param rejection the reason for rejecting it; empty if it is allowed
  * @param warning the warning for the client; empty if there is none
  * @param notes audit annotations, with unprefixed keys
  */
-public record PodSecurityResult(String refusal, String warning, Map<String, String> notes) {
+public record PodSecurityResult(String rejection, String warning, Map<String, String> notes) {
 
     private static final String ENFORCED = "enforce-policy";
 
@@ -37,7 +37,7 @@ public record PodSecurityResult(String refusal, String warning, Map<String, Stri
     }
 
     /** Caches a pod's results, because a policy often uses the same level and version for several modes. */
-    private record Trial(NamespacePolicy policy, EvaluatedPod pod, Map<LevelVersion, String> known) {
+    private record Trial(NamespacePolicy policy, EvaluatedPod pod, Map<LevelVersion, String> cache) {
 
         Trial(NamespacePolicy policy, EvaluatedPod pod) {
             this(policy, pod, new HashMap<>());
@@ -66,9 +66,9 @@ public record PodSecurityResult(String refusal, String warning, Map<String, Stri
 
         /** Formats the level, version and violations; empty if there are no violations. */
         String violations(LevelVersion levelVersion) {
-            return known.computeIfAbsent(levelVersion, asked -> {
-                AggregateCheckResult found = Checks.find(asked, pod);
-                return found.isEmpty() ? "" : "\"" + asked + "\": " + found.details();
+            return cache.computeIfAbsent(levelVersion, version -> {
+                AggregateCheckResult result = Checks.find(version, pod);
+                return result.isEmpty() ? "" : "\"" + version + "\": " + result.details();
             });
         }
     }

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Extracts the pod templates of workload resources. */
 public final class PodTemplates {
 
-    private static final Map<GroupResource, JsonPointer> PLACES = Map.of(
+    private static final Map<GroupResource, JsonPointer> TEMPLATE_PATHS = Map.of(
             new GroupResource("", "podtemplates"), JsonPointer.compile("/template"),
             new GroupResource("", "replicationcontrollers"), JsonPointer.compile("/spec/template"),
             new GroupResource("apps", "replicasets"), JsonPointer.compile("/spec/template"),
@@ -23,13 +23,13 @@ public final class PodTemplates {
     private PodTemplates() {}
 
     public static boolean has(GroupResource resource) {
-        return PLACES.containsKey(resource);
+        return TEMPLATE_PATHS.containsKey(resource);
     }
 
     /** The template in an object of a resource; null when there is none. */
     public static @Nullable EvaluatedPod find(GroupResource resource, ObjectNode object) {
-        JsonPointer place = PLACES.get(resource);
-        JsonNode template = place == null ? object.missingNode() : object.at(place);
+        JsonPointer pointer = TEMPLATE_PATHS.get(resource);
+        JsonNode template = pointer == null ? object.missingNode() : object.at(pointer);
         return EvaluatedPod.isSet(template) ? EvaluatedPod.of(template) : null;
     }
 }

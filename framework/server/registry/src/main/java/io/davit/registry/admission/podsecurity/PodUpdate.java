@@ -9,7 +9,7 @@ public final class PodUpdate {
     private PodUpdate() {}
 
     /** Whether a container is new or has another image. */
-    public static boolean matters(EvaluatedPod pod, EvaluatedPod old) {
+    public static boolean isSignificant(EvaluatedPod pod, EvaluatedPod old) {
         return differ(pod, old, "initContainers")
                 || differ(pod, old, "containers")
                 || adds(pod.spec().path("ephemeralContainers"), old.spec().path("ephemeralContainers"));

@@ -19,7 +19,7 @@ final class PrivilegeEscalation {
                 ? null
                 : new Violation(
                         "allowPrivilegeEscalation != false",
-                        ViolationText.named("container", bad)
+                        ViolationText.formatNames("container", bad)
                                 + " must set securityContext.allowPrivilegeEscalation=false");
     }
 

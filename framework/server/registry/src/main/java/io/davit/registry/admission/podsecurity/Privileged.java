@@ -16,6 +16,6 @@ final class Privileged {
                 ? null
                 : new Violation(
                         "privileged",
-                        ViolationText.named("container", bad) + " must not set securityContext.privileged=true");
+                        ViolationText.formatNames("container", bad) + " must not set securityContext.privileged=true");
     }
 }

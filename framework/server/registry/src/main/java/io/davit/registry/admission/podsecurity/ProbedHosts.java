@@ -18,18 +18,18 @@ final class ProbedHosts {
         SortedSet<String> containers = new TreeSet<>();
         SortedSet<String> hosts = new TreeSet<>();
         for (JsonNode container : pod.containers()) {
-            List<String> own = hosts(container);
-            if (!own.isEmpty()) {
+            List<String> containerHosts = hosts(container);
+            if (!containerHosts.isEmpty()) {
                 containers.add(EvaluatedPod.name(container));
-                hosts.addAll(own);
+                hosts.addAll(containerHosts);
             }
         }
         return containers.isEmpty()
                 ? null
                 : new Violation(
                         "probe or lifecycle host",
-                        ViolationText.named("container", containers) + " " + ViolationText.uses(containers.size()) + " "
-                                + ViolationText.named("probe or lifecycle host", hosts));
+                        ViolationText.formatNames("container", containers) + " " + ViolationText.uses(containers.size())
+                                + " " + ViolationText.formatNames("probe or lifecycle host", hosts));
     }
 
     private static List<String> hosts(JsonNode container) {

@@ -13,10 +13,10 @@ final class ProcMount {
 
     static final Check BASELINE = Check.baseline("procMount")
             .since(0, ProcMount::check)
-            .since(35, ((PodRule) ProcMount::check).notWithOwnUsers());
+            .since(35, ((PodRule) ProcMount::check).exceptInUserNamespace());
 
     static final Check RESTRICTED =
-            Check.restricted("procMount_restricted").insteadOf(BASELINE.id()).since(35, ProcMount::check);
+            Check.restricted("procMount_restricted").overriding(BASELINE.id()).since(35, ProcMount::check);
 
     private ProcMount() {}
 
@@ -34,7 +34,7 @@ final class ProcMount {
                 ? null
                 : new Violation(
                         "procMount",
-                        ViolationText.named("container", bad) + " must not set securityContext.procMount to "
-                                + ViolationText.quoted(types));
+                        ViolationText.formatNames("container", bad) + " must not set securityContext.procMount to "
+                                + ViolationText.quote(types));
     }
 }

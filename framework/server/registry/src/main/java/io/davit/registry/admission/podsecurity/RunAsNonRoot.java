@@ -9,7 +9,7 @@ final class RunAsNonRoot {
 
     static final Check CHECK = Check.restricted("runAsNonRoot")
             .since(0, RunAsNonRoot::check)
-            .since(35, ((PodRule) RunAsNonRoot::check).notWithOwnUsers());
+            .since(35, ((PodRule) RunAsNonRoot::check).exceptInUserNamespace());
 
     private static final String REASON = "runAsNonRoot != true";
     private static final String FIELD = "runAsNonRoot";
@@ -19,21 +19,21 @@ final class RunAsNonRoot {
     private static @Nullable Violation check(EvaluatedPod pod) {
         JsonNode ofPod = pod.securityContext().path(FIELD);
         List<String> setters =
-                ViolationText.setters(saysNo(ofPod), pod.containersWith(context -> saysNo(context.path(FIELD))));
+                ViolationText.setters(isFalse(ofPod), pod.containersWith(context -> isFalse(context.path(FIELD))));
         if (!setters.isEmpty()) {
             return new Violation(
                     REASON, ViolationText.and(setters) + " must not set securityContext.runAsNonRoot=false");
         }
-        List<String> silent = pod.containersWith(context -> !EvaluatedPod.isSet(context.path(FIELD)));
-        return EvaluatedPod.isTrue(ofPod) || silent.isEmpty()
+        List<String> unset = pod.containersWith(context -> !EvaluatedPod.isSet(context.path(FIELD)));
+        return EvaluatedPod.isTrue(ofPod) || unset.isEmpty()
                 ? null
                 : new Violation(
                         REASON,
-                        "pod or " + ViolationText.named("container", silent)
+                        "pod or " + ViolationText.formatNames("container", unset)
                                 + " must set securityContext.runAsNonRoot=true");
     }
 
-    private static boolean saysNo(JsonNode field) {
+    private static boolean isFalse(JsonNode field) {
         return EvaluatedPod.isSet(field) && !EvaluatedPod.isTrue(field);
     }
 }

@@ -9,7 +9,7 @@ final class RunAsUser {
 
     static final Check CHECK = Check.restricted("runAsUser")
             .since(23, RunAsUser::check)
-            .since(35, ((PodRule) RunAsUser::check).notWithOwnUsers());
+            .since(35, ((PodRule) RunAsUser::check).exceptInUserNamespace());
 
     private RunAsUser() {}
 

@@ -34,7 +34,7 @@ final class SeLinux {
         SortedSet<String> types = new TreeSet<>(values(pod, "type"));
         types.removeAll(allowed);
         if (!types.isEmpty()) {
-            problems.add(ViolationText.named("type", types));
+            problems.add(ViolationText.formatNames("type", types));
         }
         for (String field : List.of("user", "role")) {
             if (!values(pod, field).isEmpty()) {

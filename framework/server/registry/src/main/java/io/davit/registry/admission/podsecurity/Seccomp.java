@@ -15,7 +15,7 @@ final class Seccomp {
             .since(19, Seccomp::checkValues);
 
     static final Check RESTRICTED = Check.restricted("seccompProfile_restricted")
-            .insteadOf(BASELINE.id())
+            .overriding(BASELINE.id())
             .since(19, Seccomp::check)
             .since(25, ((PodRule) Seccomp::check).notOnWindows());
 
@@ -35,20 +35,20 @@ final class Seccomp {
         return new Violation(
                 FIELD,
                 ViolationText.and(setters) + " must not set securityContext.seccompProfile.type to "
-                        + ViolationText.quoted(types));
+                        + ViolationText.quote(types));
     }
 
     private static @Nullable Violation check(EvaluatedPod pod) {
-        Violation wrong = checkValues(pod);
-        if (wrong != null || isSet(pod.securityContext())) {
-            return wrong;
+        Violation violation = checkValues(pod);
+        if (violation != null || isSet(pod.securityContext())) {
+            return violation;
         }
-        List<String> silent = pod.containersWith(context -> !isSet(context));
-        return silent.isEmpty()
+        List<String> unset = pod.containersWith(context -> !isSet(context));
+        return unset.isEmpty()
                 ? null
                 : new Violation(
                         FIELD,
-                        "pod or " + ViolationText.named("container", silent)
+                        "pod or " + ViolationText.formatNames("container", unset)
                                 + " must set securityContext.seccompProfile.type to \"RuntimeDefault\" or \"Localhost\"");
     }
 

@@ -31,10 +31,10 @@ final class SeccompAnnotations {
 
     /** Returns the annotations for the pod and for its existing containers. */
     private static Set<String> annotations(EvaluatedPod pod) {
-        Set<String> meant = new HashSet<>(Set.of(POD));
-        pod.containers().forEach(container -> meant.add(CONTAINER + EvaluatedPod.name(container)));
-        meant.retainAll(pod.annotations(""));
-        return meant;
+        Set<String> relevantKeys = new HashSet<>(Set.of(POD));
+        pod.containers().forEach(container -> relevantKeys.add(CONTAINER + EvaluatedPod.name(container)));
+        relevantKeys.retainAll(pod.annotations(""));
+        return relevantKeys;
     }
 
     private static boolean allows(String profile) {

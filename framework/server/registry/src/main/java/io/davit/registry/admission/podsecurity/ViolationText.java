@@ -10,7 +10,7 @@ final class ViolationText {
     private ViolationText() {}
 
     /** Quotes each item, without escaping. */
-    static String quoted(Collection<String> items) {
+    static String quote(Collection<String> items) {
         return items.isEmpty() ? "" : "\"" + String.join("\", \"", items) + "\"";
     }
 
@@ -19,8 +19,8 @@ final class ViolationText {
     }
 
     /** {@code container "a"} or {@code containers "a", "b"}. */
-    static String named(String word, Collection<String> names) {
-        return plural(word, names.size()) + " " + quoted(names);
+    static String formatNames(String word, Collection<String> names) {
+        return plural(word, names.size()) + " " + quote(names);
     }
 
     static String uses(int count) {
@@ -34,7 +34,7 @@ final class ViolationText {
             setters.add("pod");
         }
         if (!containers.isEmpty()) {
-            setters.add(named("container", containers));
+            setters.add(formatNames("container", containers));
         }
         return setters;
     }

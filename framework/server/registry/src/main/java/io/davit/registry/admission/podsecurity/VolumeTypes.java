@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 final class VolumeTypes {
 
     static final Check CHECK = Check.restricted("restrictedVolumes")
-            .insteadOf(HostPathVolumes.CHECK.id())
+            .overriding(HostPathVolumes.CHECK.id())
             .since(0, VolumeTypes::check);
 
     private static final List<String> ALLOWED = List.of(
@@ -25,7 +25,7 @@ final class VolumeTypes {
             "secret");
 
     /** The known volume types, in the order that decides which one is reported. */
-    private static final List<String> KNOWN = List.of(
+    private static final List<String> KNOWN_TYPES = List.of(
             "hostPath",
             "gcePersistentDisk",
             "awsElasticBlockStore",
@@ -63,13 +63,14 @@ final class VolumeTypes {
         bad.forEach(volume -> types.add(type(volume)));
         return new Violation(
                 "restricted volume types",
-                ViolationText.named(
+                ViolationText.formatNames(
                                 "volume", bad.stream().map(EvaluatedPod::name).toList()) + " "
-                        + ViolationText.uses(bad.size()) + " " + ViolationText.named("restricted volume type", types));
+                        + ViolationText.uses(bad.size()) + " "
+                        + ViolationText.formatNames("restricted volume type", types));
     }
 
     private static String type(JsonNode volume) {
-        return KNOWN.stream()
+        return KNOWN_TYPES.stream()
                 .filter(type -> EvaluatedPod.isSet(volume.path(type)))
                 .findFirst()
                 .orElse("unknown");

@@ -15,44 +15,44 @@ import tools.jackson.databind.node.ObjectNode;
 /** Rejects the use of limited resources that no quota covers. */
 final class CoveringQuotas {
 
-    private final List<LimitedResource> limited;
+    private final List<LimitedResource> limitedResources;
 
-    CoveringQuotas(List<LimitedResource> limited) {
-        this.limited = List.copyOf(limited);
+    CoveringQuotas(List<LimitedResource> limitedResources) {
+        this.limitedResources = List.copyOf(limitedResources);
     }
 
     /** Returns whether no resource requires a quota. */
     boolean isEmpty() {
-        return limited.isEmpty();
+        return limitedResources.isEmpty();
     }
 
     /**
      * @param quotas all quotas in the namespace
      */
     void require(Attributes attributes, QuotaEvaluator quotaEvaluator, ObjectNode object, List<Quota> quotas) {
-        if (limited.isEmpty() || usesNoMore(attributes, quotaEvaluator, object)) {
+        if (limitedResources.isEmpty() || usesNoMore(attributes, quotaEvaluator, object)) {
             return;
         }
-        Set<String> uncovered = needed(attributes, quotaEvaluator.usage(object));
+        Set<String> uncovered = requiredResources(attributes, quotaEvaluator.usage(object));
         quotas.stream()
-                .filter(quota -> quota.concerns(quotaEvaluator, object))
-                .forEach(quota -> uncovered.removeAll(quota.counted(quotaEvaluator)));
+                .filter(quota -> quota.appliesTo(quotaEvaluator, object))
+                .forEach(quota -> uncovered.removeAll(quota.matchingResources(quotaEvaluator)));
         if (!uncovered.isEmpty()) {
             throw attributes.forbidden("insufficient quota to consume: " + String.join(",", uncovered));
         }
         Set<String> covered = quotas.stream()
                 .flatMap(quota -> quota.scopes().stream())
-                .filter(scope -> quotaEvaluator.inScope(scope, object))
+                .filter(scope -> quotaEvaluator.matchesScope(scope, object))
                 .map(scope -> scope.path("scopeName").asString(""))
                 .collect(Collectors.toSet());
-        List<JsonNode> scopes = limited.stream()
+        List<JsonNode> scopes = limitedResources.stream()
                 .flatMap(each -> each.scopes().stream())
-                .filter(scope -> quotaEvaluator.inScope(scope, object))
+                .filter(scope -> quotaEvaluator.matchesScope(scope, object))
                 .filter(scope -> !covered.contains(scope.path("scopeName").asString("")))
                 .toList();
         if (!scopes.isEmpty()) {
             throw attributes.forbidden("insufficient quota to match these scopes: "
-                    + scopes.stream().map(CoveringQuotas::shown).collect(Collectors.joining(" ", "[", "]")));
+                    + scopes.stream().map(CoveringQuotas::format).collect(Collectors.joining(" ", "[", "]")));
         }
     }
 
@@ -67,19 +67,19 @@ final class CoveringQuotas {
                         .isEmpty();
     }
 
-    private Set<String> needed(Attributes attributes, ResourceList usage) {
-        Set<String> needed = new TreeSet<>();
-        for (LimitedResource each : limited) {
+    private Set<String> requiredResources(Attributes attributes, ResourceList usage) {
+        Set<String> required = new TreeSet<>();
+        for (LimitedResource each : limitedResources) {
             if (each.resource().equals(attributes.target().groupResource())) {
                 usage.withoutZeros().names().stream()
                         .filter(name -> each.contains().stream().anyMatch(name::contains))
-                        .forEach(needed::add);
+                        .forEach(required::add);
             }
         }
-        return needed;
+        return required;
     }
 
-    private static String shown(JsonNode scope) {
+    private static String format(JsonNode scope) {
         String values = scope.path("values")
                 .valueStream()
                 .map(value -> value.asString(""))

@@ -19,6 +19,6 @@ public interface QuotaStatusWriter {
     @FunctionalInterface
     interface Used {
 
-        ResourceList after(ObjectNode present);
+        ResourceList after(ObjectNode existing);
     }
 }

@@ -31,20 +31,20 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
 
     private final ServedVersion quotas;
     private final QuotaStatusWriter status;
-    private final CoveringQuotas needed;
+    private final CoveringQuotas coveringQuotas;
 
     /**
      * @param status writes quota usage
      * @param limited the resources that require a covering quota
      */
     public ResourceQuotaAdmission(Catalog catalog, QuotaStatusWriter status, List<LimitedResource> limited) {
-        ServedVersion served = catalog.find(QUOTAS);
-        if (served == null) {
+        ServedVersion servedVersion = catalog.find(QUOTAS);
+        if (servedVersion == null) {
             throw new IllegalStateException("resourcequotas are not served");
         }
-        this.quotas = served;
+        this.quotas = servedVersion;
         this.status = status;
-        this.needed = new CoveringQuotas(limited);
+        this.coveringQuotas = new CoveringQuotas(limited);
     }
 
     @Override
@@ -62,24 +62,24 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         if (!UsageChanges.includes(attributes)) {
             return;
         }
-        String under = quotas.stored().under(namespace);
-        if (needed.isEmpty() && quotas.stored().cache().size(under) == 0) {
+        String under = quotas.stored().keyPrefix(namespace);
+        if (coveringQuotas.isEmpty() && quotas.stored().cache().size(under) == 0) {
             return;
         }
         QuotaEvaluator quotaEvaluator = QuotaEvaluator.of(attributes.target().groupResource());
-        List<Quota> present = quotas.stored().cache().list(under).objects().stream()
+        List<Quota> existing = quotas.stored().cache().list(under).objects().stream()
                 .map(CachedObject::tree)
                 .map(Quota::of)
                 .toList();
-        needed.require(attributes, quotaEvaluator, object, present);
+        coveringQuotas.require(attributes, quotaEvaluator, object, existing);
         List<Charge> due = new ArrayList<>();
-        for (Quota quota : present) {
-            if (quota.concerns(quotaEvaluator, object)) {
+        for (Quota quota : existing) {
+            if (quota.appliesTo(quotaEvaluator, object)) {
                 requireAmounts(attributes, quota, quotaEvaluator, object);
                 ResourceList delta = delta(attributes, quota, quotaEvaluator, object)
                         .only(quota.hard().names());
                 if (!delta.isEmpty()) {
-                    refuseExcess(attributes, quota, delta);
+                    rejectExcess(attributes, quota, delta);
                     due.add(new Charge(quota.name(), delta));
                 }
             }
@@ -92,7 +92,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     /** Requires the object to specify the resources that the quota tracks, and the quota's usage to be calculated. */
     private static void requireAmounts(
             Attributes attributes, Quota quota, QuotaEvaluator quotaEvaluator, ObjectNode object) {
-        Set<String> counted = quota.counted(quotaEvaluator);
+        Set<String> counted = quota.matchingResources(quotaEvaluator);
         String missing = quotaEvaluator.missing(counted, object);
         if (!missing.isEmpty()) {
             throw attributes.forbidden("failed quota: " + quota.name() + ": must specify " + missing);
@@ -115,13 +115,13 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
             Attributes attributes, Quota quota, QuotaEvaluator quotaEvaluator, ObjectNode object) {
         ResourceList usage = quotaEvaluator.usage(object);
         ObjectNode old = attributes.old();
-        if (attributes.operation() != Operation.UPDATE || old == null || !quota.concerns(quotaEvaluator, old)) {
+        if (attributes.operation() != Operation.UPDATE || old == null || !quota.appliesTo(quotaEvaluator, old)) {
             return usage.withoutZeros();
         }
         return usage.growthFrom(quotaEvaluator.usage(old)).withoutZeros();
     }
 
-    private static void refuseExcess(Attributes attributes, Quota quota, ResourceList delta) {
+    private static void rejectExcess(Attributes attributes, Quota quota, ResourceList delta) {
         Set<String> exceeded = quota.exceededBy(delta);
         if (!exceeded.isEmpty() && !attributes.target().subresource().equals("status")) {
             throw attributes.forbidden("exceeded quota: " + quota.name()
@@ -133,23 +133,23 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
 
     /** Charges all quotas or none, since a concurrent request may exhaust one of them. */
     private void charge(Attributes attributes, List<Charge> due) {
-        List<Charge> made = new ArrayList<>();
+        List<Charge> created = new ArrayList<>();
         try {
             for (Charge charge : due) {
                 if (write(attributes, charge.quota, now -> {
-                    refuseExcess(attributes, Quota.of(now), charge.delta);
+                    rejectExcess(attributes, Quota.of(now), charge.delta);
                     return Quota.of(now).used().plus(charge.delta);
                 })) {
-                    made.add(charge);
+                    created.add(charge);
                 }
             }
         } catch (ApiException e) {
-            made.forEach(charge -> giveBack(attributes, charge));
+            created.forEach(charge -> refund(attributes, charge));
             throw e;
         }
     }
 
-    private void giveBack(Attributes attributes, Charge charge) {
+    private void refund(Attributes attributes, Charge charge) {
         write(attributes, charge.quota, now -> Quota.of(now).used().minus(charge.delta));
     }
 

@@ -24,10 +24,10 @@ public record StoredQuotaStatusWriter(Catalog catalog, Supplier<Writer> writer) 
         writer.get()
                 .update(
                         new ResourceTarget(quotas, namespace, name, "status"),
-                        present -> {
-                            ObjectNode counted = present.deepCopy();
+                        existing -> {
+                            ObjectNode counted = existing.deepCopy();
                             counted.withObjectProperty("status")
-                                    .set("used", used.after(present).toJson());
+                                    .set("used", used.after(existing).toJson());
                             return Decoded.clean(counted);
                         },
                         Precondition.NONE,

@@ -54,8 +54,8 @@ public final class NodeAuthorizer implements Authorizer {
         if (node.isEmpty() || !roles.bound().allows(ROLE, action)) {
             return null;
         }
-        String refusal = action instanceof Action.OnResource on ? refusal(node, on) : "";
-        return refusal.isEmpty() ? new Decision.Allow("") : new Decision.Deny(refusal);
+        String rejection = action instanceof Action.OnResource on ? rejection(node, on) : "";
+        return rejection.isEmpty() ? new Decision.Allow("") : new Decision.Deny(rejection);
     }
 
     /** Returns the underlying RBAC authorizer. */
@@ -69,18 +69,19 @@ public final class NodeAuthorizer implements Authorizer {
     }
 
     /** Returns why the node is denied an action that its role allows; empty if it is allowed. */
-    private String refusal(String node, Action.OnResource on) {
+    private String rejection(String node, Action.OnResource on) {
         PodsOfNode pods = new PodsOfNode(catalog, node);
         return switch (on.group() + "/" + on.resource()) {
             case "/secrets", "/configmaps", "/persistentvolumeclaims" ->
                 on.name().isEmpty()
                         ? "No Object name found"
-                        : related(node, pods.need(new PodDependency(on.resource(), on.namespace(), on.name())));
+                        : denyUnlessRelated(
+                                node, pods.references(new PodDependency(on.resource(), on.namespace(), on.name())));
             case "/serviceaccounts" ->
-                related(node, pods.need(new PodDependency(on.resource(), on.namespace(), on.name())));
-            case "/persistentvolumes" -> related(node, pods.needVolume(on.name()));
-            case "storage.k8s.io/volumeattachments" -> related(node, isAttachedTo(node, on.name()));
-            case "/pods" -> READING.contains(on.verb()) ? refusalToRead(node, pods, on) : "";
+                denyUnlessRelated(node, pods.references(new PodDependency(on.resource(), on.namespace(), on.name())));
+            case "/persistentvolumes" -> denyUnlessRelated(node, pods.needVolume(on.name()));
+            case "storage.k8s.io/volumeattachments" -> denyUnlessRelated(node, isAttachedTo(node, on.name()));
+            case "/pods" -> READING.contains(on.verb()) ? rejectionToRead(node, pods, on) : "";
             case "/nodes" ->
                 READING.contains(on.verb()) && !on.name().equals(node)
                         ? "node " + Json.quote(node) + " cannot read " + Json.quote(on.name())
@@ -90,14 +91,14 @@ public final class NodeAuthorizer implements Authorizer {
                 on.name().equals(node) || on.name().isEmpty()
                         ? ""
                         : "can only access CSINode with the same name as the requesting node";
-            case "coordination.k8s.io/leases" -> refusalOfLease(node, on);
+            case "coordination.k8s.io/leases" -> rejectionOfLease(node, on);
             default -> "";
         };
     }
 
-    private static String refusalToRead(String node, PodsOfNode pods, Action.OnResource on) {
+    private static String rejectionToRead(String node, PodsOfNode pods, Action.OnResource on) {
         if (on.verb().equals("get")) {
-            return related(node, pods.include(on.namespace(), on.name()));
+            return denyUnlessRelated(node, pods.include(on.namespace(), on.name()));
         }
         return selects(on.fieldSelector(), node) ? "" : "can only list/watch pods with spec.nodeName field selector";
     }
@@ -112,7 +113,7 @@ public final class NodeAuthorizer implements Authorizer {
         }
     }
 
-    private static String refusalOfLease(String node, Action.OnResource on) {
+    private static String rejectionOfLease(String node, Action.OnResource on) {
         if (!on.namespace().equals(LEASES)) {
             return "can only access leases in the " + Json.quote(LEASES) + " system namespace";
         }
@@ -122,12 +123,12 @@ public final class NodeAuthorizer implements Authorizer {
     }
 
     private boolean isAttachedTo(String node, String attachment) {
-        CachedObject found = catalog.get(ATTACHMENTS, "", attachment);
-        return found != null
-                && found.tree().path("spec").path("nodeName").asString("").equals(node);
+        CachedObject cached = catalog.get(ATTACHMENTS, "", attachment);
+        return cached != null
+                && cached.tree().path("spec").path("nodeName").asString("").equals(node);
     }
 
-    private static String related(String node, boolean related) {
+    private static String denyUnlessRelated(String node, boolean related) {
         return related ? "" : "no relationship found between node '" + node + "' and this object";
     }
 }

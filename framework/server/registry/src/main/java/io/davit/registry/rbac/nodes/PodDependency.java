@@ -37,46 +37,46 @@ record PodDependency(String resource, String namespace, String name) {
     static Set<PodDependency> ofPod(JsonNode pod) {
         String namespace = pod.path("metadata").path("namespace").asString("");
         JsonNode spec = pod.path("spec");
-        Set<PodDependency> found = ofSpec(spec, namespace);
-        found.add(new PodDependency(
+        Set<PodDependency> dependencies = ofSpec(spec, namespace);
+        dependencies.add(new PodDependency(
                 ACCOUNTS, namespace, spec.path("serviceAccountName").asString("")));
         spec.path("volumes").forEach(volume -> {
             if (volume.has("ephemeral")) {
                 String name = pod.path("metadata").path("name").asString("") + "-"
                         + volume.path("name").asString("");
-                found.add(new PodDependency(CLAIMS, namespace, name));
+                dependencies.add(new PodDependency(CLAIMS, namespace, name));
             }
         });
-        return found;
+        return dependencies;
     }
 
     /**
      * @param namespace the default for references without a namespace
      */
     static Set<PodDependency> ofSpec(JsonNode spec, String namespace) {
-        Set<PodDependency> found = new HashSet<>();
-        collect(spec, namespace, found);
-        return found;
+        Set<PodDependency> dependencies = new HashSet<>();
+        collect(spec, namespace, dependencies);
+        return dependencies;
     }
 
-    private static void collect(JsonNode node, String namespace, Set<PodDependency> found) {
+    private static void collect(JsonNode node, String namespace, Set<PodDependency> dependencies) {
         node.properties().forEach(field -> {
             String resource = FIELDS.get(field.getKey());
             if (resource != null) {
                 (field.getValue().isArray() ? field.getValue().valueStream() : Stream.of(field.getValue()))
-                        .forEach(
-                                each -> found.add(new PodDependency(resource, namespace(each, namespace), name(each))));
+                        .forEach(each ->
+                                dependencies.add(new PodDependency(resource, namespace(each, namespace), name(each))));
             }
-            collect(field.getValue(), namespace, found);
+            collect(field.getValue(), namespace, dependencies);
         });
         if (node.isArray()) {
-            node.forEach(each -> collect(each, namespace, found));
+            node.forEach(each -> collect(each, namespace, dependencies));
         }
     }
 
-    private static String namespace(JsonNode reference, String usual) {
-        String said = reference.path("namespace").asString("");
-        return said.isEmpty() ? reference.path("secretNamespace").asString(usual) : said;
+    private static String namespace(JsonNode reference, String defaultNamespace) {
+        String explicit = reference.path("namespace").asString("");
+        return explicit.isEmpty() ? reference.path("secretNamespace").asString(defaultNamespace) : explicit;
     }
 
     private static String name(JsonNode reference) {

@@ -19,21 +19,21 @@ record PodsOfNode(Catalog catalog, String node) {
     boolean include(String namespace, String name) {
         ServedVersion pods = catalog.find(PODS);
         CachedObject pod = catalog.get(PODS, namespace, name);
-        return pods != null && pod != null && isHere(pods, pod);
+        return pods != null && pod != null && isOnNode(pods, pod);
     }
 
     /** Returns whether one of the pods references the object, directly or through a volume. */
-    boolean need(PodDependency wanted) {
-        if (all(wanted.namespace()).anyMatch(pod -> PodDependency.ofPod(pod).contains(wanted))) {
+    boolean references(PodDependency dependency) {
+        if (all(dependency.namespace()).anyMatch(pod -> PodDependency.ofPod(pod).contains(dependency))) {
             return true;
         }
-        return wanted.resource().equals(PodDependency.SECRETS)
+        return dependency.resource().equals(PodDependency.SECRETS)
                 && all("").flatMap(pod -> PodDependency.ofPod(pod).stream())
                         .filter(each -> each.resource().equals(PodDependency.CLAIMS))
                         .distinct()
                         .map(this::volumeOf)
-                        .anyMatch(volume ->
-                                PodDependency.ofSpec(volume, wanted.namespace()).contains(wanted));
+                        .anyMatch(volume -> PodDependency.ofSpec(volume, dependency.namespace())
+                                .contains(dependency));
     }
 
     /** Returns whether a PVC of one of the pods is bound to the PersistentVolume. */
@@ -41,7 +41,7 @@ record PodsOfNode(Catalog catalog, String node) {
         JsonNode claim = read(VOLUMES, "", name).path("spec").path("claimRef");
         String namespace = claim.path("namespace").asString("");
         return !namespace.isEmpty()
-                && need(new PodDependency(
+                && references(new PodDependency(
                         PodDependency.CLAIMS, namespace, claim.path("name").asString("")));
     }
 
@@ -56,20 +56,20 @@ record PodsOfNode(Catalog catalog, String node) {
     }
 
     private JsonNode read(GroupVersionResource resource, String namespace, String name) {
-        CachedObject found = catalog.get(resource, namespace, name);
-        return found == null ? MissingNode.getInstance() : found.tree();
+        CachedObject cached = catalog.get(resource, namespace, name);
+        return cached == null ? MissingNode.getInstance() : cached.tree();
     }
 
     private Stream<JsonNode> all(String namespace) {
         ServedVersion pods = catalog.find(PODS);
         return pods == null
                 ? Stream.empty()
-                : pods.stored().cache().list(pods.stored().under(namespace)).objects().stream()
-                        .filter(pod -> isHere(pods, pod))
+                : pods.stored().cache().list(pods.stored().keyPrefix(namespace)).objects().stream()
+                        .filter(pod -> isOnNode(pods, pod))
                         .map(CachedObject::tree);
     }
 
-    private boolean isHere(ServedVersion pods, CachedObject pod) {
+    private boolean isOnNode(ServedVersion pods, CachedObject pod) {
         return node.equals(pods.selectable(pod).get("spec.nodeName"));
     }
 }

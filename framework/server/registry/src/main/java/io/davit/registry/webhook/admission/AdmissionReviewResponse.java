@@ -34,7 +34,7 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
     private static final String GROUP = "admission.k8s.io/";
     private static final String KIND = "AdmissionReview";
 
-    private static final int LEAST_ERROR = 400;
+    private static final int MIN_ERROR = 400;
 
     /**
      * Sends an AdmissionReview.
@@ -43,7 +43,7 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
      * @param mutating whether the response may contain a patch
      * @throws WebhookCallException if there is no valid response
      */
-    static AdmissionReviewResponse ask(
+    static AdmissionReviewResponse call(
             WebhookClient client,
             AdmissionWebhook webhook,
             Duration timeout,
@@ -52,33 +52,33 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
             boolean mutating) {
         String uid = UUID.randomUUID().toString();
         String version = GROUP + webhook.version();
-        ObjectNode question = Json.object().put("kind", KIND).put("apiVersion", version);
-        question.set("request", WebhookMatch.review(request, as, uid));
-        ObjectNode answer;
+        ObjectNode query = Json.object().put("kind", KIND).put("apiVersion", version);
+        query.set("request", WebhookMatch.review(request, as, uid));
+        ObjectNode response;
         try {
-            answer = client.call(webhook.endpoint(), question, timeout);
+            response = client.call(webhook.endpoint(), query, timeout);
         } catch (WebhookCallException e) {
             throw new WebhookCallException("failed to call webhook: " + e.message());
         }
-        String fault = fault(answer, version, uid, mutating);
+        String fault = fault(response, version, uid, mutating);
         if (!fault.isEmpty()) {
             throw new WebhookCallException("received invalid webhook response: " + fault);
         }
-        return new AdmissionReviewResponse(webhook, answer.path("response"));
+        return new AdmissionReviewResponse(webhook, response.path("response"));
     }
 
     /** Validates a response and returns the error, or an empty string. The envelope is not validated for v1beta1. */
-    private static String fault(ObjectNode answer, String version, String uid, boolean mutating) {
-        JsonNode response = answer.path("response");
+    private static String fault(ObjectNode result, String version, String uid, boolean mutating) {
+        JsonNode response = result.path("response");
         if (!response.isObject()) {
             return "webhook response was absent";
         }
-        String answered = response.path("uid").asString("");
-        if (version.endsWith("/v1") && !answered.equals(uid)) {
-            return "expected response.uid=" + Json.quote(uid) + ", got " + Json.quote(answered);
+        String responseUid = response.path("uid").asString("");
+        if (version.endsWith("/v1") && !responseUid.equals(uid)) {
+            return "expected response.uid=" + Json.quote(uid) + ", got " + Json.quote(responseUid);
         }
-        String kind = answer.path("apiVersion").asString("") + ", Kind="
-                + answer.path("kind").asString("");
+        String kind = result.path("apiVersion").asString("") + ", Kind="
+                + result.path("kind").asString("");
         if (version.endsWith("/v1") && !kind.equals(version + ", Kind=" + KIND)) {
             return "expected webhook response of " + version + ", Kind=" + KIND + ", got " + kind;
         }
@@ -94,8 +94,10 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
                     ? "webhook returned response.patch but not response.patchType"
                     : "webhook returned response.patchType but not response.patch";
         }
-        String what = response.path("patchType").asString("JSONPatch");
-        return what.equals("JSONPatch") ? "" : "webhook returned invalid response.patchType of " + Json.quote(what);
+        String description = response.path("patchType").asString("JSONPatch");
+        return description.equals("JSONPatch")
+                ? ""
+                : "webhook returned invalid response.patchType of " + Json.quote(description);
     }
 
     boolean allowed() {
@@ -128,19 +130,19 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
     }
 
     /** Returns the error for a request that the webhook denied. */
-    ApiException refusal() {
+    ApiException rejection() {
         JsonNode status = response.path("status");
         String message = status.path("message").asString("");
         String reason = status.path("reason").asString("");
-        String who = "admission webhook " + Json.quote(webhook.name()) + " denied the request";
-        String why = message.isEmpty() ? reason : message;
+        String user = "admission webhook " + Json.quote(webhook.name()) + " denied the request";
+        String explanation = message.isEmpty() ? reason : message;
         return new ApiException(
                 Arrays.stream(Reason.values())
                         .filter(each -> each.word().equals(reason))
                         .findFirst()
                         .orElse(Reason.UNKNOWN),
-                Math.max(LEAST_ERROR, status.path("code").asInt(0)),
-                why.isEmpty() ? who + " without explanation" : who + ": " + why,
+                Math.max(MIN_ERROR, status.path("code").asInt(0)),
+                explanation.isEmpty() ? user + " without explanation" : user + ": " + explanation,
                 details(status.path("details")));
     }
 

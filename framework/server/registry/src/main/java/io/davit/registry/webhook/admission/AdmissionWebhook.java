@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
  * One webhook of a configuration.
  *
  * @param ignoresFailures whether the failure policy is {@code Ignore}
- * @param reinvoked whether the reinvocation policy is {@code IfNeeded}
+ * @param reinvokeIfNeeded whether the reinvocation policy is {@code IfNeeded}
  * @param version the AdmissionReview version that it accepts
  */
 record AdmissionWebhook(
@@ -19,7 +19,7 @@ record AdmissionWebhook(
         WebhookEndpoint endpoint,
         WebhookMatch match,
         boolean ignoresFailures,
-        boolean reinvoked,
+        boolean reinvokeIfNeeded,
         Duration timeout,
         String version) {
 

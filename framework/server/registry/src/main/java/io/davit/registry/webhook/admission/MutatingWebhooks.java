@@ -51,24 +51,24 @@ public final class MutatingWebhooks implements AdmissionPlugin {
             return;
         }
         AdmittedRequest request = new AdmittedRequest(attributes, catalog, authorizer);
-        Memory memory = attributes.reinvocation().memory(Memory.class, Memory::new);
-        memory.begin(attributes);
+        Memory memory = attributes.reinvocation().pluginState(Memory.class, Memory::new);
+        memory.beginPass(attributes);
         for (int i = 0; i < webhooks.size(); i++) {
             AdmissionWebhook webhook = webhooks.get(i);
             Call call = new Call(webhook.configuration(), webhook.name());
-            if (attributes.reinvocation().isReinvocation() && !memory.wants(call)) {
+            if (attributes.reinvocation().isReinvocation() && !memory.shouldReinvoke(call)) {
                 continue;
             }
             WebhookInvocation invocation = WebhookInvocation.of(webhook, i, attributes, request);
             if (invocation != null && changes(invocation, attributes, request)) {
-                memory.changed();
+                memory.markChanged();
                 attributes.reinvocation().requestReinvocation();
             }
-            if (invocation != null && webhook.reinvoked()) {
-                memory.made(call);
+            if (invocation != null && webhook.reinvokeIfNeeded()) {
+                memory.recordInvocation(call);
             }
         }
-        memory.end(attributes);
+        memory.endPass(attributes);
     }
 
     private boolean changes(WebhookInvocation invocation, Attributes attributes, AdmittedRequest request) {
@@ -77,22 +77,23 @@ public final class MutatingWebhooks implements AdmissionPlugin {
             changed = call(invocation, attributes, request);
             return changed;
         } finally {
-            WebhookAuditAnnotations.called(attributes, invocation, changed);
+            WebhookAuditAnnotations.recordCall(attributes, invocation, changed);
         }
     }
 
     private boolean call(WebhookInvocation invocation, Attributes attributes, AdmittedRequest request) {
-        AdmissionReviewResponse review = invocation.ask(client, attributes, request, true);
+        AdmissionReviewResponse review = invocation.call(client, attributes, request, true);
         ArrayNode patch = patch(invocation, attributes, review);
-        ObjectNode before = request.object(invocation.as());
+        ObjectNode before = request.object(invocation.matchedVersion());
         if (patch == null || before == null) {
             return false;
         }
-        ObjectNode patched = patched(before, patch);
-        WebhookAuditAnnotations.patched(attributes, invocation, patch);
+        ObjectNode patched = applyPatch(before, patch);
+        WebhookAuditAnnotations.recordPatch(attributes, invocation, patch);
         request.replace(
-                invocation.as(), request.decoded(invocation.as(), patched).object());
-        return !before.equals(Objects.requireNonNull(request.object(invocation.as())));
+                invocation.matchedVersion(),
+                request.decode(invocation.matchedVersion(), patched).object());
+        return !before.equals(Objects.requireNonNull(request.object(invocation.matchedVersion())));
     }
 
     private static @Nullable ArrayNode patch(
@@ -100,16 +101,16 @@ public final class MutatingWebhooks implements AdmissionPlugin {
         try {
             return review == null ? null : review.patch();
         } catch (WebhookCallException e) {
-            invocation.failed(e, attributes, true);
+            invocation.applyFailurePolicy(e, attributes, true);
             return null;
         }
     }
 
-    private static ObjectNode patched(ObjectNode object, ArrayNode patch) {
+    private static ObjectNode applyPatch(ObjectNode object, ArrayNode patch) {
         return switch (JsonPatch.of(patch).tryOn(object)) {
             case JsonPatch.Result.Patched(ObjectNode patched) -> patched;
             case JsonPatch.Result.TestFailed failed -> throw ApiException.internal("testing value failed");
-            case JsonPatch.Result.Unfit(String why) -> throw ApiException.internal(why);
+            case JsonPatch.Result.Unfit(String reason) -> throw ApiException.internal(reason);
         };
     }
 

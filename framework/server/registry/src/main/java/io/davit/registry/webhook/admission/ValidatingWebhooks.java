@@ -56,28 +56,28 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
             WebhookInvocation invocation = WebhookInvocation.of(webhooks.get(i), i, attributes, request);
             if (invocation != null) {
                 // convert before starting the threads, which share the request
-                request.object(invocation.as());
-                request.oldObject(invocation.as());
+                request.object(invocation.matchedVersion());
+                request.oldObject(invocation.matchedVersion());
                 interceptions.add(invocation);
             }
         }
         if (interceptions.size() == 1) {
-            interceptions.getFirst().ask(client, attributes, request, false);
+            interceptions.getFirst().call(client, attributes, request, false);
         } else {
-            askAll(interceptions, attributes, request);
+            callAll(interceptions, attributes, request);
         }
     }
 
     /** Calls all webhooks and throws the first denial. */
-    private void askAll(List<WebhookInvocation> interceptions, Attributes attributes, AdmittedRequest request) {
-        List<CompletableFuture<Void>> answers = interceptions.stream()
-                .map(each -> CompletableFuture.runAsync(() -> each.ask(client, attributes, request, false), THREADS))
+    private void callAll(List<WebhookInvocation> interceptions, Attributes attributes, AdmittedRequest request) {
+        List<CompletableFuture<Void>> responses = interceptions.stream()
+                .map(each -> CompletableFuture.runAsync(() -> each.call(client, attributes, request, false), THREADS))
                 .toList();
-        for (CompletableFuture<Void> answer : answers) {
+        for (CompletableFuture<Void> response : responses) {
             try {
-                answer.join();
+                response.join();
             } catch (CompletionException e) {
-                throw e.getCause() instanceof ApiException refusal ? refusal : e;
+                throw e.getCause() instanceof ApiException rejection ? rejection : e;
             }
         }
     }

@@ -22,19 +22,19 @@ final class WebhookAuditAnnotations {
     private WebhookAuditAnnotations() {}
 
     /** Records a call to a mutating webhook, and whether it changed the object. */
-    static void called(Attributes attributes, WebhookInvocation call, boolean changed) {
-        note(attributes, MUTATION, call, of(call).put("mutated", changed));
+    static void recordCall(Attributes attributes, WebhookInvocation call, boolean changed) {
+        annotate(attributes, MUTATION, call, of(call).put("mutated", changed));
     }
 
-    static void patched(Attributes attributes, WebhookInvocation call, ArrayNode patch) {
-        ObjectNode note = of(call);
-        note.set("patch", patch);
-        note(attributes, PATCH, call, note.put("patchType", "JSONPatch"));
+    static void recordPatch(Attributes attributes, WebhookInvocation call, ArrayNode patch) {
+        ObjectNode annotation = of(call);
+        annotation.set("patch", patch);
+        annotate(attributes, PATCH, call, annotation.put("patchType", "JSONPatch"));
     }
 
     /** Records that a webhook failed open. */
     static void failedOpen(Attributes attributes, WebhookInvocation call, boolean mutating) {
-        String key = FAILED_OPEN + (mutating ? MUTATION : VALIDATION) + place(attributes, call);
+        String key = FAILED_OPEN + (mutating ? MUTATION : VALIDATION) + keySuffix(attributes, call);
         attributes.annotate().accept(key, call.webhook().name());
     }
 
@@ -44,11 +44,11 @@ final class WebhookAuditAnnotations {
                 .put("webhook", call.webhook().name());
     }
 
-    private static void note(Attributes attributes, String prefix, WebhookInvocation call, ObjectNode note) {
-        attributes.annotate().accept(prefix + place(attributes, call), Json.text(note));
+    private static void annotate(Attributes attributes, String prefix, WebhookInvocation call, ObjectNode annotation) {
+        attributes.annotate().accept(prefix + keySuffix(attributes, call), Json.text(annotation));
     }
 
-    private static String place(Attributes attributes, WebhookInvocation call) {
+    private static String keySuffix(Attributes attributes, WebhookInvocation call) {
         return "round_" + (attributes.reinvocation().isReinvocation() ? 1 : 0) + "_index_" + call.index();
     }
 }

@@ -29,14 +29,14 @@ final class WebhookConfigurationCache {
 
     private final WatchCache cache;
     private final String prefix;
-    private volatile Image image = new Image(-1, List.of());
+    private volatile CacheSnapshot snapshot = new CacheSnapshot(-1, List.of());
 
-    private record Image(long changes, List<AdmissionWebhook> webhooks) {}
+    private record CacheSnapshot(long changes, List<AdmissionWebhook> webhooks) {}
 
     WebhookConfigurationCache(Catalog catalog, String resource) {
-        ServedVersion served = catalog.require(new GroupVersionResource(GROUP, "v1", resource));
-        this.cache = served.stored().cache();
-        this.prefix = served.stored().prefix();
+        ServedVersion servedVersion = catalog.require(new GroupVersionResource(GROUP, "v1", resource));
+        this.cache = servedVersion.stored().cache();
+        this.prefix = servedVersion.stored().prefix();
     }
 
     static boolean isExempt(GroupResource resource) {
@@ -44,14 +44,14 @@ final class WebhookConfigurationCache {
     }
 
     List<AdmissionWebhook> webhooks() {
-        Image known = image;
-        return known.changes() == cache.changes() ? known.webhooks() : read();
+        CacheSnapshot cached = snapshot;
+        return cached.changes() == cache.changes() ? cached.webhooks() : read();
     }
 
     private synchronized List<AdmissionWebhook> read() {
         // read the counter first, so that a concurrent change invalidates the snapshot
         long changes = cache.changes();
-        if (image.changes() != changes) {
+        if (snapshot.changes() != changes) {
             List<AdmissionWebhook> webhooks = new ArrayList<>();
             for (CachedObject configuration : cache.list(prefix).objects()) {
                 configuration
@@ -59,8 +59,8 @@ final class WebhookConfigurationCache {
                         .path("webhooks")
                         .forEach(webhook -> webhooks.add(AdmissionWebhook.of(configuration.name(), webhook)));
             }
-            image = new Image(changes, List.copyOf(webhooks));
+            snapshot = new CacheSnapshot(changes, List.copyOf(webhooks));
         }
-        return image.webhooks();
+        return snapshot.webhooks();
     }
 }

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A webhook that matches a request.
  *
- * @param as the version in which the webhook receives objects
+ * @param matchedVersion the version in which the webhook receives objects
  * @param index its position among all webhooks
  */
-record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion as, int index) {
+record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion, int index) {
 
     static boolean isPossible(Attributes attributes) {
         return !attributes.isInternal()
@@ -31,18 +31,18 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion as, int index)
      */
     static @Nullable WebhookInvocation of(
             AdmissionWebhook webhook, int index, Attributes attributes, AdmittedRequest request) {
-        MatchedVersion as = webhook.match().of(request);
-        if (as == null) {
+        MatchedVersion matchedVersion = webhook.match().of(request);
+        if (matchedVersion == null) {
             return null;
         }
-        return switch (webhook.match().conditions(request, as)) {
-            case MatchConditionResult.Hold hold -> new WebhookInvocation(webhook, as, index);
-            case MatchConditionResult.DoNotHold not -> null;
+        return switch (webhook.match().conditions(request, matchedVersion)) {
+            case MatchConditionResult.Matched hold -> new WebhookInvocation(webhook, matchedVersion, index);
+            case MatchConditionResult.NotMatched not -> null;
             case MatchConditionResult.Fail fail -> {
                 if (webhook.ignoresFailures()) {
                     yield null;
                 }
-                throw attributes.forbidden(fail.why());
+                throw attributes.forbidden(fail.reason());
             }
         };
     }
@@ -54,29 +54,29 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion as, int index)
      * @throws ApiException if the request is rejected
      */
     @Nullable
-    AdmissionReviewResponse ask(
+    AdmissionReviewResponse call(
             WebhookClient client, Attributes attributes, AdmittedRequest request, boolean mutating) {
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         String rejected = "true";
         try {
-            AdmissionReviewResponse review = answer(client, attributes, request, mutating);
+            AdmissionReviewResponse review = send(client, attributes, request, mutating);
             rejected = "false";
             return review;
         } finally {
             Metrics.ADMISSION_WEBHOOK_DURATION
                     .with(webhook.name(), attributes.operation().name(), rejected, mutating ? "admit" : "validating")
-                    .add(System.nanoTime() - began);
+                    .add(System.nanoTime() - startTime);
         }
     }
 
-    private @Nullable AdmissionReviewResponse answer(
+    private @Nullable AdmissionReviewResponse send(
             WebhookClient client, Attributes attributes, AdmittedRequest request, boolean mutating) {
         AdmissionReviewResponse review;
         try {
-            review = AdmissionReviewResponse.ask(
-                    client, webhook, attributes.deadline().left(webhook.timeout()), request, as, mutating);
+            review = AdmissionReviewResponse.call(
+                    client, webhook, attributes.deadline().left(webhook.timeout()), request, matchedVersion, mutating);
         } catch (WebhookCallException e) {
-            return failed(e, attributes, mutating);
+            return applyFailurePolicy(e, attributes, mutating);
         }
         review.warnings().forEach(attributes.warn());
         review.response()
@@ -88,14 +88,14 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion as, int index)
                                 webhook.name() + "/" + each.getKey(),
                                 each.getValue().asString("")));
         if (!review.allowed()) {
-            throw review.refusal();
+            throw review.rejection();
         }
         return review;
     }
 
     /** Applies the failure policy. The client has already logged the failure. */
     @Nullable
-    AdmissionReviewResponse failed(WebhookCallException failure, Attributes attributes, boolean mutating) {
+    AdmissionReviewResponse applyFailurePolicy(WebhookCallException failure, Attributes attributes, boolean mutating) {
         attributes.deadline().check();
         if (!webhook.ignoresFailures()) {
             throw ApiException.internal(

@@ -17,7 +17,7 @@ class ChecksTest {
             v1.0   | {'hostNetwork':true}                                     | host namespaces (hostNetwork=true)
             latest | {'hostIPC':true,'hostPID':true,'hostNetwork':true}       | host namespaces (hostNetwork=true, hostPID=true, hostIPC=true)
             """)
-    void namespacesOfTheHost(String version, String spec, String found) {
+    void checksHostNamespaces(String version, String spec, String found) {
         assertThat(baseline(version, spec)).isEqualTo(found);
     }
 
@@ -28,7 +28,7 @@ class ChecksTest {
             {'volumes':[{'name':'a','hostPath':{}}]}                                            | hostPath volumes (volume "a")
             {'volumes':[{'name':'b','hostPath':{}},{'name':'c'},{'name':'a','hostPath':{}}]}    | hostPath volumes (volumes "b", "a")
             """)
-    void pathsOfTheHost(String spec, String found) {
+    void checksHostPathVolumes(String spec, String found) {
         assertThat(baseline("v1.0", spec)).isEqualTo(found);
     }
 
@@ -39,7 +39,7 @@ class ChecksTest {
             {'containers':[{'name':'c','ports':[{'hostPort':9090},{'hostPort':10000}]}]}        | hostPort (container "c" uses hostPorts 10000, 9090)
             {'containers':[{'name':'c','ports':[{'hostPort':80}]}],'initContainers':[{'name':'i','ports':[{'hostPort':80}]}]} | hostPort (containers "i", "c" use hostPort 80)
             """)
-    void portsOfTheHost(String spec, String found) {
+    void checksHostPorts(String spec, String found) {
         assertThat(baseline("v1.0", spec)).isEqualTo(found);
     }
 
@@ -51,7 +51,7 @@ class ChecksTest {
             v1.34 | {'containers':[{'name':'c','livenessProbe':{'httpGet':{'host':'a'}}}]}       | probe or lifecycle host (container "c" uses probe or lifecycle host "a")
             v1.34 | {'containers':[{'name':'d','readinessProbe':{'tcpSocket':{'host':'z'}}},{'name':'c','lifecycle':{'preStop':{'httpGet':{'host':'b'}},'postStart':{'tcpSocket':{'host':'a'}}}}]} | probe or lifecycle host (containers "c", "d" use probe or lifecycle hosts "a", "b", "z")
             """)
-    void hostsOfProbesAndHooks(String version, String spec, String found) {
+    void checksProbeAndHookHosts(String version, String spec, String found) {
         assertThat(baseline(version, spec)).isEqualTo(found);
     }
 
@@ -61,7 +61,7 @@ class ChecksTest {
             {'containers':[{'name':'c','securityContext':{'privileged':true}}]}                 | privileged (container "c" must not set securityContext.privileged=true)
             {'ephemeralContainers':[{'name':'e','securityContext':{'privileged':true}}],'containers':[{'name':'c','securityContext':{'privileged':true}}],'initContainers':[{'name':'i','securityContext':{'privileged':true}}]} | privileged (containers "i", "c", "e" must not set securityContext.privileged=true)
             """)
-    void privilegedContainers(String spec, String found) {
+    void checksPrivilegedContainers(String spec, String found) {
         assertThat(baseline("v1.0", spec)).isEqualTo(found);
     }
 
@@ -70,7 +70,7 @@ class ChecksTest {
             {'containers':[{'name':'c','securityContext':{'capabilities':{'add':['CHOWN','SYS_CHROOT'],'drop':['NET_RAW']}}}]} | ``
             {'containers':[{'name':'c','securityContext':{'capabilities':{'add':['SYS_TIME','CHOWN','NET_ADMIN']}}},{'name':'d','securityContext':{'capabilities':{'add':['SYS_TIME']}}}]} | non-default capabilities (containers "c", "d" must not include "NET_ADMIN", "SYS_TIME" in securityContext.capabilities.add)
             """)
-    void addedCapabilities(String spec, String found) {
+    void checksAddedCapabilities(String spec, String found) {
         assertThat(baseline("v1.0", spec)).isEqualTo(found);
     }
 
@@ -84,7 +84,7 @@ class ChecksTest {
             v1.24 | {'os':{'name':'windows'},'containers':[{'name':'c'}]} | unrestricted capabilities (container "c" must set securityContext.capabilities.drop=["ALL"])
             v1.25 | {'os':{'name':'windows'},'containers':[{'name':'c'}]} | ``
             """)
-    void droppedCapabilities(String version, String spec, String found) {
+    void checksDroppedCapabilities(String version, String spec, String found) {
         assertThat(only("unrestricted capabilities", "restricted", version, spec))
                 .isEqualTo(found);
     }
@@ -99,7 +99,7 @@ class ChecksTest {
             restricted | v1.34 | {'hostUsers':false,'containers':[{'name':'c','securityContext':{'procMount':'Unmasked'}}]} | procMount (container "c" must not set securityContext.procMount to "Unmasked")
             restricted | v1.35 | {'hostUsers':false,'containers':[{'name':'c','securityContext':{'procMount':'Unmasked'}}]} | procMount (container "c" must not set securityContext.procMount to "Unmasked")
             """)
-    void maskedProc(String level, String version, String spec, String found) {
+    void checksProcMount(String level, String version, String spec, String found) {
         assertThat(only("procMount", level, version, spec)).isEqualTo(found);
     }
 
@@ -111,7 +111,7 @@ class ChecksTest {
             v1.31 | {'securityContext':{'seLinuxOptions':{'type':'container_engine_t'}}}           | ``
             v1.31 | {'securityContext':{'seLinuxOptions':{'type':'b_t','role':'r'}},'containers':[{'name':'c','securityContext':{'seLinuxOptions':{'type':'a_t','user':'u'}}}]} | seLinuxOptions (pod and container "c" set forbidden securityContext.seLinuxOptions: types "a_t", "b_t"; user may not be set; role may not be set)
             """)
-    void seLinux(String version, String spec, String found) {
+    void checksSeLinux(String version, String spec, String found) {
         assertThat(baseline(version, spec)).isEqualTo(found);
     }
 
@@ -123,7 +123,7 @@ class ChecksTest {
             {} | {'container.apparmor.security.beta.kubernetes.io/d':'unconfined','container.apparmor.security.beta.kubernetes.io/c':'no"ne'} | forbidden AppArmor profiles (annotations must not set AppArmor profile type to "container.apparmor.security.beta.kubernetes.io/c="no\\"ne"", "container.apparmor.security.beta.kubernetes.io/d="unconfined"")
             {'securityContext':{'appArmorProfile':{'type':'Unconfined'}},'containers':[{'name':'c','securityContext':{'appArmorProfile':{'type':'Unconfined'}}}]} | {'container.apparmor.security.beta.kubernetes.io/c':'unconfined'} | forbidden AppArmor profiles (pod and container "c" and annotation must not set AppArmor profile type to "Unconfined", "container.apparmor.security.beta.kubernetes.io/c="unconfined"")
             """)
-    void appArmor(String spec, String annotations, String found) {
+    void checksAppArmor(String spec, String annotations, String found) {
         assertThat(find("baseline", "v1.0", annotations, spec)).isEqualTo(found);
     }
 
@@ -137,7 +137,7 @@ class ChecksTest {
             v1.19 | {} | {'securityContext':{'seccompProfile':{'type':'Unconfined'}}} | seccompProfile (pod must not set securityContext.seccompProfile.type to "Unconfined")
             v1.19 | {} | {'securityContext':{'seccompProfile':{'type':'Localhost'}},'containers':[{'name':'c','securityContext':{'seccompProfile':{'type':'Unconfined'}}}]} | seccompProfile (container "c" must not set securityContext.seccompProfile.type to "Unconfined")
             """)
-    void seccompIsNotSwitchedOff(String version, String annotations, String spec, String found) {
+    void forbidsUnconfinedSeccomp(String version, String annotations, String spec, String found) {
         assertThat(find("baseline", version, annotations, spec)).isEqualTo(found);
     }
 
@@ -150,7 +150,7 @@ class ChecksTest {
             v1.24 | {'os':{'name':'windows'},'containers':[{'name':'c'}]} | seccompProfile (pod or container "c" must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost")
             v1.25 | {'os':{'name':'windows'},'containers':[{'name':'c'}]} | ``
             """)
-    void seccompIsSwitchedOn(String version, String spec, String found) {
+    void requiresASeccompProfile(String version, String spec, String found) {
         assertThat(only("seccompProfile", "restricted", version, spec)).isEqualTo(found);
     }
 
@@ -167,7 +167,7 @@ class ChecksTest {
             latest | kernel.shm_rmid_forced              | true
             latest | net.ipv4.tcp_mem                    | false
             """)
-    void sysctls(String version, String name, boolean allowed) {
+    void checksSysctls(String version, String name, boolean allowed) {
         String spec = "{'securityContext':{'sysctls':[{'name':'x'},{'name':'" + name + "'}]}}";
         assertThat(baseline(version, spec)).isEqualTo("forbidden sysctls (x" + (allowed ? ")" : ", " + name + ")"));
     }
@@ -177,7 +177,7 @@ class ChecksTest {
             {'securityContext':{'windowsOptions':{'hostProcess':false}}} | ``
             {'securityContext':{'windowsOptions':{'hostProcess':true}},'containers':[{'name':'c','securityContext':{'windowsOptions':{'hostProcess':true}}}]} | hostProcess (pod and container "c" must not set securityContext.windowsOptions.hostProcess=true)
             """)
-    void processesOfTheHost(String spec, String found) {
+    void checksHostProcess(String spec, String found) {
         assertThat(baseline("v1.0", spec)).isEqualTo(found);
     }
 
@@ -189,7 +189,7 @@ class ChecksTest {
             v1.25 | {'os':{'name':'windows'},'containers':[{'name':'c'}]} | ``
             v1.25 | {'os':{'name':'linux'},'containers':[{'name':'c'},{'name':'d','securityContext':{'allowPrivilegeEscalation':true}}]} | allowPrivilegeEscalation != false (containers "c", "d" must set securityContext.allowPrivilegeEscalation=false)
             """)
-    void privilegeEscalation(String version, String spec, String found) {
+    void checksPrivilegeEscalation(String version, String spec, String found) {
         assertThat(only("allowPrivilegeEscalation", "restricted", version, spec))
                 .isEqualTo(found);
     }
@@ -200,7 +200,7 @@ class ChecksTest {
             {'volumes':[{'name':'a','nfs':{}}]} | restricted volume types (volume "a" uses restricted volume type "nfs")
             {'volumes':[{'name':'a','nfs':{}},{'name':'b','hostPath':{}},{'name':'c'},{'name':'d','nfs':{}}]} | restricted volume types (volumes "a", "b", "c", "d" use restricted volume types "hostPath", "nfs", "unknown")
             """)
-    void volumeTypes(String spec, String found) {
+    void checksVolumeTypes(String spec, String found) {
         assertThat(find("restricted", "v1.0", "{}", spec)).isEqualTo(found);
     }
 
@@ -213,7 +213,7 @@ class ChecksTest {
             v1.34 | {'hostUsers':false,'containers':[{'name':'c'}]} | runAsNonRoot != true (pod or container "c" must set securityContext.runAsNonRoot=true)
             v1.35 | {'hostUsers':false,'containers':[{'name':'c'}]} | ``
             """)
-    void notAsRoot(String version, String spec, String found) {
+    void requiresRunAsNonRoot(String version, String spec, String found) {
         assertThat(only("runAsNonRoot", "restricted", version, spec)).isEqualTo(found);
     }
 
@@ -225,7 +225,7 @@ class ChecksTest {
             v1.34 | {'hostUsers':false,'securityContext':{'runAsUser':0}} | runAsUser=0 (pod must not set runAsUser=0)
             v1.35 | {'hostUsers':false,'securityContext':{'runAsUser':0}} | ``
             """)
-    void notAsUserZero(String version, String spec, String found) {
+    void forbidsRunAsUserZero(String version, String spec, String found) {
         assertThat(only("runAsUser", "restricted", version, spec)).isEqualTo(found);
     }
 
@@ -240,7 +240,7 @@ class ChecksTest {
             restricted | latest | host namespaces, privileged, forbidden sysctls, allowPrivilegeEscalation != false, unrestricted capabilities, procMount, restricted volume types, runAsNonRoot != true, seccompProfile
             restricted | v1.99  | host namespaces, privileged, forbidden sysctls, allowPrivilegeEscalation != false, unrestricted capabilities, procMount, restricted volume types, runAsNonRoot != true, seccompProfile
             """)
-    void tellsEverythingInOrderAndNothingTwice(String level, String version, String reasons) {
+    void reportsViolationsInOrderWithoutDuplicates(String level, String version, String reasons) {
         EvaluatedPod pod = pod("{}", """
                 {'hostPID':true,'volumes':[{'name':'v','hostPath':{}}],
                  'securityContext':{'seccompProfile':{'type':'Unconfined'},'sysctls':[{'name':'x'}]},
@@ -253,10 +253,10 @@ class ChecksTest {
     }
 
     private static String find(String level, String version, String annotations, String spec) {
-        AggregateCheckResult found = Checks.find(standard(level, version), pod(annotations, spec));
+        AggregateCheckResult result = Checks.find(standard(level, version), pod(annotations, spec));
         return String.join(
                 ", ",
-                found.violations().stream()
+                result.violations().stream()
                         .filter(violation ->
                                 level.equals("baseline") || !violation.reason().startsWith("runAsNonRoot"))
                         .map(Violation::toString)

@@ -16,10 +16,10 @@ class ExistingPodsCheckTest {
     private static final LevelVersion BASELINE = new LevelVersion(Level.BASELINE, Version.of(30));
     private static final String HEAD =
             "existing pods in namespace \"n\" violate the new PodSecurity enforce level \"baseline:v1.30\"";
-    private static final LongSupplier STANDING = () -> 0;
+    private static final LongSupplier FROZEN_CLOCK = () -> 0;
 
     @Test
-    void groupsPodsByWhatIsWrong() {
+    void groupsPodsByViolation() {
         List<Supplier<ObjectNode>> pods = List.of(
                 pod("z", "", "'hostPID':true"),
                 pod("fine", "", "'hostPID':false"),
@@ -27,26 +27,30 @@ class ExistingPodsCheckTest {
                 pod("c", "", "'hostNetwork':true"),
                 pod("a", "", "'volumes':[{'name':'v','hostPath':{}}]"),
                 pod("e", "", "'volumes':[{'name':'w','hostPath':{}}]"));
-        assertThat(ExistingPodsCheck.warnings("n", BASELINE, PodSecuritySettings.NONE, pods, STANDING))
+        assertThat(ExistingPodsCheck.warnings("n", BASELINE, PodSecuritySettings.NONE, pods, FROZEN_CLOCK))
                 .containsExactly(
                         HEAD, "a (and 1 other pod): hostPath volumes", "b (and 2 other pods): host namespaces");
     }
 
     @Test
-    void saysNothingWhenAllIsWell() {
+    void reportsNothingForCompliantPods() {
         assertThat(ExistingPodsCheck.warnings(
-                        "n", BASELINE, PodSecuritySettings.NONE, List.of(pod("a", "", "'hostPID':false")), STANDING))
+                        "n",
+                        BASELINE,
+                        PodSecuritySettings.NONE,
+                        List.of(pod("a", "", "'hostPID':false")),
+                        FROZEN_CLOCK))
                 .isEmpty();
     }
 
     @Test
-    void looksAtThreeThousandAndFirstAtPodsOfDifferentControllers() {
+    void checksAtMost3000PodsAndPrefersDistinctControllers() {
         List<Supplier<ObjectNode>> pods = new ArrayList<>();
         for (int i = 0; i < 3500; i++) {
             pods.add(pod("a" + i, "one", "'hostPID':true"));
         }
         pods.add(pod("z", "two", "'volumes':[{'name':'v','hostPath':{}}]"));
-        assertThat(ExistingPodsCheck.warnings("n", BASELINE, PodSecuritySettings.NONE, pods, STANDING))
+        assertThat(ExistingPodsCheck.warnings("n", BASELINE, PodSecuritySettings.NONE, pods, FROZEN_CLOCK))
                 .containsExactly(
                         "new PodSecurity enforce level only checked against the first 3000 of 3501 existing pods",
                         HEAD,

@@ -54,7 +54,7 @@ class NamespacePolicyTest {
     }
 
     @Test
-    void tellsAboutEveryWrongLabelInOrder() {
+    void reportsEveryInvalidLabelInOrder() {
         NamespacePolicy policy = NamespacePolicy.of(labels("warn=x,audit-version=v2,enforce=Baseline"));
         assertThat(policy.errors())
                 .containsExactly(
@@ -73,18 +73,18 @@ class NamespacePolicyTest {
     }
 
     @Test
-    void newNamespacesNeedGoodLabels() {
-        assertThat(LabelChange.of(policy("enforce=restricted"))).isEqualTo(new LabelChange.Fine());
+    void newNamespacesNeedValidLabels() {
+        assertThat(LabelChange.of(policy("enforce=restricted"))).isEqualTo(new LabelChange.NoAction());
         assertThat(LabelChange.of(policy("enforce=strict"))).isInstanceOf(LabelChange.Refused.class);
     }
 
     @Test
-    void wrongLabelsMayStayButNotChange() {
+    void allowsInvalidLabelsOnlyIfUnchanged() {
         NamespacePolicy wrong = policy("warn=x");
-        assertThat(LabelChange.of(policy("warn=x,other=y"), wrong)).isEqualTo(new LabelChange.Fine());
+        assertThat(LabelChange.of(policy("warn=x,other=y"), wrong)).isEqualTo(new LabelChange.NoAction());
         assertThat(LabelChange.of(policy("warn=y"), wrong)).isInstanceOf(LabelChange.Refused.class);
         assertThat(LabelChange.of(wrong, NamespacePolicy.NONE)).isInstanceOf(LabelChange.Refused.class);
-        assertThat(LabelChange.of(NamespacePolicy.NONE, wrong)).isEqualTo(new LabelChange.Fine());
+        assertThat(LabelChange.of(NamespacePolicy.NONE, wrong)).isEqualTo(new LabelChange.NoAction());
     }
 
     @ParameterizedTest
@@ -98,7 +98,7 @@ class NamespacePolicyTest {
             enforce=restricted                     | enforce=baseline,enforce-version=v1.20 | baseline:v1.20
             enforce=restricted                     | enforce-version=v1.20                  | ``
             """)
-    void podsAreLookedAtWhenMoreMayBeEnforced(String before, String after, String checked) {
+    void checksExistingPodsWhenEnforcementTightens(String before, String after, String checked) {
         LabelChange change = LabelChange.of(policy(after), policy(before));
         assertThat(
                         change instanceof LabelChange.Tightened tightened
@@ -108,10 +108,10 @@ class NamespacePolicyTest {
     }
 
     @Test
-    void whatLabelsDoNotSayIsAsUsual() {
-        NamespacePolicy usual = policy("enforce=baseline,audit=restricted,warn=restricted,warn-version=v1.30");
-        assertThat(NamespacePolicy.of(Map.of("other", "label"), usual)).isEqualTo(usual);
-        assertThat(NamespacePolicy.of(labels("enforce=privileged"), usual))
+    void missingLabelsUseTheDefaults() {
+        NamespacePolicy defaultValue = policy("enforce=baseline,audit=restricted,warn=restricted,warn-version=v1.30");
+        assertThat(NamespacePolicy.of(Map.of("other", "label"), defaultValue)).isEqualTo(defaultValue);
+        assertThat(NamespacePolicy.of(labels("enforce=privileged"), defaultValue))
                 .isEqualTo(policy("enforce=privileged,audit=restricted,warn=restricted,warn-version=v1.30"));
     }
 

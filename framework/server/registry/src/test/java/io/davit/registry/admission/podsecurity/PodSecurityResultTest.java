@@ -13,9 +13,9 @@ class PodSecurityResultTest {
     private static final String PORT = "hostPort (container \"c\" uses hostPort 80)";
 
     @Test
-    void refusesPodsAndNotesWhatIsEnforced() {
+    void rejectsPodsAndAnnotatesTheEnforcedPolicy() {
         PodSecurityResult result = PodSecurityResult.ofPod(policy("enforce", "baseline"), WITH_HOST_PORT);
-        assertThat(result.refusal()).isEqualTo("violates PodSecurity \"baseline:latest\": " + PORT);
+        assertThat(result.rejection()).isEqualTo("violates PodSecurity \"baseline:latest\": " + PORT);
         assertThat(result.warning()).as("no warning beside a refusal").isEmpty();
         assertThat(result.notes()).isEqualTo(Map.of("enforce-policy", "baseline:latest"));
     }
@@ -23,13 +23,13 @@ class PodSecurityResultTest {
     @Test
     void warnsAboutPods() {
         PodSecurityResult result = PodSecurityResult.ofPod(policy("warn", "baseline"), WITH_HOST_PORT);
-        assertThat(result.refusal()).isEmpty();
+        assertThat(result.rejection()).isEmpty();
         assertThat(result.warning()).isEqualTo("would violate PodSecurity \"baseline:latest\": " + PORT);
         assertThat(result.notes()).isEqualTo(Map.of("enforce-policy", "privileged:latest"));
     }
 
     @Test
-    void notesViolationsForTheAudit() {
+    void recordsViolationsAsAuditAnnotations() {
         PodSecurityResult result = PodSecurityResult.ofPod(policy("audit", "baseline"), WITH_HOST_PORT);
         assertThat(result.warning()).isEmpty();
         assertThat(result.notes())
@@ -45,9 +45,9 @@ class PodSecurityResultTest {
     }
 
     @Test
-    void enforcesTheStrictestWhereALabelIsWrongAndSaysWhyInTheAudit() {
+    void anInvalidLabelEnforcesRestrictedAndIsAudited() {
         PodSecurityResult result = PodSecurityResult.ofPod(policy("enforce", "strict"), WITH_HOST_PORT);
-        assertThat(result.refusal()).startsWith("violates PodSecurity \"restricted:latest\": " + PORT);
+        assertThat(result.rejection()).startsWith("violates PodSecurity \"restricted:latest\": " + PORT);
         assertThat(result.notes())
                 .containsEntry(
                         "error",
@@ -59,24 +59,24 @@ class PodSecurityResultTest {
     void onlyContainersAndTheirImagesMatterInUpdates() {
         EvaluatedPod old =
                 pod("{'containers':[{'name':'c','image':'i'}],'ephemeralContainers':[{'name':'e','image':'j'}]}");
-        assertThat(PodUpdate.matters(old, old)).isFalse();
-        assertThat(PodUpdate.matters(
+        assertThat(PodUpdate.isSignificant(old, old)).isFalse();
+        assertThat(PodUpdate.isSignificant(
                         pod("{'hostNetwork':true,'containers':[{'name':'c','image':'i','tty':true}],"
                                 + "'ephemeralContainers':[{'name':'e','image':'j'}]}"),
                         old))
                 .isFalse();
-        assertThat(PodUpdate.matters(pod("{'containers':[{'name':'c','image':'i'}]}"), old))
+        assertThat(PodUpdate.isSignificant(pod("{'containers':[{'name':'c','image':'i'}]}"), old))
                 .as("an ephemeral container less")
                 .isFalse();
-        assertThat(PodUpdate.matters(pod("{'containers':[{'name':'c','image':'k'}]}"), old))
+        assertThat(PodUpdate.isSignificant(pod("{'containers':[{'name':'c','image':'k'}]}"), old))
                 .as("another image")
                 .isTrue();
-        assertThat(PodUpdate.matters(
+        assertThat(PodUpdate.isSignificant(
                         pod("{'containers':[{'name':'c','image':'i'}],'initContainers':[{'name':'n','image':'i'}]}"),
                         old))
                 .as("one more")
                 .isTrue();
-        assertThat(PodUpdate.matters(
+        assertThat(PodUpdate.isSignificant(
                         pod(
                                 "{'containers':[{'name':'c','image':'i'}],'ephemeralContainers':[{'name':'f','image':'j'}]}"),
                         old))

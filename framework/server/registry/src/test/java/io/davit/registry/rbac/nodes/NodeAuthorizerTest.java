@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** One node has a pod with references of all kinds, the other has none. */
 class NodeAuthorizerTest {
 
-    private static final String MINE = "mine";
+    private static final String OWN = "mine";
     private static final String OTHER = "other";
     private static final String UNRELATED = "no relationship found between node 'other' and this object";
 
@@ -51,42 +51,42 @@ class NodeAuthorizerTest {
     @Test
     void nodeReadsWhatItsPodsNeed() {
         for (String secret : new String[] {"files", "pull", "variable"}) {
-            assertOnlyMine(read("secrets", "default", secret));
+            assertAllowsOnlyOwn(read("secrets", "default", secret));
         }
         for (String map : new String[] {"parts", "variables"}) {
-            assertOnlyMine(read("configmaps", "default", map));
+            assertAllowsOnlyOwn(read("configmaps", "default", map));
         }
         for (String claim : new String[] {"data", "web-d"}) {
-            assertOnlyMine(read("persistentvolumeclaims", "default", claim));
+            assertAllowsOnlyOwn(read("persistentvolumeclaims", "default", claim));
         }
-        assertOnlyMine(read("persistentvolumes", "", "disk"));
-        assertOnlyMine(read("secrets", "drivers", "mount"));
-        assertOnlyMine(read("pods", "default", "web"));
-        assertOnlyMine(new Action.OnResource("create", "", "serviceaccounts", "token", "default", "robot"));
+        assertAllowsOnlyOwn(read("persistentvolumes", "", "disk"));
+        assertAllowsOnlyOwn(read("secrets", "drivers", "mount"));
+        assertAllowsOnlyOwn(read("pods", "default", "web"));
+        assertAllowsOnlyOwn(new Action.OnResource("create", "", "serviceaccounts", "token", "default", "robot"));
     }
 
     @Test
     void nodeReadsNothingElse() {
-        assertThat(decide(MINE, read("secrets", "default", "unused")).reason())
+        assertThat(decide(OWN, read("secrets", "default", "unused")).reason())
                 .isEqualTo("no relationship found between node 'mine' and this object");
-        assertThat(decide(MINE, read("secrets", "other", "files")).allowed()).isFalse();
-        assertThat(decide(MINE, new Action.OnResource("list", "", "secrets", "", "default", ""))
+        assertThat(decide(OWN, read("secrets", "other", "files")).allowed()).isFalse();
+        assertThat(decide(OWN, new Action.OnResource("list", "", "secrets", "", "default", ""))
                         .allowed())
                 .isFalse();
-        assertThat(decide(MINE, read("nodes", "", MINE)).allowed()).isTrue();
-        assertThat(decide(MINE, read("nodes", "", OTHER)).allowed()).isFalse();
-        assertThat(decide(MINE, new Action.OnResource("create", "", "namespaces", "", "", ""))
+        assertThat(decide(OWN, read("nodes", "", OWN)).allowed()).isTrue();
+        assertThat(decide(OWN, read("nodes", "", OTHER)).allowed()).isFalse();
+        assertThat(decide(OWN, new Action.OnResource("create", "", "namespaces", "", "", ""))
                         .allowed())
                 .isFalse();
     }
 
     @Test
     void nodeListsNoPodsButItsOwn() {
-        assertThat(decide(MINE, pods("spec.nodeName=mine")).allowed()).isTrue();
-        assertThat(decide(MINE, pods("status.phase!=Failed,spec.nodeName=mine")).allowed())
+        assertThat(decide(OWN, pods("spec.nodeName=mine")).allowed()).isTrue();
+        assertThat(decide(OWN, pods("status.phase!=Failed,spec.nodeName=mine")).allowed())
                 .isTrue();
         for (String selector : new String[] {"", "spec.nodeName!=mine", "spec.nodeName=other", "spec.nodeName"}) {
-            assertThat(decide(MINE, pods(selector)).reason())
+            assertThat(decide(OWN, pods(selector)).reason())
                     .as(selector)
                     .isEqualTo("can only list/watch pods with spec.nodeName field selector");
         }
@@ -94,21 +94,21 @@ class NodeAuthorizerTest {
 
     @Test
     void nodeRenewsItsOwnLeaseOnly() {
-        assertThat(decide(MINE, lease("kube-node-lease", MINE)).allowed()).isTrue();
-        assertThat(decide(MINE, lease("kube-node-lease", OTHER)).allowed()).isFalse();
-        assertThat(decide(MINE, lease("kube-system", MINE)).allowed()).isFalse();
+        assertThat(decide(OWN, lease("kube-node-lease", OWN)).allowed()).isTrue();
+        assertThat(decide(OWN, lease("kube-node-lease", OTHER)).allowed()).isFalse();
+        assertThat(decide(OWN, lease("kube-system", OWN)).allowed()).isFalse();
     }
 
     @Test
-    void nameOfNodeWithoutItsGroupMeansNothing() {
+    void ignoresANodeNameWithoutTheNodesGroup() {
         Decision decision = local.registry()
                 .authorizer()
                 .decide(Caller.of("system:node:mine", "system:authenticated"), read("secrets", "default", "files"));
         assertThat(decision.allowed()).isFalse();
     }
 
-    private void assertOnlyMine(Action action) {
-        assertThat(decide(MINE, action).allowed()).as(action.toString()).isTrue();
+    private void assertAllowsOnlyOwn(Action action) {
+        assertThat(decide(OWN, action).allowed()).as(action.toString()).isTrue();
         assertThat(decide(OTHER, action).reason()).as(action.toString()).isEqualTo(UNRELATED);
     }
 

@@ -31,10 +31,10 @@ class WebhookAuditAnnotationsTest {
     private final Map<String, String> audited = new TreeMap<>();
 
     @Test
-    void tellsWhichWebhooksWereCalledAndWhatTheyChanged() {
+    void reportsWhichWebhooksWereCalledAndWhatTheyChanged() {
         try (Store store = MemoryStore.create();
                 Registry registry = Registry.open(
-                        store, (catalog, plugin) -> WebhookAuditAnnotationsTest::answer, Clock.systemUTC())) {
+                        store, (catalog, plugin) -> WebhookAuditAnnotationsTest::respond, Clock.systemUTC())) {
             create(
                     registry,
                     "admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",
@@ -69,18 +69,18 @@ class WebhookAuditAnnotationsTest {
                 """.formatted(name);
     }
 
-    private static ObjectNode answer(WebhookEndpoint endpoint, ObjectNode review, Duration timeout) {
+    private static ObjectNode respond(WebhookEndpoint endpoint, ObjectNode review, Duration timeout) {
         if (endpoint.url().contains("fails")) {
             throw new WebhookCallException("it is away");
         }
-        ObjectNode answer =
+        ObjectNode response =
                 Json.object().put("apiVersion", "admission.k8s.io/v1").put("kind", "AdmissionReview");
-        answer.putObject("response")
+        response.putObject("response")
                 .put("uid", review.path("request").path("uid").asString(""))
                 .put("allowed", true)
                 .put("patchType", "JSONPatch")
                 .put("patch", Base64.getEncoder().encodeToString(PATCH.getBytes(StandardCharsets.UTF_8)));
-        return answer;
+        return response;
     }
 
     private void create(Registry registry, String resource, String namespace, String yaml) {

@@ -11,14 +11,14 @@ import java.util.concurrent.locks.ReentrantLock;
 /** A minimal append-and-sync log with group commit, used as the benchmark's baseline. */
 final class BaselineLog implements AutoCloseable {
 
-    private static final int BUFFER = 1 << 20;
+    private static final int BUFFER_SIZE = 1 << 20;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition forced = lock.newCondition();
     private final FileChannel file;
     private final long size;
-    private ByteBuffer filling = ByteBuffer.allocateDirect(BUFFER);
-    private ByteBuffer writing = ByteBuffer.allocateDirect(BUFFER);
+    private ByteBuffer activeBuffer = ByteBuffer.allocateDirect(BUFFER_SIZE);
+    private ByteBuffer flushingBuffer = ByteBuffer.allocateDirect(BUFFER_SIZE);
     private long appended;
     private long durable;
     private boolean busy;
@@ -37,8 +37,8 @@ final class BaselineLog implements AutoCloseable {
     /** Creates a log that overwrites a preallocated file, which is the cheapest possible durable write. */
     static BaselineLog preallocated(Path path, int size) throws IOException {
         FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        for (int written = 0; written < size; written += BUFFER) {
-            file.write(ByteBuffer.allocate(BUFFER));
+        for (int written = 0; written < size; written += BUFFER_SIZE) {
+            file.write(ByteBuffer.allocate(BUFFER_SIZE));
         }
         file.force(true);
         file.position(0);
@@ -48,9 +48,9 @@ final class BaselineLog implements AutoCloseable {
     void append(byte[] record) throws IOException {
         lock.lock();
         try {
-            filling.put(record);
-            long mine = ++appended;
-            while (durable < mine) {
+            activeBuffer.put(record);
+            long sequence = ++appended;
+            while (durable < sequence) {
                 if (busy) {
                     forced.awaitUninterruptibly();
                 } else {
@@ -63,9 +63,9 @@ final class BaselineLog implements AutoCloseable {
     }
 
     private void force() throws IOException {
-        ByteBuffer batch = filling;
-        filling = writing;
-        writing = batch;
+        ByteBuffer batch = activeBuffer;
+        activeBuffer = flushingBuffer;
+        flushingBuffer = batch;
         long upTo = appended;
         busy = true;
         lock.unlock();

@@ -26,9 +26,9 @@ import java.util.stream.Stream;
  */
 public final class StoreBench {
 
-    private static final int VALUE = 1300;
+    private static final int VALUE_BYTES = 1300;
     private static final int LOG_SIZE = 32 << 20;
-    private static final int WARM_UP = 128 << 20;
+    private static final int WARM_UP_BYTES = 128 << 20;
 
     private StoreBench() {}
 
@@ -45,7 +45,8 @@ public final class StoreBench {
     }
 
     /** Runs the benchmark for each number of writers, and cleans up the directory afterwards. */
-    public static List<Result> run(Path directory, Duration turn, int turns, int... writers) throws IOException {
+    public static List<Result> run(Path directory, Duration roundDuration, int rounds, int... writers)
+            throws IOException {
         Files.createDirectories(directory);
         Path scratch = Files.createTempDirectory(directory, "store-bench-");
         List<Result> results = new ArrayList<>();
@@ -56,11 +57,11 @@ public final class StoreBench {
             Operation create = value -> create(store, "/bench/objects/default/object-" + next.incrementAndGet(), value);
             warmUp(create);
             for (int count : writers) {
-                double[][] rates = new double[3][turns];
-                for (int i = 0; i < turns; i++) {
-                    rates[0][i] = rate(create, count, turn);
-                    rates[1][i] = rate(growing::append, count, turn);
-                    rates[2][i] = rate(preallocated::append, count, turn);
+                double[][] rates = new double[3][rounds];
+                for (int i = 0; i < rounds; i++) {
+                    rates[0][i] = rate(create, count, roundDuration);
+                    rates[1][i] = rate(growing::append, count, roundDuration);
+                    rates[2][i] = rate(preallocated::append, count, roundDuration);
                 }
                 results.add(new Result(count, median(rates[0]), median(rates[1]), median(rates[2])));
             }
@@ -98,7 +99,7 @@ public final class StoreBench {
     /* The store reuses the files of its log once it has some; until then every sync also writes a file's new size. */
     private static void warmUp(Operation create) throws IOException {
         byte[] value = new byte[64 << 10];
-        for (int written = 0; written < WARM_UP; written += value.length) {
+        for (int written = 0; written < WARM_UP_BYTES; written += value.length) {
             create.write(value);
         }
         rate(create, 16, Duration.ofSeconds(1));
@@ -111,7 +112,7 @@ public final class StoreBench {
         List<Thread> threads = new ArrayList<>();
         List<Exception> failures = new ArrayList<>();
         for (int i = 0; i < writers; i++) {
-            byte[] value = new byte[VALUE];
+            byte[] value = new byte[VALUE_BYTES];
             new Random(i).nextBytes(value);
             threads.add(Thread.ofPlatform().start(() -> {
                 try {

@@ -32,22 +32,22 @@ record DataKey(SecretKey key, boolean derives) {
         return new DataKey(new SecretKeySpec(key, derives ? "Generic" : "AES"), derives);
     }
 
-    byte[] encrypt(byte[] about, byte[] value) throws GeneralSecurityException {
+    byte[] encrypt(byte[] associatedData, byte[] value) throws GeneralSecurityException {
         byte[] info = random();
-        return AesGcm.encrypt(derived(info), info, about, value);
+        return AesGcm.encrypt(deriveKey(info), info, associatedData, value);
     }
 
-    byte[] decrypt(byte[] about, byte[] stored) throws GeneralSecurityException {
+    byte[] decrypt(byte[] associatedData, byte[] stored) throws GeneralSecurityException {
         if (!derives) {
-            return AesGcm.decrypt(key, 0, about, stored);
+            return AesGcm.decrypt(key, 0, associatedData, stored);
         }
         if (stored.length < LENGTH) {
             throw new GeneralSecurityException("the stored data is too short");
         }
-        return AesGcm.decrypt(derived(Arrays.copyOf(stored, LENGTH)), LENGTH, about, stored);
+        return AesGcm.decrypt(deriveKey(Arrays.copyOf(stored, LENGTH)), LENGTH, associatedData, stored);
     }
 
-    private SecretKey derived(byte[] info) throws GeneralSecurityException {
+    private SecretKey deriveKey(byte[] info) throws GeneralSecurityException {
         // HKDF-Expand is a single HMAC when the key is as long as the hash.
         Mac hmac = Mac.getInstance("HmacSHA256");
         hmac.init(key);

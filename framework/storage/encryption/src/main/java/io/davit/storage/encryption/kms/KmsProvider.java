@@ -28,23 +28,23 @@ public final class KmsProvider implements Provider {
 
     private static final DekSourceType SEED = DekSourceType.HKDF_SHA256_XNONCE_AES_GCM_SEED;
 
-    private static final long ASK_AGAIN = Duration.ofMinutes(1).toNanos();
-    private static final int MOST_KEYS = 1000;
+    private static final long STATUS_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final int MAX_KEYS = 1000;
 
     private final byte[] prefix;
     private final KmsPluginClient plugin;
 
     /** A cache of decrypted DEKs, indexed by their encrypted form. */
-    private final Map<ByteString, DataKey> known = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<ByteString, DataKey> keyCache = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<ByteString, DataKey> eldest) {
-            return size() > MOST_KEYS;
+            return size() > MAX_KEYS;
         }
     });
 
-    private @Nullable Writing writing;
+    private @Nullable WriteKey writeKey;
 
     /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
     private final Lock lock = new ReentrantLock();
@@ -58,7 +58,7 @@ public final class KmsProvider implements Provider {
     /**
      * @param since when the plugin last confirmed this key ID
      */
-    private record Writing(DataKey key, EncryptResponse encrypted, long since) {}
+    private record WriteKey(DataKey key, EncryptResponse encrypted, long since) {}
 
     @Override
     public byte[] prefix() {
@@ -66,10 +66,10 @@ public final class KmsProvider implements Provider {
     }
 
     @Override
-    public byte[] encrypt(byte[] about, byte[] value) throws GeneralSecurityException {
-        Writing now = writing();
+    public byte[] encrypt(byte[] associatedData, byte[] value) throws GeneralSecurityException {
+        WriteKey now = writeKey();
         byte[] message = EncryptedObject.newBuilder()
-                .setEncryptedData(ByteString.copyFrom(now.key.encrypt(about, value)))
+                .setEncryptedData(ByteString.copyFrom(now.key.encrypt(associatedData, value)))
                 .setKeyId(now.encrypted.getKeyId())
                 .setEncryptedDekSource(now.encrypted.getCiphertext())
                 .putAllAnnotations(now.encrypted.getAnnotationsMap())
@@ -82,16 +82,16 @@ public final class KmsProvider implements Provider {
     }
 
     @Override
-    public byte[] decrypt(byte[] about, byte[] stored) throws GeneralSecurityException {
+    public byte[] decrypt(byte[] associatedData, byte[] stored) throws GeneralSecurityException {
         EncryptedObject message = message(stored);
-        return key(message).decrypt(about, message.getEncryptedData().toByteArray());
+        return key(message).decrypt(associatedData, message.getEncryptedData().toByteArray());
     }
 
     /** Treats a value as up to date while the plugin's key ID is unavailable. */
     @Override
     public boolean isCurrent(byte[] stored) {
         try {
-            return message(stored).getKeyId().equals(writing().encrypted.getKeyId());
+            return message(stored).getKeyId().equals(writeKey().encrypted.getKeyId());
         } catch (GeneralSecurityException e) {
             return true;
         }
@@ -112,31 +112,31 @@ public final class KmsProvider implements Provider {
 
     private DataKey key(EncryptedObject message) throws GeneralSecurityException {
         ByteString encrypted = message.getEncryptedDekSource();
-        DataKey key = known.get(encrypted);
+        DataKey key = keyCache.get(encrypted);
         if (key == null) {
             key = DataKey.of(plugin.decrypt(message), message.getEncryptedDekSourceType() == SEED);
-            known.put(encrypted, key);
+            keyCache.put(encrypted, key);
         }
         return key;
     }
 
-    private Writing writing() throws GeneralSecurityException {
+    private WriteKey writeKey() throws GeneralSecurityException {
         lock.lock();
         try {
-            Writing present = writing;
+            WriteKey existing = writeKey;
             long now = System.nanoTime();
-            if (present != null && now - present.since < ASK_AGAIN) {
-                return present;
+            if (existing != null && now - existing.since < STATUS_INTERVAL_NANOS) {
+                return existing;
             }
-            Writing next;
-            if (present != null && plugin.keyId().equals(present.encrypted.getKeyId())) {
-                next = new Writing(present.key, present.encrypted, now);
+            WriteKey next;
+            if (existing != null && plugin.keyId().equals(existing.encrypted.getKeyId())) {
+                next = new WriteKey(existing.key, existing.encrypted, now);
             } else {
                 byte[] key = DataKey.random();
-                next = new Writing(DataKey.of(key, true), plugin.encrypt(key), now);
-                known.put(next.encrypted.getCiphertext(), next.key);
+                next = new WriteKey(DataKey.of(key, true), plugin.encrypt(key), now);
+                keyCache.put(next.encrypted.getCiphertext(), next.key);
             }
-            writing = next;
+            writeKey = next;
             return next;
         } finally {
             lock.unlock();

@@ -17,7 +17,7 @@ import javax.crypto.spec.IvParameterSpec;
 final class AesCbcProvider extends AesProvider {
 
     private static final String ALGORITHM = "AES/CBC/PKCS5Padding";
-    private static final int BLOCK = 16;
+    private static final int BLOCK_SIZE = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     AesCbcProvider(byte[] prefix, SecretKey key) {
@@ -25,20 +25,20 @@ final class AesCbcProvider extends AesProvider {
     }
 
     @Override
-    public byte[] encrypt(byte[] about, byte[] value) throws GeneralSecurityException {
-        byte[] start = new byte[BLOCK];
+    public byte[] encrypt(byte[] associatedData, byte[] value) throws GeneralSecurityException {
+        byte[] start = new byte[BLOCK_SIZE];
         RANDOM.nextBytes(start);
         Cipher cipher = cipher(Cipher.ENCRYPT_MODE, start);
-        byte[] stored = Arrays.copyOf(prefix, prefix.length + BLOCK + cipher.getOutputSize(value.length));
-        System.arraycopy(start, 0, stored, prefix.length, BLOCK);
-        cipher.doFinal(value, 0, value.length, stored, prefix.length + BLOCK);
+        byte[] stored = Arrays.copyOf(prefix, prefix.length + BLOCK_SIZE + cipher.getOutputSize(value.length));
+        System.arraycopy(start, 0, stored, prefix.length, BLOCK_SIZE);
+        cipher.doFinal(value, 0, value.length, stored, prefix.length + BLOCK_SIZE);
         return stored;
     }
 
     @Override
-    public byte[] decrypt(byte[] about, byte[] stored) throws GeneralSecurityException {
-        int from = prefix.length + BLOCK;
-        if (stored.length < from + BLOCK) {
+    public byte[] decrypt(byte[] associatedData, byte[] stored) throws GeneralSecurityException {
+        int from = prefix.length + BLOCK_SIZE;
+        if (stored.length < from + BLOCK_SIZE) {
             throw new GeneralSecurityException("the stored data is too short");
         }
         byte[] value = cipher(Cipher.DECRYPT_MODE, Arrays.copyOfRange(stored, prefix.length, from))

@@ -16,37 +16,40 @@ import javax.crypto.spec.GCMParameterSpec;
 public final class AesGcm {
 
     private static final String ALGORITHM = "AES/GCM/NoPadding";
-    private static final int NONCE = 12;
-    private static final int TAG = 16;
+    private static final int NONCE_LENGTH = 12;
+    private static final int TAG_LENGTH = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private AesGcm() {}
 
     /** Encrypts a value. The result starts with {@code prefix}. */
-    public static byte[] encrypt(SecretKey key, byte[] prefix, byte[] about, byte[] value)
+    public static byte[] encrypt(SecretKey key, byte[] prefix, byte[] associatedData, byte[] value)
             throws GeneralSecurityException {
-        byte[] nonce = new byte[NONCE];
+        byte[] nonce = new byte[NONCE_LENGTH];
         RANDOM.nextBytes(nonce);
-        byte[] stored = Arrays.copyOf(prefix, prefix.length + NONCE + value.length + TAG);
-        System.arraycopy(nonce, 0, stored, prefix.length, NONCE);
-        cipher(Cipher.ENCRYPT_MODE, key, nonce, about).doFinal(value, 0, value.length, stored, prefix.length + NONCE);
+        byte[] stored = Arrays.copyOf(prefix, prefix.length + NONCE_LENGTH + value.length + TAG_LENGTH);
+        System.arraycopy(nonce, 0, stored, prefix.length, NONCE_LENGTH);
+        cipher(Cipher.ENCRYPT_MODE, key, nonce, associatedData)
+                .doFinal(value, 0, value.length, stored, prefix.length + NONCE_LENGTH);
         return stored;
     }
 
     /** Decrypts a stored value, skipping its first {@code skip} bytes. */
-    public static byte[] decrypt(SecretKey key, int skip, byte[] about, byte[] stored) throws GeneralSecurityException {
-        int from = skip + NONCE;
-        if (stored.length < from + TAG) {
+    public static byte[] decrypt(SecretKey key, int skip, byte[] associatedData, byte[] stored)
+            throws GeneralSecurityException {
+        int from = skip + NONCE_LENGTH;
+        if (stored.length < from + TAG_LENGTH) {
             throw new GeneralSecurityException("the stored data is too short");
         }
-        return cipher(Cipher.DECRYPT_MODE, key, Arrays.copyOfRange(stored, skip, from), about)
+        return cipher(Cipher.DECRYPT_MODE, key, Arrays.copyOfRange(stored, skip, from), associatedData)
                 .doFinal(stored, from, stored.length - from);
     }
 
-    private static Cipher cipher(int mode, SecretKey key, byte[] nonce, byte[] about) throws GeneralSecurityException {
+    private static Cipher cipher(int mode, SecretKey key, byte[] nonce, byte[] associatedData)
+            throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance(ALGORITHM);
-        cipher.init(mode, key, new GCMParameterSpec(TAG * Byte.SIZE, nonce));
-        cipher.updateAAD(about);
+        cipher.init(mode, key, new GCMParameterSpec(TAG_LENGTH * Byte.SIZE, nonce));
+        cipher.updateAAD(associatedData);
         return cipher;
     }
 }

@@ -11,12 +11,12 @@ final class AesGcmProvider extends AesProvider {
     }
 
     @Override
-    public byte[] encrypt(byte[] about, byte[] value) throws GeneralSecurityException {
-        return AesGcm.encrypt(key, prefix, about, value);
+    public byte[] encrypt(byte[] associatedData, byte[] value) throws GeneralSecurityException {
+        return AesGcm.encrypt(key, prefix, associatedData, value);
     }
 
     @Override
-    public byte[] decrypt(byte[] about, byte[] stored) throws GeneralSecurityException {
-        return AesGcm.decrypt(key, prefix.length, about, stored);
+    public byte[] decrypt(byte[] associatedData, byte[] stored) throws GeneralSecurityException {
+        return AesGcm.decrypt(key, prefix.length, associatedData, stored);
     }
 }

@@ -12,15 +12,15 @@ public enum Algorithm {
     AESCBC(16),
     SECRETBOX(32);
 
-    private static final int LONGEST = 32;
+    private static final int MAX_KEY_LENGTH = 32;
 
-    private final int shortest;
+    private final int minKeyLength;
 
     /**
-     * @param shortest the minimum key length in bytes
+     * @param minKeyLength the minimum key length in bytes
      */
-    Algorithm(int shortest) {
-        this.shortest = shortest;
+    Algorithm(int minKeyLength) {
+        this.minKeyLength = minKeyLength;
     }
 
     /** Returns the name used in the configuration and in the prefix of stored values. */
@@ -30,7 +30,7 @@ public enum Algorithm {
 
     /** Returns the allowed key lengths in bytes. */
     public List<Integer> lengths() {
-        return IntStream.iterate(shortest, length -> length <= LONGEST, length -> length + 8)
+        return IntStream.iterate(minKeyLength, length -> length <= MAX_KEY_LENGTH, length -> length + 8)
                 .boxed()
                 .toList();
     }

@@ -5,22 +5,22 @@ public final class Identity implements Provider {
 
     public static final Identity PROVIDER = new Identity();
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private Identity() {}
 
     @Override
     public byte[] prefix() {
-        return NOTHING;
+        return EMPTY;
     }
 
     @Override
-    public byte[] encrypt(byte[] about, byte[] value) {
+    public byte[] encrypt(byte[] associatedData, byte[] value) {
         return value;
     }
 
     @Override
-    public byte[] decrypt(byte[] about, byte[] stored) {
+    public byte[] decrypt(byte[] associatedData, byte[] stored) {
         return stored;
     }
 }

@@ -11,14 +11,14 @@ public interface Provider extends AutoCloseable {
     /**
      * Encrypts a value.
      *
-     * @param about the value's storage key; if the format supports associated data, the value cannot be decrypted under
+     * @param associatedData the value's storage key; if the format supports associated data, the value cannot be decrypted under
      *     another key
      * @return the prefix, followed by the ciphertext
      */
-    byte[] encrypt(byte[] about, byte[] value) throws GeneralSecurityException;
+    byte[] encrypt(byte[] associatedData, byte[] value) throws GeneralSecurityException;
 
     /** Decrypts a value that has this provider's prefix. */
-    byte[] decrypt(byte[] about, byte[] stored) throws GeneralSecurityException;
+    byte[] decrypt(byte[] associatedData, byte[] stored) throws GeneralSecurityException;
 
     /** Returns whether a value with this provider's prefix is up to date, so that it needs no re-encryption. */
     default boolean isCurrent(byte[] stored) {

@@ -17,8 +17,8 @@ import org.bouncycastle.crypto.params.ParametersWithIV;
  */
 final class SecretboxProvider implements Provider {
 
-    private static final int NONCE = 24;
-    private static final int TAG = 16;
+    private static final int NONCE_LENGTH = 24;
+    private static final int TAG_LENGTH = 16;
 
     /** The length of the Poly1305 key, which is taken from the start of the key stream. */
     private static final int TAG_KEY = 32;
@@ -39,13 +39,13 @@ final class SecretboxProvider implements Provider {
     }
 
     @Override
-    public byte[] encrypt(byte[] about, byte[] value) {
-        byte[] nonce = new byte[NONCE];
+    public byte[] encrypt(byte[] associatedData, byte[] value) {
+        byte[] nonce = new byte[NONCE_LENGTH];
         RANDOM.nextBytes(nonce);
-        int tag = prefix.length + NONCE;
-        int content = tag + TAG;
+        int tag = prefix.length + NONCE_LENGTH;
+        int content = tag + TAG_LENGTH;
         byte[] stored = Arrays.copyOf(prefix, content + value.length);
-        System.arraycopy(nonce, 0, stored, prefix.length, NONCE);
+        System.arraycopy(nonce, 0, stored, prefix.length, NONCE_LENGTH);
         XSalsa20Engine stream = stream(nonce);
         Poly1305 mac = mac(stream);
         stream.processBytes(value, 0, value.length, stored, content);
@@ -55,16 +55,16 @@ final class SecretboxProvider implements Provider {
     }
 
     @Override
-    public byte[] decrypt(byte[] about, byte[] stored) throws GeneralSecurityException {
-        int tag = prefix.length + NONCE;
-        int content = tag + TAG;
+    public byte[] decrypt(byte[] associatedData, byte[] stored) throws GeneralSecurityException {
+        int tag = prefix.length + NONCE_LENGTH;
+        int content = tag + TAG_LENGTH;
         if (stored.length < content) {
             throw new GeneralSecurityException("the stored data is too short");
         }
         XSalsa20Engine stream = stream(Arrays.copyOfRange(stored, prefix.length, tag));
         Poly1305 mac = mac(stream);
         mac.update(stored, content, stored.length - content);
-        byte[] expected = new byte[TAG];
+        byte[] expected = new byte[TAG_LENGTH];
         mac.doFinal(expected, 0);
         if (!MessageDigest.isEqual(expected, Arrays.copyOfRange(stored, tag, content))) {
             throw new GeneralSecurityException("message authentication failed");

@@ -44,15 +44,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class KmsProviderTest {
 
-    private static final byte[] ABOUT = "/registry/secrets/default/one".getBytes(UTF_8);
+    private static final byte[] ASSOCIATED_DATA = "/registry/secrets/default/one".getBytes(UTF_8);
     private static final String VALUE =
             "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"one\"},\"data\":{\"password\":\"aHVzaA==\"}}";
-    private static final Map<String, ByteString> NOTE = Map.of("version.example.com", ByteString.copyFromUtf8("7"));
+    private static final Map<String, ByteString> ANNOTATIONS =
+            Map.of("version.example.com", ByteString.copyFromUtf8("7"));
 
     @TempDir
     private Path directory;
 
-    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final List<String> calls = new CopyOnWriteArrayList<>();
     private Path socket;
     private EventLoopGroup threads;
     private Server plugin;
@@ -80,11 +81,11 @@ class KmsProviderTest {
                                 request -> EncryptResponse.newBuilder()
                                         .setCiphertext(flipped(request.getPlaintext()))
                                         .setKeyId("k1")
-                                        .putAllAnnotations(NOTE)
+                                        .putAllAnnotations(ANNOTATIONS)
                                         .build()))
                         .addMethod(method("Decrypt", DecryptRequest.getDefaultInstance(), request -> {
                             if (!request.getKeyId().equals("k1")
-                                    || !request.getAnnotationsMap().equals(NOTE)) {
+                                    || !request.getAnnotationsMap().equals(ANNOTATIONS)) {
                                 throw Status.INVALID_ARGUMENT
                                         .withDescription("no such key")
                                         .asRuntimeException();
@@ -109,7 +110,7 @@ class KmsProviderTest {
         MethodDescriptor<Q, Message> method =
                 GrpcCalls.method(KmsPluginClient.SERVICE + "/" + name, requestType, Empty.getDefaultInstance());
         return ServerMethodDefinition.create(method, ServerCalls.asyncUnaryCall((request, responses) -> {
-            asked.add(name);
+            calls.add(name);
             try {
                 responses.onNext(handler.apply(request));
                 responses.onCompleted();
@@ -132,12 +133,14 @@ class KmsProviderTest {
     }
 
     @Test
-    void thePluginIsAskedOnceForAKey() throws Exception {
+    void callsThePluginOncePerKey() throws Exception {
         byte[] stored;
         try (KmsProvider provider = provider()) {
-            stored = provider.encrypt(ABOUT, VALUE.getBytes(UTF_8));
-            provider.encrypt(ABOUT, VALUE.getBytes(UTF_8));
-            assertThat(provider.decrypt(ABOUT, stored)).asString(UTF_8).isEqualTo(VALUE);
+            stored = provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8));
+            provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8));
+            assertThat(provider.decrypt(ASSOCIATED_DATA, stored))
+                    .asString(UTF_8)
+                    .isEqualTo(VALUE);
             assertThat(provider.isCurrent(stored)).isTrue();
         }
         assertThat(new String(stored, UTF_8))
@@ -145,10 +148,12 @@ class KmsProviderTest {
                 .doesNotContain("password");
 
         try (KmsProvider afterRestart = provider()) {
-            assertThat(afterRestart.decrypt(ABOUT, stored)).asString(UTF_8).isEqualTo(VALUE);
-            afterRestart.decrypt(ABOUT, stored);
+            assertThat(afterRestart.decrypt(ASSOCIATED_DATA, stored))
+                    .asString(UTF_8)
+                    .isEqualTo(VALUE);
+            afterRestart.decrypt(ASSOCIATED_DATA, stored);
         }
-        assertThat(asked).containsExactly("Encrypt", "Decrypt");
+        assertThat(calls).containsExactly("Encrypt", "Decrypt");
     }
 
     /** Made with the packages of kube-apiserver 1.36: with a key for each value, and as older versions did. */
@@ -160,16 +165,16 @@ class KmsProviderTest {
             })
     void readsWhatKubeApiserverWrote(String stored) throws Exception {
         try (KmsProvider provider = provider()) {
-            assertThat(provider.decrypt(ABOUT, Base64.getDecoder().decode(stored)))
+            assertThat(provider.decrypt(ASSOCIATED_DATA, Base64.getDecoder().decode(stored)))
                     .asString(UTF_8)
                     .isEqualTo(VALUE);
         }
     }
 
     @Test
-    void withoutThePluginItSaysWhatToStart() {
+    void reportsAnUnavailablePlugin() {
         try (KmsProvider provider = new KmsProvider("vault", directory.resolve("none.sock"), Duration.ofSeconds(1))) {
-            assertThatThrownBy(() -> provider.encrypt(ABOUT, VALUE.getBytes(UTF_8)))
+            assertThatThrownBy(() -> provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8)))
                     .isInstanceOf(GeneralSecurityException.class)
                     .hasMessage("no KMS plugin is listening at " + directory.resolve("none.sock") + ": start it");
         }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class AlgorithmTest {
 
-    private static final byte[] ABOUT = "/registry/secrets/default/one".getBytes(UTF_8);
+    private static final byte[] ASSOCIATED_DATA = "/registry/secrets/default/one".getBytes(UTF_8);
     private static final String VALUE =
             "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"one\"},\"data\":{\"password\":\"aHVzaA==\"}}";
 
@@ -26,16 +26,16 @@ class AlgorithmTest {
 
     @ParameterizedTest
     @EnumSource
-    void readsWhatItWrote(Algorithm algorithm) throws Exception {
+    void roundTrips(Algorithm algorithm) throws Exception {
         Provider provider = provider(algorithm);
 
-        byte[] stored = provider.encrypt(ABOUT, VALUE.getBytes(UTF_8));
+        byte[] stored = provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8));
 
         assertThat(new String(stored, UTF_8))
                 .startsWith("k8s:enc:" + algorithm.word() + ":v1:key1:")
                 .doesNotContain("password");
-        assertThat(provider.decrypt(ABOUT, stored)).asString(UTF_8).isEqualTo(VALUE);
-        assertThat(provider.encrypt(ABOUT, VALUE.getBytes(UTF_8))).isNotEqualTo(stored);
+        assertThat(provider.decrypt(ASSOCIATED_DATA, stored)).asString(UTF_8).isEqualTo(VALUE);
+        assertThat(provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8))).isNotEqualTo(stored);
     }
 
     /** Made with the packages of kube-apiserver 1.36. */
@@ -46,32 +46,34 @@ class AlgorithmTest {
         "SECRETBOX, azhzOmVuYzpzZWNyZXRib3g6djE6a2V5MToo12V/v7kYj4aYFuRSM0Ah+lVJltkH7AJONnZXeUC1IZAk/VTirhaRTSC5C/XwgFTMZ//TcgM0+6e8GuyZw7gMgNEvpM1XbpWyIWpEVDixw120H92eQ8bC6YCOrSCrBqKo3FFF1uWFG+xAB4qqNYAzkzeimLZJdHjO9Bopwm00S12OXiY="
     })
     void readsWhatKubeApiserverWrote(Algorithm algorithm, String stored) throws Exception {
-        assertThat(provider(algorithm).decrypt(ABOUT, Base64.getDecoder().decode(stored)))
+        assertThat(provider(algorithm)
+                        .decrypt(ASSOCIATED_DATA, Base64.getDecoder().decode(stored)))
                 .asString(UTF_8)
                 .isEqualTo(VALUE);
     }
 
     @ParameterizedTest
     @EnumSource
-    void aChangeOfAnyByteIsFound(Algorithm algorithm) throws Exception {
+    void detectsAnyModifiedByte(Algorithm algorithm) throws Exception {
         Provider provider = provider(algorithm);
-        byte[] stored = provider.encrypt(ABOUT, VALUE.getBytes(UTF_8));
+        byte[] stored = provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8));
         // without a tag, the first block can be changed through its start value
         int from = provider.prefix().length + (algorithm == Algorithm.AESCBC ? 16 : 0);
 
         for (int i = from; i < stored.length; i++) {
             byte[] changed = stored.clone();
             changed[i] ^= 1;
-            assertThatThrownBy(() -> provider.decrypt(ABOUT, changed)).isInstanceOf(GeneralSecurityException.class);
+            assertThatThrownBy(() -> provider.decrypt(ASSOCIATED_DATA, changed))
+                    .isInstanceOf(GeneralSecurityException.class);
         }
         byte[] cut = Arrays.copyOf(stored, provider.prefix().length + 5);
-        assertThatThrownBy(() -> provider.decrypt(ABOUT, cut)).isInstanceOf(GeneralSecurityException.class);
+        assertThatThrownBy(() -> provider.decrypt(ASSOCIATED_DATA, cut)).isInstanceOf(GeneralSecurityException.class);
     }
 
     @Test
-    void aValueUnderAnotherKeyOfTheStoreIsRefused() throws Exception {
+    void aValueUnderAnotherKeyOfTheStoreIsRejected() throws Exception {
         Provider provider = provider(Algorithm.AESGCM);
-        byte[] stored = provider.encrypt(ABOUT, VALUE.getBytes(UTF_8));
+        byte[] stored = provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8));
 
         assertThatThrownBy(() -> provider.decrypt("/registry/secrets/default/two".getBytes(UTF_8), stored))
                 .isInstanceOf(GeneralSecurityException.class);

@@ -60,27 +60,27 @@ enum EtcdErrorKind {
     }
 
     StoreException explain(URI member, StatusRuntimeException e, boolean write) {
-        String why = Member.describe(e.getStatus());
+        String reason = Member.describe(e.getStatus());
         return switch (this) {
             case COMPACTED, FUTURE -> new RevisionRefusedException(this == COMPACTED, e);
             case FULL ->
                 write ? UnknownOutcomeException.ambiguousError(QUOTA_REACHED, e) : new StoreException(QUOTA_REACHED, e);
-            case BUSY -> UnavailableException.overloaded("etcd is overloaded: try again (" + why + ")", e);
+            case BUSY -> UnavailableException.overloaded("etcd is overloaded: try again (" + reason + ")", e);
             case TOO_LARGE -> new StoreException("the value exceeds etcd's --max-request-bytes", e);
-            case NOT_DONE -> UnavailableException.unreachable(unreachable(member, why), e);
+            case NOT_DONE -> UnavailableException.unreachable(unreachable(member, reason), e);
             case UNANSWERED ->
                 write
                         ? new UnknownOutcomeException(
                                 "the etcd write timed out and may have been applied: read the object before you retry ("
-                                        + why + ")",
+                                        + reason + ")",
                                 e)
-                        : UnavailableException.unreachable(unreachable(member, why), e);
-            case REFUSED -> new StoreException("etcd at " + member + " rejected the request: " + why, e);
+                        : UnavailableException.unreachable(unreachable(member, reason), e);
+            case REFUSED -> new StoreException("etcd at " + member + " rejected the request: " + reason, e);
         };
     }
 
-    private static String unreachable(URI member, String why) {
-        return "etcd is not responding at " + member + ": " + why;
+    private static String unreachable(URI member, String reason) {
+        return "etcd is not responding at " + member + ": " + reason;
     }
 
     private static boolean neverArrived(@Nullable Throwable cause) {

@@ -21,7 +21,7 @@ record EtcdVersion(int major, int minor, int patch) {
      *     href="https://github.com/kubernetes/enhancements/tree/master/keps/sig-api-machinery/2340-Consistent-reads-from-cache">KEP-2340</a>,
      *     for the releases that kube-apiserver relies on
      */
-    boolean tellsProgressInOrder() {
+    boolean hasReliableProgressNotify() {
         if (major != 3 || minor > 5) {
             return major >= 3;
         }

@@ -48,15 +48,15 @@ public record Member(URI url, ManagedChannel channel) {
         return new Iterator<>() {
             @Override
             public boolean hasNext() {
-                return translated(responses::hasNext);
+                return translate(responses::hasNext);
             }
 
             @Override
             public R next() {
-                return translated(responses::next);
+                return translate(responses::next);
             }
 
-            private <T> T translated(Supplier<T> step) {
+            private <T> T translate(Supplier<T> step) {
                 try {
                     return step.get();
                 } catch (StatusRuntimeException e) {

@@ -22,18 +22,18 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class Members implements AutoCloseable {
 
-    private static final Duration READ = Duration.ofSeconds(2);
-    private static final Duration READ_MANY = Duration.ofSeconds(15);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration RANGE_TIMEOUT = Duration.ofSeconds(15);
 
     /** How long a call is retried while other calls succeed. */
-    private static final Duration LONGEST = Duration.ofSeconds(10);
+    private static final Duration MAX_RETRY_DURATION = Duration.ofSeconds(10);
 
     /** How long all members may be unresponsive before calls fail. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration WRITE = Duration.ofSeconds(5);
-    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(20);
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration MIN_BACKOFF = Duration.ofMillis(20);
+    private static final Duration MAX_BACKOFF = Duration.ofMillis(500);
 
     /** etcd disconnects clients that ping more often than every 5 seconds. */
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
@@ -45,7 +45,7 @@ public final class Members implements AutoCloseable {
     private volatile int current;
 
     /** The time in nanoseconds since which no member has responded; 0 while one does. */
-    private volatile long silent;
+    private volatile long unresponsiveSince;
 
     private volatile boolean closed;
 
@@ -82,12 +82,12 @@ public final class Members implements AutoCloseable {
      * @throws StoreException if no member responds, or one rejects the request
      */
     public <Q, A> A read(MethodDescriptor<Q, A> method, Q request) {
-        return call(method, request, READ, false);
+        return call(method, request, READ_TIMEOUT, false);
     }
 
     /** Performs a read whose response may be many megabytes. */
     public <Q, A> A readMany(MethodDescriptor<Q, A> method, Q request) {
-        return call(method, request, READ_MANY, false);
+        return call(method, request, RANGE_TIMEOUT, false);
     }
 
     /**
@@ -95,7 +95,7 @@ public final class Members implements AutoCloseable {
      * @throws StoreException if it was not applied
      */
     public <Q, A> A write(MethodDescriptor<Q, A> method, Q request) {
-        return call(method, request, WRITE, true);
+        return call(method, request, WRITE_TIMEOUT, true);
     }
 
     /** Starts a server-streaming call on one member. */
@@ -105,48 +105,48 @@ public final class Members implements AutoCloseable {
                 method, request, CallOptions.DEFAULT, e -> EtcdErrorKind.of(e).explain(member.url(), e, false));
     }
 
-    private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration patience, boolean write) {
-        long began = System.nanoTime();
+    private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration timeout, boolean write) {
+        long startTime = System.nanoTime();
         // Leaves time to try another member if one does not respond at all.
-        long longest = Math.max(LONGEST.toNanos(), 2 * patience.toNanos());
-        Duration pause = SHORTEST_PAUSE;
+        long maxNanos = Math.max(MAX_RETRY_DURATION.toNanos(), 2 * timeout.toNanos());
+        Duration delay = MIN_BACKOFF;
         while (true) {
             Member member = current();
             try {
-                A answer = member.call(method, request, patience);
-                silent = 0;
-                return answer;
+                A response = member.call(method, request, timeout);
+                unresponsiveSince = 0;
+                return response;
             } catch (StatusRuntimeException e) {
                 EtcdErrorKind etcdErrorKind = EtcdErrorKind.of(e);
                 boolean interrupted = Thread.currentThread().isInterrupted();
                 if (etcdErrorKind.passes() && !interrupted) {
                     leave(member);
                 }
-                boolean again = etcdErrorKind == EtcdErrorKind.NOT_DONE
+                boolean retriable = etcdErrorKind == EtcdErrorKind.NOT_DONE
                         || (etcdErrorKind == EtcdErrorKind.UNANSWERED && !write);
-                boolean late = isSilentForLong() || System.nanoTime() - began > longest;
+                boolean late = isUnresponsive() || System.nanoTime() - startTime > maxNanos;
                 if (closed) {
                     throw closedException(e, write && etcdErrorKind == EtcdErrorKind.UNANSWERED);
                 }
-                if (interrupted || !again || late) {
+                if (interrupted || !retriable || late) {
                     throw etcdErrorKind.explain(member.url(), e, write);
                 }
-                LockSupport.parkNanos(pause.toNanos());
-                pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
+                LockSupport.parkNanos(delay.toNanos());
+                delay = delay.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? delay.multipliedBy(2) : MAX_BACKOFF;
             }
         }
     }
 
-    private boolean isSilentForLong() {
+    private boolean isUnresponsive() {
         long now = System.nanoTime();
-        if (silent == 0) {
-            silent = now;
+        if (unresponsiveSince == 0) {
+            unresponsiveSince = now;
         }
-        return now - silent > PATIENCE.toNanos();
+        return now - unresponsiveSince > TIMEOUT.toNanos();
     }
 
-    private static StoreException closedException(Throwable cause, boolean mayBeWritten) {
-        return mayBeWritten
+    private static StoreException closedException(Throwable cause, boolean outcomeUnknown) {
+        return outcomeUnknown
                 ? new UnknownOutcomeException(
                         "the connection to etcd was closed during a write, which may have been applied: read the object before you retry",
                         cause)

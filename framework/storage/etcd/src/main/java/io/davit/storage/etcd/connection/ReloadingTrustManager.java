@@ -9,25 +9,25 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /** A trust manager that uses the current CA bundle from its file at each handshake. */
 final class ReloadingTrustManager extends X509ExtendedTrustManager {
 
-    private final ReloadingFiles<X509ExtendedTrustManager> authorities;
+    private final ReloadingFiles<X509ExtendedTrustManager> delegate;
 
-    ReloadingTrustManager(ReloadingFiles<X509ExtendedTrustManager> authorities) {
-        this.authorities = authorities;
+    ReloadingTrustManager(ReloadingFiles<X509ExtendedTrustManager> delegate) {
+        this.delegate = delegate;
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        authorities.get().checkServerTrusted(chain, type, engine);
+        delegate.get().checkServerTrusted(chain, type, engine);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        authorities.get().checkServerTrusted(chain, type, socket);
+        delegate.get().checkServerTrusted(chain, type, socket);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        authorities.get().checkServerTrusted(chain, type);
+        delegate.get().checkServerTrusted(chain, type);
     }
 
     @Override
@@ -47,6 +47,6 @@ final class ReloadingTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return authorities.get().getAcceptedIssuers();
+        return delegate.get().getAcceptedIssuers();
     }
 }

@@ -16,17 +16,16 @@ public final class Tls {
     private Tls() {}
 
     /**
-     * @param authorities the CA bundle; null for the JDK's trust store
+     * @param caFile the CA bundle; null for the JDK's trust store
      * @param certificate the client certificate; null for none
      * @param key the private key of the client certificate
      * @throws io.davit.storage.StoreException if a file cannot be used
      */
-    public static ChannelCredentials of(@Nullable Path authorities, @Nullable Path certificate, @Nullable Path key) {
+    public static ChannelCredentials of(@Nullable Path caFile, @Nullable Path certificate, @Nullable Path key) {
         TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder();
-        if (authorities != null) {
+        if (caFile != null) {
             tls.trustManager(new ReloadingTrustManager(new ReloadingFiles<>(
-                    List.of(authorities),
-                    () -> Authorities.trusting(Pem.certificates(Files.readAllBytes(authorities))))));
+                    List.of(caFile), () -> Authorities.trusting(Pem.certificates(Files.readAllBytes(caFile))))));
         }
         if (certificate != null && key != null) {
             tls.keyManager(new ReloadingKeyManager(new ReloadingFiles<>(

@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchStream implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final Member member;
     private final Listener listener;
     private @Nullable ClientCallStreamObserver<WatchRequest> requests;
     private volatile boolean closed;
-    private boolean asksSafely;
+    private boolean reliableProgress;
 
     private WatchStream(Member member, Listener listener) {
         this.member = member;
@@ -53,21 +53,21 @@ public final class WatchStream implements AutoCloseable {
     }
 
     /**
-     * Watches the keys from {@code begin}, inclusive, to {@code end}, exclusive.
+     * Watches the keys from {@code start}, inclusive, to {@code end}, exclusive.
      *
      * @param after the last revision that the caller knows
      * @throws StoreException if the member does not respond
      */
-    public static WatchStream open(Member member, ByteString begin, ByteString end, long after, Listener listener) {
+    public static WatchStream open(Member member, ByteString start, ByteString end, long after, Listener listener) {
         WatchStream stream = new WatchStream(member, listener);
         try {
-            stream.asksSafely = EtcdVersion.of(member.version(PATIENCE)).tellsProgressInOrder();
+            stream.reliableProgress = EtcdVersion.of(member.version(TIMEOUT)).hasReliableProgressNotify();
         } catch (StatusRuntimeException e) {
             throw EtcdErrorKind.of(e).explain(member.url(), e, false);
         }
         stream.start(WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder()
-                        .setKey(begin)
+                        .setKey(start)
                         .setRangeEnd(end)
                         .setStartRevision(after + 1)
                         .setPrevKv(true)
@@ -87,12 +87,12 @@ public final class WatchStream implements AutoCloseable {
      * @throws StoreException if the watch has just ended
      */
     public boolean askProgress() {
-        if (asksSafely && !closed) {
+        if (reliableProgress && !closed) {
             send(WatchRequest.newBuilder()
                     .setProgressRequest(WatchProgressRequest.getDefaultInstance())
                     .build());
         }
-        return asksSafely;
+        return reliableProgress;
     }
 
     private synchronized void send(WatchRequest request) {
@@ -106,7 +106,8 @@ public final class WatchStream implements AutoCloseable {
 
     private void start(WatchRequest request) {
         ClientCalls.asyncBidiStreamingCall(
-                member.requiringLeader().newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT), new Answers());
+                member.requiringLeader().newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT),
+                new ResponseListener());
         send(request);
     }
 
@@ -118,7 +119,7 @@ public final class WatchStream implements AutoCloseable {
         }
     }
 
-    private final class Answers implements ClientResponseObserver<WatchRequest, WatchResponse> {
+    private final class ResponseListener implements ClientResponseObserver<WatchRequest, WatchResponse> {
 
         @Override
         public void beforeStart(ClientCallStreamObserver<WatchRequest> stream) {
@@ -126,19 +127,19 @@ public final class WatchStream implements AutoCloseable {
         }
 
         @Override
-        public void onNext(WatchResponse answer) {
+        public void onNext(WatchResponse response) {
             if (closed) {
                 return;
             }
-            if (answer.getCanceled()) {
-                end(cancelled(answer));
+            if (response.getCanceled()) {
+                terminate(cancellationError(response));
                 return;
             }
-            if (!answer.getCreated()) {
-                List<Event> events = answer.getEventsList();
+            if (!response.getCreated()) {
+                List<Event> events = response.getEventsList();
                 // The header's revision may be ahead of events that have not been sent yet.
                 long reached = events.isEmpty()
-                        ? answer.getHeader().getRevision()
+                        ? response.getHeader().getRevision()
                         : events.getLast().getKv().getModRevision();
                 listener.told(events, reached);
             }
@@ -146,18 +147,18 @@ public final class WatchStream implements AutoCloseable {
 
         @Override
         public void onError(Throwable failure) {
-            StoreException cause = failure instanceof StatusRuntimeException refusal
-                    ? EtcdErrorKind.of(refusal).explain(member.url(), refusal, false)
+            StoreException cause = failure instanceof StatusRuntimeException rejection
+                    ? EtcdErrorKind.of(rejection).explain(member.url(), rejection, false)
                     : new StoreException("the etcd watch failed: " + failure.getMessage(), failure);
-            end(cause);
+            terminate(cause);
         }
 
         @Override
         public void onCompleted() {
-            end(new StoreException("etcd at " + member.url() + " closed the watch"));
+            terminate(new StoreException("etcd at " + member.url() + " closed the watch"));
         }
 
-        private void end(StoreException cause) {
+        private void terminate(StoreException cause) {
             if (!closed) {
                 close();
                 listener.ended(cause);
@@ -165,9 +166,9 @@ public final class WatchStream implements AutoCloseable {
         }
     }
 
-    private StoreException cancelled(WatchResponse answer) {
-        return answer.getCompactRevision() > 0
-                ? new RevisionRefusedException(true, new StoreException(answer.getCancelReason()))
-                : new StoreException("etcd at " + member.url() + " closed the watch: " + answer.getCancelReason());
+    private StoreException cancellationError(WatchResponse response) {
+        return response.getCompactRevision() > 0
+                ? new RevisionRefusedException(true, new StoreException(response.getCancelReason()))
+                : new StoreException("etcd at " + member.url() + " closed the watch: " + response.getCancelReason());
     }
 }

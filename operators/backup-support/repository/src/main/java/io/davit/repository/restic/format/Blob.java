@@ -26,7 +26,7 @@ public record Blob(ContentHash id, boolean tree, int offset, int length, int unc
 
     public Blob {
         if (offset < 0
-                || length < ResticKey.OVERHEAD
+                || length < ResticKey.OVERHEAD_BYTES
                 || uncompressedLength < 0
                 || (!tree && (uncompressedLength > MAX_CHUNK || length > MAX_CHUNK + MAX_CHUNK / 8))) {
             throw new FormatException("blob " + id + " has an invalid size");
@@ -35,7 +35,7 @@ public record Blob(ContentHash id, boolean tree, int offset, int length, int unc
 
     /** Returns the size of the content. */
     public int size() {
-        return uncompressedLength == 0 ? length - ResticKey.OVERHEAD : uncompressedLength;
+        return uncompressedLength == 0 ? length - ResticKey.OVERHEAD_BYTES : uncompressedLength;
     }
 
     /** Returns the content of a chunk, after checking its hash. */

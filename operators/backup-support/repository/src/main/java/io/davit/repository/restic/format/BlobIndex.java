@@ -16,7 +16,7 @@ public final class BlobIndex implements AutoCloseable {
 
     public static final int ABSENT = -1;
 
-    private static final int ENTRY = 52;
+    private static final int ENTRY_SIZE = 52;
 
     /** A pack, whose blobs have the numbers from {@code first} to just before {@code end}. */
     public record Pack(ContentHash id, int first, int end) {
@@ -94,7 +94,7 @@ public final class BlobIndex implements AutoCloseable {
     }
 
     public synchronized Pack packOf(int number) {
-        return packs.get(entry(number).getInt(ENTRY - Integer.BYTES));
+        return packs.get(entry(number).getInt(ENTRY_SIZE - Integer.BYTES));
     }
 
     public synchronized boolean hasPack(ContentHash id) {
@@ -109,7 +109,7 @@ public final class BlobIndex implements AutoCloseable {
         if (number == ABSENT) {
             throw new FormatException("a blob is in none of the packs");
         }
-        return entries.slice((long) number * ENTRY, ENTRY);
+        return entries.slice((long) number * ENTRY_SIZE, ENTRY_SIZE);
     }
 
     @Override

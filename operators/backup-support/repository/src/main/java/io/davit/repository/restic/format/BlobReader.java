@@ -11,7 +11,7 @@ import java.util.function.Function;
 /** Reads blobs from their packs. Small blobs are read in cached blocks, because their neighbors usually follow. Thread-safe. */
 public final class BlobReader {
 
-    private static final int BLOCK = 256 << 10;
+    private static final int BLOCK_SIZE = 256 << 10;
     private static final int CACHED_BLOCKS = 32;
 
     private record Block(ContentHash pack, int number) {}
@@ -47,7 +47,7 @@ public final class BlobReader {
     }
 
     /** Returns a blob as it is stored, after authenticating it. */
-    public byte[] stored(int number) {
+    public byte[] readRaw(int number) {
         return read(number, (_, stored) -> {
             key.decrypt(stored);
             return stored;
@@ -60,7 +60,7 @@ public final class BlobReader {
         try {
             return decoder.apply(
                     blob,
-                    blob.length() > BLOCK
+                    blob.length() > BLOCK_SIZE
                             ? packs.apply(pack).read(blob.offset(), blob.length())
                             : fromBlocks(pack, blob));
         } catch (FormatException e) {
@@ -74,14 +74,15 @@ public final class BlobReader {
         while (stored.hasRemaining()) {
             int at = blob.offset() + stored.position();
             byte[] block = cache.computeIfAbsent(
-                    new Block(pack, at / BLOCK), each -> packs.apply(pack).read(each.number() * BLOCK, BLOCK));
+                    new Block(pack, at / BLOCK_SIZE),
+                    each -> packs.apply(pack).read(each.number() * BLOCK_SIZE, BLOCK_SIZE));
             if (cache.size() > CACHED_BLOCKS) {
                 cache.pollFirstEntry();
             }
-            if (block.length <= at % BLOCK) {
+            if (block.length <= at % BLOCK_SIZE) {
                 throw new FormatException("it is truncated");
             }
-            stored.put(block, at % BLOCK, Math.min(stored.remaining(), block.length - at % BLOCK));
+            stored.put(block, at % BLOCK_SIZE, Math.min(stored.remaining(), block.length - at % BLOCK_SIZE));
         }
         return stored.array();
     }

@@ -4,7 +4,7 @@ package io.davit.repository.restic.format;
 public final class ChunkerPolynomial {
 
     private static final int DEGREE = 53;
-    private static final long HIGHEST = 1L << DEGREE;
+    private static final long LEADING_BIT = 1L << DEGREE;
     private static final long X = 2;
 
     private ChunkerPolynomial() {}
@@ -12,7 +12,7 @@ public final class ChunkerPolynomial {
     /** Returns the first irreducible polynomial from a random starting point. */
     public static long from(long seed) {
         for (long next = seed; ; next += 2) {
-            long candidate = (next & (HIGHEST - 1)) | HIGHEST | 1;
+            long candidate = (next & (LEADING_BIT - 1)) | LEADING_BIT | 1;
             if (isIrreducible(candidate)) {
                 return candidate;
             }
@@ -30,9 +30,9 @@ public final class ChunkerPolynomial {
 
     private static long square(long value, long modulus) {
         long product = 0;
-        for (long bit = HIGHEST >> 1; bit != 0; bit >>= 1) {
+        for (long bit = LEADING_BIT >> 1; bit != 0; bit >>= 1) {
             product = (product << 1) ^ ((value & bit) == 0 ? 0 : value);
-            product ^= (product & HIGHEST) == 0 ? 0 : modulus;
+            product ^= (product & LEADING_BIT) == 0 ? 0 : modulus;
         }
         return product;
     }

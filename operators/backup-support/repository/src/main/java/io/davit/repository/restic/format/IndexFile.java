@@ -60,7 +60,7 @@ public final class IndexFile {
     }
 
     /** Adds the wanted packs of a file from {@link #write} to the index, and returns the IDs of all its packs. */
-    public static List<ContentHash> read(ResticKey key, byte[] file, Predicate<ContentHash> wanted, BlobIndex index) {
+    public static List<ContentHash> read(ResticKey key, byte[] file, Predicate<ContentHash> desired, BlobIndex index) {
         List<ContentHash> packs = new ArrayList<>();
         try (JsonParser json = JsonFiles.open(key, file)) {
             JsonFiles.seek(json, "packs");
@@ -68,7 +68,7 @@ public final class IndexFile {
                 ContentHash pack = ContentHash.parse(JsonFiles.seek(json, "id").getString());
                 packs.add(pack);
                 JsonFiles.seek(json, "blobs");
-                if (wanted.test(pack)) {
+                if (desired.test(pack)) {
                     index.add(
                             pack,
                             Stream.generate(json::nextToken)

@@ -41,7 +41,7 @@ public final class PackFile {
     }
 
     /** Returns the file, and starts an empty one. */
-    public byte[] take(ResticKey key) {
+    public byte[] finish(ResticKey key) {
         byte[] sealed = key.encrypt(header.toByteArray());
         blobs.writeBytes(sealed);
         blobs.writeBytes(

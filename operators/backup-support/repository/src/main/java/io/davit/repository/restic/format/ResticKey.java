@@ -29,7 +29,7 @@ public final class ResticKey {
     public static final int SALT_LENGTH = 64;
 
     private static final int MAC_LENGTH = 16;
-    static final int OVERHEAD = NONCE_LENGTH + MAC_LENGTH;
+    static final int OVERHEAD_BYTES = NONCE_LENGTH + MAC_LENGTH;
 
     /** Passwords are 256 random bits, so a higher cost would only slow every transfer. */
     private static final int SCRYPT_COST = 1024;
@@ -37,7 +37,7 @@ public final class ResticKey {
     private static final int SCRYPT_BLOCK_SIZE = 8;
 
     /** The JVM uses the CPU's AES instructions only after many calls. */
-    private static final int SLICE = 4 << 10;
+    private static final int SLICE_SIZE = 4 << 10;
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -75,19 +75,19 @@ public final class ResticKey {
 
     /** @param nonce must never be used for other content */
     public byte[] encrypt(byte[] plain, byte[] nonce) {
-        byte[] sealed = Arrays.copyOf(nonce, plain.length + OVERHEAD);
+        byte[] sealed = Arrays.copyOf(nonce, plain.length + OVERHEAD_BYTES);
         applyKeyStream(cipher(nonce), plain, 0, sealed, NONCE_LENGTH, plain.length);
         System.arraycopy(mac(sealed), 0, sealed, sealed.length - MAC_LENGTH, MAC_LENGTH);
         return sealed;
     }
 
     public byte[] decrypt(byte[] sealed) {
-        if (sealed.length < OVERHEAD
+        if (sealed.length < OVERHEAD_BYTES
                 || !MessageDigest.isEqual(
                         mac(sealed), Arrays.copyOfRange(sealed, sealed.length - MAC_LENGTH, sealed.length))) {
             throw notAuthentic();
         }
-        byte[] plain = new byte[sealed.length - OVERHEAD];
+        byte[] plain = new byte[sealed.length - OVERHEAD_BYTES];
         applyKeyStream(cipher(sealed), sealed, NONCE_LENGTH, plain, 0, plain.length);
         return plain;
     }
@@ -101,8 +101,8 @@ public final class ResticKey {
         Cipher cipher = cipher(nonce);
         Poly1305 mac = startMac(nonce);
         return new BulkInputStream() {
-            private final byte[] buffer = new byte[4 * SLICE];
-            private int remaining = sealedLength - OVERHEAD;
+            private final byte[] buffer = new byte[4 * SLICE_SIZE];
+            private int remaining = sealedLength - OVERHEAD_BYTES;
 
             @Override
             protected int readSome(byte[] into, int offset, int length) throws IOException {
@@ -141,8 +141,8 @@ public final class ResticKey {
 
     private static void applyKeyStream(Cipher cipher, byte[] in, int from, byte[] out, int to, int length) {
         try {
-            for (int done = 0; done < length; done += SLICE) {
-                cipher.update(in, from + done, Math.min(SLICE, length - done), out, to + done);
+            for (int done = 0; done < length; done += SLICE_SIZE) {
+                cipher.update(in, from + done, Math.min(SLICE_SIZE, length - done), out, to + done);
             }
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
@@ -151,7 +151,7 @@ public final class ResticKey {
 
     private byte[] mac(byte[] sealed) {
         Poly1305 mac = startMac(sealed);
-        mac.update(sealed, NONCE_LENGTH, sealed.length - OVERHEAD);
+        mac.update(sealed, NONCE_LENGTH, sealed.length - OVERHEAD_BYTES);
         return finish(mac);
     }
 

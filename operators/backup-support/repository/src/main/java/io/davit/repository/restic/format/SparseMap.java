@@ -27,7 +27,7 @@ final class SparseMap {
     void add(Blob chunk, boolean allowHole) {
         size += chunk.size();
         if (allowHole && isZeros(chunk)) {
-            holes.put(zerosFrom + TarHeader.padding(zerosFrom), size - size % TarHeader.BLOCK);
+            holes.put(zerosFrom + TarHeader.padding(zerosFrom), size - size % TarHeader.BLOCK_SIZE);
         } else {
             zerosFrom = size;
         }

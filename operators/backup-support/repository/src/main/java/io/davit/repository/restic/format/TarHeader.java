@@ -14,7 +14,7 @@ import java.util.Arrays;
  */
 final class TarHeader {
 
-    static final int BLOCK = 512;
+    static final int BLOCK_SIZE = 512;
 
     private static final int NAME_LENGTH = 100;
     private static final int CHECKSUM_OFFSET = 148;
@@ -49,8 +49,8 @@ final class TarHeader {
         }
         node.attributes.forEach(
                 (key, value) -> record("SCHILY.xattr." + key.replace("%", "%25").replace("=", "%3D"), value));
-        int end = BLOCK + records.length() + padding(records.length());
-        return ByteBuffer.allocate(end + BLOCK)
+        int end = BLOCK_SIZE + records.length() + padding(records.length());
+        return ByteBuffer.allocate(end + BLOCK_SIZE)
                 .put(block("PaxHeader", 'x', "", records.length(), 0))
                 .put(records.toString().getBytes(ISO_8859_1))
                 .put(end, block(name, type, link, size, Math.max(0, time.getEpochSecond())))
@@ -58,7 +58,7 @@ final class TarHeader {
     }
 
     static int padding(long size) {
-        return Math.floorMod(-size, BLOCK);
+        return Math.floorMod(-size, BLOCK_SIZE);
     }
 
     /** A record starts with its own length, including the digits of that number. */
@@ -71,7 +71,7 @@ final class TarHeader {
     private byte[] block(String path, char type, String link, long size, long seconds) {
         long major = ((node.device >>> 8) & 0xfff) | ((node.device >>> 32) & 0xfffff000L);
         long minor = (node.device & 0xff) | ((node.device >>> 12) & 0xffffff00L);
-        ByteBuffer block = ByteBuffer.allocate(BLOCK)
+        ByteBuffer block = ByteBuffer.allocate(BLOCK_SIZE)
                 .put(text(path, NAME_LENGTH))
                 .put(number(node.mode(), 8))
                 .put(number(node.uid(), 8))

@@ -25,10 +25,10 @@ public final class TarStream extends PartsInputStream {
     private final BiConsumer<String, FormatException> onDamage;
 
     /** The first path of each intact file that has hard links, by its inode. */
-    private final Map<String, String> linked = new HashMap<>();
+    private final Map<String, String> hardLinkTargets = new HashMap<>();
 
     private @Nullable Content current;
-    private boolean ended;
+    private boolean finished;
 
     /**
      * @param sparse whether the reader supports GNU tar's sparse files
@@ -46,13 +46,13 @@ public final class TarStream extends PartsInputStream {
         if (current != null) {
             return current.next();
         }
-        if (ended) {
+        if (finished) {
             return null;
         }
         FileNode node = files.next();
         if (node == null) {
-            ended = true;
-            return new byte[2 * TarHeader.BLOCK];
+            finished = true;
+            return new byte[2 * TarHeader.BLOCK_SIZE];
         }
         try {
             return header(node);
@@ -66,9 +66,9 @@ public final class TarStream extends PartsInputStream {
         TarHeader header = new TarHeader(node);
         return switch (node.type()) {
             case "file" ->
-                node.links > 1 && linked.containsKey(node.inode)
-                        ? header.encode('1', "./" + linked.get(node.inode), 0)
-                        : begin(node, header);
+                node.links > 1 && hardLinkTargets.containsKey(node.inode)
+                        ? header.encode('1', "./" + hardLinkTargets.get(node.inode), 0)
+                        : beginEntry(node, header);
             case "symlink" -> header.encode('2', node.linkTarget, 0);
             case "chardev" -> header.encode('3', "", 0);
             case "dev" -> header.encode('4', "", 0);
@@ -78,7 +78,7 @@ public final class TarStream extends PartsInputStream {
         };
     }
 
-    private byte[] begin(FileNode node, TarHeader header) {
+    private byte[] beginEntry(FileNode node, TarHeader header) {
         SparseMap regions = new SparseMap();
         node.blobs().forEach(number -> regions.add(blobs.index().blob(number), sparse));
         byte[] map = regions.encode();
@@ -129,7 +129,7 @@ public final class TarStream extends PartsInputStream {
         byte[] next() {
             if (!chunks.hasNext()) {
                 if (node.links > 1 && !damaged) {
-                    linked.put(node.inode, node.rawPath);
+                    hardLinkTargets.put(node.inode, node.rawPath);
                 }
                 current = null;
                 return new byte[TarHeader.padding(regions.dataSize())];

@@ -40,14 +40,14 @@ public final class CronJobController implements Controller {
                 changes.forget(change.object());
             }
         });
-        return ControllerClient.retrying(key -> crons.get(key)
+        return ControllerClient.requeueOnConflict(key -> crons.get(key)
                 .map(cron -> new CronJobSync(
                                 cluster,
                                 cron,
-                                ControlledObjects.controlled(
+                                ControlledObjects.controlledBy(
                                         jobs, cron.getMetadata().getUid()),
                                 changes.lastChange(cron, cluster.now()))
-                        .take())
+                        .sync())
                 .orElse(Result.done()));
     }
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** One sync of a CronJob: records the finished Jobs, and creates the one that is due. */
 final class CronJobSync {
 
-    private static final int MANY = 100;
+    private static final int MAX_MISSED_SCHEDULES = 100;
     private static final String SCHEDULED = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 
     private final Cluster cluster;
@@ -68,8 +68,8 @@ final class CronJobSync {
         return cron.getStatus() == null ? new CronJobStatus() : cron.getStatus();
     }
 
-    Result take() {
-        noteEnds();
+    Result sync() {
+        recordFinishedJobs();
         Result next = cron.getMetadata().getDeletionTimestamp() != null || Boolean.TRUE.equals(spec.getSuspend())
                 ? Result.done()
                 : start();
@@ -86,17 +86,17 @@ final class CronJobSync {
         return next;
     }
 
-    private void noteEnds() {
+    private void recordFinishedJobs() {
         for (Job job : jobs) {
-            Optional<String> end = end(job);
+            Optional<String> end = finishedCondition(job);
             String name = job.getMetadata().getName();
-            boolean known = active.stream().anyMatch(each -> refers(each, job));
-            if (end.isEmpty() && !known) {
+            boolean isActive = active.stream().anyMatch(each -> refers(each, job));
+            if (end.isEmpty() && !isActive) {
                 record(
                         Events.Type.WARNING,
                         "UnexpectedJob",
                         "Saw a job that the controller did not create or forgot: " + name);
-            } else if (end.isPresent() && known) {
+            } else if (end.isPresent() && isActive) {
                 active.removeIf(each -> refers(each, job));
                 record("SawCompletedJob", "Saw completed job: %s, condition: %s".formatted(name, end.get()));
             }
@@ -158,7 +158,7 @@ final class CronJobSync {
     }
 
     private void startAt(Instant time, CronSchedule schedule, Instant since, ZoneId zone) {
-        if (schedule.count(since, now, MANY + 1) > MANY) {
+        if (schedule.count(since, now, MAX_MISSED_SCHEDULES + 1) > MAX_MISSED_SCHEDULES) {
             record(
                     Events.Type.WARNING,
                     "TooManyMissedTimes",
@@ -189,29 +189,29 @@ final class CronJobSync {
     }
 
     private void create(Instant time, ZoneId zone) {
-        Job wanted = job(time, zone);
+        Job desired = job(time, zone);
         Job job;
         try {
-            job = controllerClient.create(wanted);
-            record("SuccessfulCreate", "Created job " + wanted.getMetadata().getName());
+            job = controllerClient.create(desired);
+            record("SuccessfulCreate", "Created job " + desired.getMetadata().getName());
         } catch (KubernetesClientException e) {
-            Optional<Job> present = !ControllerClient.isTaken(e)
+            Optional<Job> existing = !ControllerClient.isAlreadyExists(e)
                     ? Optional.empty()
                     : cluster.api()
                             .get(
                                     Job.class,
-                                    wanted.getMetadata().getNamespace(),
-                                    wanted.getMetadata().getName())
+                                    desired.getMetadata().getNamespace(),
+                                    desired.getMetadata().getName())
                             .filter(found -> ControllerRefs.controls(cron, found)
-                                    && end(found).isEmpty());
-            if (present.isEmpty()) {
-                if (!ControllerClient.isTaken(e) && !ControllerClient.isNamespaceEnding(e)) {
+                                    && finishedCondition(found).isEmpty());
+            if (existing.isEmpty()) {
+                if (!ControllerClient.isAlreadyExists(e) && !ControllerClient.isNamespaceTerminating(e)) {
                     record(Events.Type.WARNING, "FailedCreate", "Error creating job: " + e.getMessage());
                     throw e;
                 }
                 return;
             }
-            job = present.get();
+            job = existing.get();
         }
         ObjectMeta meta = job.getMetadata();
         active.add(new ObjectReferenceBuilder()
@@ -253,7 +253,7 @@ final class CronJobSync {
         if (limit != null) {
             jobs.stream()
                     .filter(job -> job.getMetadata().getDeletionTimestamp() == null)
-                    .filter(job -> end(job).filter(end::equals).isPresent())
+                    .filter(job -> finishedCondition(job).filter(end::equals).isPresent())
                     .sorted(Comparator.comparing((Job job) -> job.getMetadata().getCreationTimestamp())
                             .reversed())
                     .skip(limit)
@@ -269,7 +269,7 @@ final class CronJobSync {
     }
 
     /** Returns {@code Complete} or {@code Failed}; empty while the Job is running. */
-    private static Optional<String> end(Job job) {
+    private static Optional<String> finishedCondition(Job job) {
         return job.getStatus() == null
                 ? Optional.empty()
                 : job.getStatus().getConditions().stream()

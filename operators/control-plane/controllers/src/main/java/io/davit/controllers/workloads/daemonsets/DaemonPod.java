@@ -35,7 +35,7 @@ final class DaemonPod {
     }
 
     /** Returns whether an existing pod may continue to run on the node. */
-    static boolean mayStay(DaemonSet set, Node node) {
+    static boolean shouldContinueRunning(DaemonSet set, Node node) {
         return fits(set, node, List.of(Taints.NO_EXECUTE));
     }
 
@@ -45,7 +45,7 @@ final class DaemonPod {
         List<Taint> taints = node.getSpec() == null ? List.of() : node.getSpec().getTaints();
         return (name == null || name.isEmpty() || name.equals(node.getMetadata().getName()))
                 && NodeMatcher.allow(spec, node)
-                && Taints.untolerated(taints, tolerations(spec), effects).isEmpty();
+                && Taints.findUntolerated(taints, tolerations(spec), effects).isEmpty();
     }
 
     /** Builds the pod, with a node affinity that lets the scheduler bind it only to this node. */

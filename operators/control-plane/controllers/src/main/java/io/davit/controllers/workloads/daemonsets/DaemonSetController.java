@@ -38,11 +38,11 @@ public final class DaemonSetController implements Controller {
                 DaemonSet.class,
                 set -> set.getSpec().getSelector(),
                 set -> set.getSpec().getTemplate());
-        PodControl<DaemonSet> maker = new PodControl<>(cluster, SOURCE, pods);
+        PodControl<DaemonSet> podControl = new PodControl<>(cluster, SOURCE, pods);
         FailureBackoff backoff = new FailureBackoff();
-        return ControllerClient.retrying(key -> sets.get(key)
+        return ControllerClient.requeueOnConflict(key -> sets.get(key)
                 .filter(set -> !set.isMarkedForDeletion())
-                .map(set -> new DaemonSetSync(cluster, set, nodes.all(), pods, history, maker, backoff).take())
+                .map(set -> new DaemonSetSync(cluster, set, nodes.all(), pods, history, podControl, backoff).sync())
                 .orElse(Result.done()));
     }
 }

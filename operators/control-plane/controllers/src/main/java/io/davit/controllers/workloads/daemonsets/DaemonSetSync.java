@@ -36,21 +36,21 @@ import java.util.stream.Stream;
 /** One sync of a DaemonSet, node by node. */
 final class DaemonSetSync {
 
-    private static final int MOST_AT_ONCE = 250;
+    private static final int MAX_AT_ONCE = 250;
 
     private final Cluster cluster;
     private final DaemonSet set;
     private final ControlledObjects<DaemonSet, Pod> pods;
     private final ControllerHistory<DaemonSet> history;
-    private final PodControl<DaemonSet> maker;
+    private final PodControl<DaemonSet> podControl;
     private final FailureBackoff backoff;
     private final Instant now;
     private final ControllerHistory.Revisions revisions;
     private final Set<String> currentHashes;
     private final List<Node> nodes;
-    private List<Place> places;
-    private final List<Pod> wanted = new ArrayList<>();
-    private final List<Pod> unwanted = new ArrayList<>();
+    private List<NodeState> nodeStates;
+    private final List<Pod> toCreate = new ArrayList<>();
+    private final List<Pod> toDelete = new ArrayList<>();
     private final List<Instant> delays = new ArrayList<>();
 
     DaemonSetSync(
@@ -59,32 +59,33 @@ final class DaemonSetSync {
             List<Node> nodes,
             ControlledObjects<DaemonSet, Pod> pods,
             ControllerHistory<DaemonSet> history,
-            PodControl<DaemonSet> maker,
+            PodControl<DaemonSet> podControl,
             FailureBackoff backoff) {
         this.cluster = cluster;
         this.set = set;
         this.pods = pods;
         this.history = history;
-        this.maker = maker;
+        this.podControl = podControl;
         this.backoff = backoff;
         this.now = cluster.now();
         this.revisions = history.of(set, orZero(status().getCollisionCount()));
         this.currentHashes = history.currentHashes(set, revisions);
         this.nodes = nodes;
-        this.places = places();
+        this.nodeStates = nodeStates();
     }
 
     /**
      * A node.
      *
-     * @param present the pods of this DaemonSet on it, the oldest first, including those that are still terminating
+     * @param existing the pods of this DaemonSet on it, the oldest first, including those that are still terminating
      * @param pods the same without the terminating ones
      */
-    private record Place(String node, boolean selected, boolean mayStay, List<Pod> present, List<Pod> pods) {}
+    private record NodeState(
+            String node, boolean selected, boolean shouldContinueRunning, List<Pod> existing, List<Pod> pods) {}
 
-    private List<Place> places() {
+    private List<NodeState> nodeStates() {
         Map<String, List<Pod>> byNode = pods.of(set).stream()
-                .filter(pod -> !(pods.isDeleted(pod) && PodStates.hasEnded(pod)))
+                .filter(pod -> !(pods.isDeleted(pod) && PodStates.isTerminal(pod)))
                 .sorted(Comparator.comparing((Pod pod) -> !PodStates.isScheduled(pod))
                         .thenComparing(pod -> pod.getMetadata().getCreationTimestamp())
                         .thenComparing(this::isUpdated)
@@ -95,13 +96,15 @@ final class DaemonSetSync {
                 .filter(node -> Unreadable.of(node).isEmpty())
                 .map(node -> {
                     String name = node.getMetadata().getName();
-                    List<Pod> present = byNode.getOrDefault(name, List.of());
-                    return new Place(
+                    List<Pod> existing = byNode.getOrDefault(name, List.of());
+                    return new NodeState(
                             name,
                             DaemonPod.belongs(set, node),
-                            DaemonPod.mayStay(set, node),
-                            present,
-                            present.stream().filter(pod -> !pods.isDeleted(pod)).toList());
+                            DaemonPod.shouldContinueRunning(set, node),
+                            existing,
+                            existing.stream()
+                                    .filter(pod -> !pods.isDeleted(pod))
+                                    .toList());
                 })
                 .toList();
     }
@@ -110,18 +113,18 @@ final class DaemonSetSync {
         return set.getStatus() == null ? new DaemonSetStatus() : set.getStatus();
     }
 
-    Result take() {
-        places.forEach(this::keep);
-        unwanted.addAll(unschedulable());
-        if (wanted.isEmpty() && unwanted.isEmpty() && isRolling()) {
+    Result sync() {
+        nodeStates.forEach(this::syncNode);
+        toDelete.addAll(unschedulable());
+        if (toCreate.isEmpty() && toDelete.isEmpty() && isRolling()) {
             roll();
         }
-        maker.delete(set, unwanted.stream().limit(MOST_AT_ONCE).toList());
-        maker.create(set, wanted.stream().limit(MOST_AT_ONCE).toList());
-        places = places();
+        podControl.delete(set, toDelete.stream().limit(MAX_AT_ONCE).toList());
+        podControl.create(set, toCreate.stream().limit(MAX_AT_ONCE).toList());
+        nodeStates = nodeStates();
         report();
-        Stream<Instant> available = places.stream()
-                .flatMap(place -> place.pods().stream())
+        Stream<Instant> available = nodeStates.stream()
+                .flatMap(nodeState -> nodeState.pods().stream())
                 .flatMap(
                         pod -> PodStates.availableFrom(pod, orZero(set.getSpec().getMinReadySeconds())).stream());
         return Stream.concat(available, delays.stream())
@@ -141,36 +144,37 @@ final class DaemonSetSync {
                 .toList();
     }
 
-    private void keep(Place place) {
-        if (!place.selected() && !place.mayStay()) {
-            unwanted.addAll(place.pods());
+    private void syncNode(NodeState nodeState) {
+        if (!nodeState.selected() && !nodeState.shouldContinueRunning()) {
+            toDelete.addAll(nodeState.pods());
             return;
         }
         boolean delayed = false;
-        for (Pod pod : place.pods()) {
-            if (PodStates.hasEnded(pod)) {
-                delayed |= !deleteFinished(pod, place.node());
+        for (Pod pod : nodeState.pods()) {
+            if (PodStates.isTerminal(pod)) {
+                delayed |= !deleteFinished(pod, nodeState.node());
             }
         }
-        List<Pod> running =
-                place.pods().stream().filter(pod -> !PodStates.hasEnded(pod)).toList();
+        List<Pod> running = nodeState.pods().stream()
+                .filter(pod -> !PodStates.isTerminal(pod))
+                .toList();
         boolean surges = maxSurge(1) > 0;
         // Without surge two pods never run on a node: the next is created when the last has terminated.
-        if (place.selected() && !delayed && (surges ? running : place.present()).isEmpty()) {
-            create(place);
+        if (nodeState.selected() && !delayed && (surges ? running : nodeState.existing()).isEmpty()) {
+            create(nodeState);
         }
         if (!surges) {
-            running.stream().skip(1).forEach(unwanted::add);
+            running.stream().skip(1).forEach(toDelete::add);
             return;
         }
         List<Pod> updated = running.stream().filter(this::isUpdated).toList();
         List<Pod> old = running.stream().filter(pod -> !isUpdated(pod)).toList();
-        updated.stream().skip(1).forEach(unwanted::add);
-        old.stream().skip(1).forEach(unwanted::add);
+        updated.stream().skip(1).forEach(toDelete::add);
+        old.stream().skip(1).forEach(toDelete::add);
         if (!updated.isEmpty()
                 && !old.isEmpty()
                 && (!PodStates.isReady(old.getFirst()) || isAvailable(updated.getFirst()))) {
-            unwanted.add(old.getFirst());
+            toDelete.add(old.getFirst());
         }
     }
 
@@ -191,12 +195,12 @@ final class DaemonSetSync {
                         failed ? Events.Type.WARNING : Events.Type.NORMAL,
                         failed ? "FailedDaemonPod" : "SucceededDaemonPod",
                         message);
-        unwanted.add(pod);
+        toDelete.add(pod);
         return true;
     }
 
-    private void create(Place place) {
-        wanted.add(DaemonPod.build(set, place.node(), ControllerHistory.hash(revisions.update())));
+    private void create(NodeState nodeState) {
+        toCreate.add(DaemonPod.build(set, nodeState.node(), ControllerHistory.hash(revisions.update())));
     }
 
     private boolean isRolling() {
@@ -216,40 +220,41 @@ final class DaemonSetSync {
     }
 
     private int desired() {
-        return (int) places.stream().filter(Place::selected).count();
+        return (int) nodeStates.stream().filter(NodeState::selected).count();
     }
 
     /** Replaces the pods of older revisions. An unavailable one is replaced at once, the others within the strategy's limit. */
     private void roll() {
-        List<Place> used = places.stream()
-                .filter(place -> place.selected() || !place.present().isEmpty())
+        List<NodeState> used = nodeStates.stream()
+                .filter(nodeState ->
+                        nodeState.selected() || !nodeState.existing().isEmpty())
                 .toList();
-        List<Place> outdated = used.stream()
-                .filter(place ->
-                        place.pods().size() == 1 && !isUpdated(place.pods().getFirst()))
+        List<NodeState> outdated = used.stream()
+                .filter(nodeState -> nodeState.pods().size() == 1
+                        && !isUpdated(nodeState.pods().getFirst()))
                 .toList();
         long available = used.stream()
-                .filter(place -> place.pods().stream().anyMatch(this::isAvailable))
+                .filter(nodeState -> nodeState.pods().stream().anyMatch(this::isAvailable))
                 .count();
         int desired = desired();
         if (maxSurge(desired) == 0) {
             long budget = maxUnavailable(desired) - (used.size() - available);
-            for (Place place : outdated) {
-                if (!isAvailable(place.pods().getFirst()) || budget-- > 0) {
-                    unwanted.add(place.pods().getFirst());
+            for (NodeState nodeState : outdated) {
+                if (!isAvailable(nodeState.pods().getFirst()) || budget-- > 0) {
+                    toDelete.add(nodeState.pods().getFirst());
                 }
             }
             return;
         }
         long budget = maxSurge(desired)
-                - used.stream().filter(place -> place.pods().size() > 1).count();
+                - used.stream().filter(nodeState -> nodeState.pods().size() > 1).count();
         long surplus = available - desired;
-        for (Place place : outdated) {
-            Pod old = place.pods().getFirst();
-            if (place.selected() && (!isAvailable(old) || budget-- > 0)) {
-                create(place);
-            } else if (!place.selected() && isAvailable(old) && surplus-- > 0) {
-                unwanted.add(old);
+        for (NodeState nodeState : outdated) {
+            Pod old = nodeState.pods().getFirst();
+            if (nodeState.selected() && (!isAvailable(old) || budget-- > 0)) {
+                create(nodeState);
+            } else if (!nodeState.selected() && isAvailable(old) && surplus-- > 0) {
+                toDelete.add(old);
             }
         }
     }
@@ -271,8 +276,9 @@ final class DaemonSetSync {
                 .withObservedGeneration(set.getMetadata().getGeneration())
                 .withDesiredNumberScheduled(desired)
                 .withCurrentNumberScheduled(count(pod -> true))
-                .withNumberMisscheduled((int) places.stream()
-                        .filter(place -> !place.selected() && !place.present().isEmpty())
+                .withNumberMisscheduled((int) nodeStates.stream()
+                        .filter(nodeState ->
+                                !nodeState.selected() && !nodeState.existing().isEmpty())
                         .count())
                 .withNumberReady(count(PodStates::isReady))
                 .withUpdatedNumberScheduled(orNull(count(this::isUpdated)))
@@ -288,8 +294,8 @@ final class DaemonSetSync {
 
     /** Old revisions that still have pods are kept, and count toward the limit. */
     private void cleanUpHistory() {
-        Set<String> hashes = places.stream()
-                .flatMap(place -> place.present().stream())
+        Set<String> hashes = nodeStates.stream()
+                .flatMap(nodeState -> nodeState.existing().stream())
                 .map(DaemonPod::revision)
                 .collect(Collectors.toSet());
         Set<String> used = revisions.all().stream()
@@ -302,9 +308,9 @@ final class DaemonSetSync {
 
     /** Counts the selected nodes by their oldest pod. During a surge, a node is therefore not updated until its old pod has terminated. */
     private int count(Predicate<Pod> condition) {
-        return (int) places.stream()
-                .filter(place ->
-                        place.selected() && place.present().stream().limit(1).anyMatch(condition))
+        return (int) nodeStates.stream()
+                .filter(nodeState -> nodeState.selected()
+                        && nodeState.existing().stream().limit(1).anyMatch(condition))
                 .count();
     }
 }

@@ -32,9 +32,9 @@ public final class DeploymentController implements Controller {
                 ReplicaSet.class,
                 deployment -> deployment.getSpec().getSelector());
         Cache<Pod> pods = ControlledObjects.byController(cluster, Pod.class);
-        return ControllerClient.retrying(key -> deployments
+        return ControllerClient.requeueOnConflict(key -> deployments
                 .get(key)
-                .map(deployment -> new DeploymentSync(cluster, deployment, sets, pods).take())
+                .map(deployment -> new DeploymentSync(cluster, deployment, sets, pods).sync())
                 .orElse(Result.done()));
     }
 }

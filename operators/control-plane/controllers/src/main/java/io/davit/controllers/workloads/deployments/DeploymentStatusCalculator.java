@@ -66,13 +66,13 @@ final class DeploymentStatusCalculator {
         return deadline != null && deadline != NO_LIMIT;
     }
 
-    void found(ReplicaSet set) {
+    void onReplicaSetFound(ReplicaSet set) {
         if (hasDeadline() && condition(PROGRESSING).isEmpty()) {
             progress("True", "FoundNewReplicaSet", "Found new replica set \"%s\"".formatted(name(set)));
         }
     }
 
-    void created(ReplicaSet set) {
+    void onReplicaSetCreated(ReplicaSet set) {
         if (hasDeadline()) {
             progress("True", "NewReplicaSetCreated", "Created new replica set \"%s\"".formatted(name(set)));
         }
@@ -85,7 +85,7 @@ final class DeploymentStatusCalculator {
     }
 
     /** Reports that the rollout is paused or resumed. */
-    void pause() {
+    void updatePausedCondition() {
         String reason =
                 condition(PROGRESSING).map(DeploymentCondition::getReason).orElse("");
         if (!hasDeadline() || reason.equals(TIMED_OUT)) {
@@ -102,8 +102,8 @@ final class DeploymentStatusCalculator {
     /** Computes the replica counts and the {@code Available} condition. */
     DeploymentStatus count(Rollout rollout, @Nullable ReplicaSet current, List<ReplicaSet> all) {
         int available = sum(all, ReplicaSetStatus::getAvailableReplicas);
-        int wanted = all.stream().mapToInt(set -> set.getSpec().getReplicas()).sum();
-        if (available >= rollout.fewestAvailable()) {
+        int desired = all.stream().mapToInt(set -> set.getSpec().getReplicas()).sum();
+        if (available >= rollout.minAvailable()) {
             set(AVAILABLE, "True", "MinimumReplicasAvailable", "Deployment has minimum availability.");
         } else {
             set(AVAILABLE, "False", "MinimumReplicasUnavailable", "Deployment does not have minimum availability.");
@@ -114,7 +114,7 @@ final class DeploymentStatusCalculator {
                 .withUpdatedReplicas(orNull(current == null ? 0 : sum(List.of(current), ReplicaSetStatus::getReplicas)))
                 .withReadyReplicas(orNull(sum(all, ReplicaSetStatus::getReadyReplicas)))
                 .withAvailableReplicas(orNull(available))
-                .withUnavailableReplicas(orNull(Math.max(0, wanted - available)))
+                .withUnavailableReplicas(orNull(Math.max(0, desired - available)))
                 .withTerminatingReplicas(sum(all, ReplicaSetStatus::getTerminatingReplicas))
                 .withCollisionCount(orNull(collisions))
                 .withConditions(conditions)
@@ -201,12 +201,12 @@ final class DeploymentStatusCalculator {
 
     /** Sets a condition, unless it already has this status and reason. */
     private void set(String type, String status, String reason, String message) {
-        Optional<DeploymentCondition> present = condition(type);
-        if (present.filter(each -> each.getStatus().equals(status) && reason.equals(each.getReason()))
+        Optional<DeploymentCondition> existing = condition(type);
+        if (existing.filter(each -> each.getStatus().equals(status) && reason.equals(each.getReason()))
                 .isPresent()) {
             return;
         }
-        String since = present.filter(each -> each.getStatus().equals(status))
+        String since = existing.filter(each -> each.getStatus().equals(status))
                 .map(DeploymentCondition::getLastTransitionTime)
                 .orElseGet(this::time);
         conditions.removeIf(each -> each.getType().equals(type));

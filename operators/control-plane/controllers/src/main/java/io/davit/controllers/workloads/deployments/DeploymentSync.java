@@ -76,7 +76,7 @@ final class DeploymentSync {
         old.remove(current);
     }
 
-    Result take() {
+    Result sync() {
         if (selectsEverything()) {
             String message = "This deployment is selecting all pods. A non-empty selector is required.";
             record(Events.Type.WARNING, "SelectingAll", message);
@@ -86,7 +86,7 @@ final class DeploymentSync {
             write(report.count(rollout, current, all()));
             return Result.done();
         }
-        report.pause();
+        report.updatePausedCondition();
         refresh();
         boolean paused = Boolean.TRUE.equals(deployment.getSpec().getPaused());
         if (paused || isBeingScaled()) {
@@ -152,7 +152,7 @@ final class DeploymentSync {
             current = set;
         }
         revision = RevisionAnnotations.of(set);
-        report.found(set);
+        report.onReplicaSetFound(set);
     }
 
     /** Performs one step of a rolling update. Returns whether the status still needs to be written. */
@@ -191,28 +191,28 @@ final class DeploymentSync {
     private boolean haveOldPods() {
         return old.stream()
                 .flatMap(set ->
-                        ControlledObjects.controlled(pods, set.getMetadata().getUid()).stream())
-                .anyMatch(pod -> !PodStates.hasEnded(pod));
+                        ControlledObjects.controlledBy(pods, set.getMetadata().getUid()).stream())
+                .anyMatch(pod -> !PodStates.isTerminal(pod));
     }
 
     /** Creates the current ReplicaSet. Returns false on a name collision; the next sync tries another name. */
     private boolean create() {
-        ReplicaSet wanted = wanted();
+        ReplicaSet desired = desiredReplicaSet();
         ReplicaSet created;
         try {
-            created = sets.recordWrite(deployment, controllerClient.create(wanted));
-            int size = wanted.getSpec().getReplicas();
+            created = sets.recordWrite(deployment, controllerClient.create(desired));
+            int size = desired.getSpec().getReplicas();
             if (size > 0) {
                 record(
                         Events.Type.NORMAL,
                         "ScalingReplicaSet",
                         "Scaled up replica set %s from 0 to %d".formatted(name(created), size));
             }
-            report.created(created);
+            report.onReplicaSetCreated(created);
         } catch (KubernetesClientException e) {
-            Optional<ReplicaSet> same = ControllerClient.isTaken(e) ? present(wanted) : Optional.empty();
+            Optional<ReplicaSet> same = ControllerClient.isAlreadyExists(e) ? findExisting(desired) : Optional.empty();
             if (same.isEmpty()) {
-                notCreated(wanted, e);
+                notCreated(desired, e);
                 return false;
             }
             created = same.get();
@@ -222,16 +222,16 @@ final class DeploymentSync {
         return true;
     }
 
-    private void notCreated(ReplicaSet wanted, KubernetesClientException e) {
-        if (ControllerClient.isNamespaceEnding(e)) {
+    private void notCreated(ReplicaSet desired, KubernetesClientException e) {
+        if (ControllerClient.isNamespaceTerminating(e)) {
             return;
         }
-        if (ControllerClient.isTaken(e)) {
+        if (ControllerClient.isAlreadyExists(e)) {
             report.countCollision();
             write(report.count(rollout, current, all()));
             return;
         }
-        String message = "Failed to create new replica set \"%s\": %s".formatted(name(wanted), e.getMessage());
+        String message = "Failed to create new replica set \"%s\": %s".formatted(name(desired), e.getMessage());
         report.notCreated(message);
         write(report.count(rollout, current, all()));
         record(Events.Type.WARNING, "ReplicaSetCreateError", message);
@@ -242,15 +242,15 @@ final class DeploymentSync {
      * Returns the ReplicaSet with this name if it belongs to this Deployment and template, which happens when the cache
      * is stale.
      */
-    private Optional<ReplicaSet> present(ReplicaSet wanted) {
+    private Optional<ReplicaSet> findExisting(ReplicaSet desired) {
         return cluster.api()
-                .get(ReplicaSet.class, wanted.getMetadata().getNamespace(), name(wanted))
+                .get(ReplicaSet.class, desired.getMetadata().getNamespace(), name(desired))
                 .filter(set -> ControllerRefs.controls(deployment, set)
                         && PodTemplates.areSame(
-                                set.getSpec().getTemplate(), wanted.getSpec().getTemplate()));
+                                set.getSpec().getTemplate(), desired.getSpec().getTemplate()));
     }
 
-    private ReplicaSet wanted() {
+    private ReplicaSet desiredReplicaSet() {
         String hash =
                 PodTemplates.hash(cluster.api().toTree(deployment.getSpec().getTemplate()), report.collisions());
         ReplicaSet set = NewReplicaSet.of(deployment, hash);
@@ -279,10 +279,10 @@ final class DeploymentSync {
             active.stream().filter(old::contains).forEach(each -> none.put(name(each), 0));
             resize(none);
         } else if (!isRecreated()) {
-            int present = deployment.getStatus() == null
+            int existing = deployment.getStatus() == null
                     ? 0
                     : orZero(deployment.getStatus().getReplicas());
-            resize(rollout.spread(parts(active), present), this::writeSize);
+            resize(rollout.spread(parts(active), existing), this::writeSize);
         }
     }
 
@@ -335,7 +335,7 @@ final class DeploymentSync {
 
     private ReplicaSet writeSize(ReplicaSet set, int size) {
         int before = set.getSpec().getReplicas();
-        Map<String, String> annotations = RevisionAnnotations.sized(set, rollout);
+        Map<String, String> annotations = RevisionAnnotations.withReplicaAnnotations(set, rollout);
         if (before == size && annotations.equals(RevisionAnnotations.annotations(set))) {
             return set;
         }
@@ -406,7 +406,8 @@ final class DeploymentSync {
     private static Rollout.ReplicaSetSize part(ReplicaSet set) {
         int size = set.getSpec().getReplicas();
         int available = set.getStatus() == null ? 0 : orZero(set.getStatus().getAvailableReplicas());
-        return new Rollout.ReplicaSetSize(name(set), size, Math.min(size, available), RevisionAnnotations.most(set));
+        return new Rollout.ReplicaSetSize(
+                name(set), size, Math.min(size, available), RevisionAnnotations.maxReplicas(set));
     }
 
     private static String name(ReplicaSet set) {

@@ -17,12 +17,12 @@ final class RevisionAnnotations {
     static final String REVISION = PREFIX + "revision";
     private static final String HISTORY = PREFIX + "revision-history";
     private static final String DESIRED = PREFIX + "desired-replicas";
-    private static final String MOST = PREFIX + "max-replicas";
+    private static final String MAX_REPLICAS = PREFIX + "max-replicas";
     private static final Set<String> NOT_COPIED = Set.of(
             REVISION,
             HISTORY,
             DESIRED,
-            MOST,
+            MAX_REPLICAS,
             "kubectl.kubernetes.io/last-applied-configuration",
             "deprecated.deployment.rollback.to");
 
@@ -41,8 +41,8 @@ final class RevisionAnnotations {
         return annotation(set, DESIRED) == null ? -1 : (int) number(set, DESIRED);
     }
 
-    static int most(ReplicaSet set) {
-        return (int) number(set, MOST);
+    static int maxReplicas(ReplicaSet set) {
+        return (int) number(set, MAX_REPLICAS);
     }
 
     /** Returns the annotations for the ReplicaSet with the Deployment's current template. */
@@ -67,7 +67,7 @@ final class RevisionAnnotations {
         return annotations;
     }
 
-    static Map<String, String> sized(ReplicaSet set, Rollout rollout) {
+    static Map<String, String> withReplicaAnnotations(ReplicaSet set, Rollout rollout) {
         Map<String, String> annotations = annotations(set);
         annotations.putAll(sizes(rollout));
         return annotations;
@@ -77,7 +77,7 @@ final class RevisionAnnotations {
         return Map.of(
                 DESIRED,
                 Integer.toString(rollout.replicas()),
-                MOST,
+                MAX_REPLICAS,
                 Integer.toString(rollout.replicas() + rollout.surge()));
     }
 

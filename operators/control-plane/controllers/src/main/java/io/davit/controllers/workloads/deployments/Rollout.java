@@ -24,9 +24,9 @@ record Rollout(int replicas, int surge, int unavailable) {
     /**
      * The replica counts of a ReplicaSet.
      *
-     * @param most the Deployment's maximum number of pods when this size was chosen; 0 if unknown
+     * @param max the Deployment's maximum number of pods when this size was chosen; 0 if unknown
      */
-    record ReplicaSetSize(String name, int size, int available, int most) {}
+    record ReplicaSetSize(String name, int size, int available, int max) {}
 
     static Rollout of(Deployment deployment) {
         int replicas = deployment.getSpec().getReplicas();
@@ -40,11 +40,11 @@ record Rollout(int replicas, int surge, int unavailable) {
     }
 
     /** Returns the maximum number of pods, including the surge. */
-    int most() {
+    int maxPods() {
         return replicas == 0 ? 0 : replicas + surge;
     }
 
-    int fewestAvailable() {
+    int minAvailable() {
         return replicas - unavailable;
     }
 
@@ -53,8 +53,8 @@ record Rollout(int replicas, int surge, int unavailable) {
         if (current.size() >= replicas) {
             return replicas;
         }
-        int room = replicas + surge - current.size() - size(old);
-        return room <= 0 ? current.size() : Math.min(replicas, current.size() + room);
+        int headroom = replicas + surge - current.size() - size(old);
+        return headroom <= 0 ? current.size() : Math.min(replicas, current.size() + headroom);
     }
 
     /**
@@ -65,7 +65,7 @@ record Rollout(int replicas, int surge, int unavailable) {
      */
     Map<String, Integer> shrunk(ReplicaSetSize current, List<ReplicaSetSize> old) {
         Map<String, Integer> sizes = new LinkedHashMap<>();
-        int spare = current.size() + size(old) - fewestAvailable() - (current.size() - current.available());
+        int spare = current.size() + size(old) - minAvailable() - (current.size() - current.available());
         if (spare <= 0) {
             return sizes;
         }
@@ -73,26 +73,26 @@ record Rollout(int replicas, int surge, int unavailable) {
         for (ReplicaSetSize replicaSetSize : old) {
             int less = Math.min(spare, Math.max(0, replicaSetSize.size() - replicaSetSize.available()));
             spare -= less;
-            left.add(note(sizes, replicaSetSize, less));
+            left.add(recordScaleDown(sizes, replicaSetSize, less));
         }
         int available = current.available()
                 + old.stream().mapToInt(ReplicaSetSize::available).sum();
-        int tooMany = available - fewestAvailable();
+        int excess = available - minAvailable();
         for (ReplicaSetSize replicaSetSize : left) {
-            int less = Math.min(Math.max(0, tooMany), replicaSetSize.size());
-            tooMany -= less;
-            note(sizes, replicaSetSize, less);
+            int less = Math.min(Math.max(0, excess), replicaSetSize.size());
+            excess -= less;
+            recordScaleDown(sizes, replicaSetSize, less);
         }
         return sizes;
     }
 
-    private static ReplicaSetSize note(Map<String, Integer> sizes, ReplicaSetSize replicaSetSize, int less) {
+    private static ReplicaSetSize recordScaleDown(Map<String, Integer> sizes, ReplicaSetSize replicaSetSize, int less) {
         if (less == 0) {
             return replicaSetSize;
         }
         sizes.put(replicaSetSize.name(), replicaSetSize.size() - less);
         return new ReplicaSetSize(
-                replicaSetSize.name(), replicaSetSize.size() - less, replicaSetSize.available(), replicaSetSize.most());
+                replicaSetSize.name(), replicaSetSize.size() - less, replicaSetSize.available(), replicaSetSize.max());
     }
 
     /**
@@ -100,16 +100,16 @@ record Rollout(int replicas, int surge, int unavailable) {
      * rollout.
      *
      * @param active the ReplicaSets that have pods, oldest first
-     * @param present the Deployment's current number of pods
+     * @param existing the Deployment's current number of pods
      */
-    Map<String, Integer> spread(List<ReplicaSetSize> active, int present) {
-        int change = most() - size(active);
+    Map<String, Integer> spread(List<ReplicaSetSize> active, int existing) {
+        int change = maxPods() - size(active);
         List<ReplicaSetSize> largestFirst = new ArrayList<>(change > 0 ? active.reversed() : active);
         largestFirst.sort(Comparator.comparingInt(ReplicaSetSize::size).reversed());
         Map<String, Integer> sizes = new LinkedHashMap<>();
         int left = change;
         for (ReplicaSetSize replicaSetSize : largestFirst) {
-            int share = change == 0 ? 0 : share(replicaSetSize, present);
+            int share = change == 0 ? 0 : share(replicaSetSize, existing);
             int more = change > 0 ? Math.min(share, left) : Math.max(share, left);
             left -= more;
             sizes.put(replicaSetSize.name(), replicaSetSize.size() + more);
@@ -121,11 +121,11 @@ record Rollout(int replicas, int surge, int unavailable) {
         return sizes;
     }
 
-    private int share(ReplicaSetSize replicaSetSize, int present) {
+    private int share(ReplicaSetSize replicaSetSize, int existing) {
         if (replicas == 0) {
             return -replicaSetSize.size();
         }
-        int before = replicaSetSize.most() > 0 ? replicaSetSize.most() : present;
+        int before = replicaSetSize.max() > 0 ? replicaSetSize.max() : existing;
         return before == 0
                 ? 0
                 : (int) Math.round((double) replicaSetSize.size() * (replicas + surge) / before)

@@ -40,15 +40,15 @@ public final class JobController implements Controller {
                 Pod.class, HELD, pod -> holder(pod).map(Key::toString).stream().toList());
         cluster.watch(Pod.class, pod -> holder(pod).orElse(null));
         TrackingFinalizers finalizers = new TrackingFinalizers(cluster, held);
-        PodControl<Job> maker = new PodControl<>(cluster, NAME, pods);
-        return ControllerClient.retrying(key -> {
+        PodControl<Job> podControl = new PodControl<>(cluster, NAME, pods);
+        return ControllerClient.requeueOnConflict(key -> {
             Optional<Job> job = jobs.get(key);
             held.find(HELD, key.toString()).stream()
                     .filter(pod -> job.filter(owner -> ControllerRefs.controls(owner, pod))
                             .isEmpty())
-                    .forEach(finalizers::letGo);
-            return job.filter(JobController::isOwn)
-                    .map(own -> new JobSync(cluster, own, pods, maker, finalizers).take())
+                    .forEach(finalizers::removeFinalizer);
+            return job.filter(JobController::isManaged)
+                    .map(managed -> new JobSync(cluster, managed, pods, podControl, finalizers).sync())
                     .orElse(Result.done());
         });
     }
@@ -68,7 +68,7 @@ public final class JobController implements Controller {
                         .map(owner -> new Key(namespace, owner.getName()));
     }
 
-    private static boolean isOwn(Job job) {
+    private static boolean isManaged(Job job) {
         String manager = job.getSpec().getManagedBy();
         return manager == null || manager.equals("kubernetes.io/job-controller");
     }

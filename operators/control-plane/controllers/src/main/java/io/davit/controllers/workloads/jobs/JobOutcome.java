@@ -29,12 +29,12 @@ record JobOutcome(boolean success, String reason, String message) {
     }
 
     /** Returns the type of the terminal condition. */
-    String last() {
+    String terminalCondition() {
         return success ? "Complete" : "Failed";
     }
 
     /** Returns the outcome that the Job's conditions already record. */
-    static Optional<JobOutcome> recorded(Job job) {
+    static Optional<JobOutcome> fromConditions(Job job) {
         return job.getStatus() == null
                 ? Optional.empty()
                 : job.getStatus().getConditions().stream()
@@ -69,7 +69,7 @@ record JobOutcome(boolean success, String reason, String message) {
             return failure("PodFailurePolicy", policy.get());
         }
         int limit = ReplicaCounts.orZero(spec.getBackoffLimit());
-        if (counter.failed() + uncounted > limit || restartedTooOften(spec, active, limit)) {
+        if (counter.failed() + uncounted > limit || exceedsBackoffLimit(spec, active, limit)) {
             return failure("BackoffLimitExceeded", "Job has reached the specified backoff limit");
         }
         if (deadline(job).filter(end -> !end.isAfter(now)).isPresent()) {
@@ -117,7 +117,7 @@ record JobOutcome(boolean success, String reason, String message) {
                                 && each.getStatus().equals("True"));
     }
 
-    private static boolean restartedTooOften(JobSpec spec, List<Pod> active, int limit) {
+    private static boolean exceedsBackoffLimit(JobSpec spec, List<Pod> active, int limit) {
         if (!"OnFailure".equals(spec.getTemplate().getSpec().getRestartPolicy())) {
             return false;
         }
@@ -133,12 +133,12 @@ record JobOutcome(boolean success, String reason, String message) {
         List<SuccessPolicyRule> rules = spec.getSuccessPolicy().getRules();
         for (int i = 0; i < rules.size(); i++) {
             SuccessPolicyRule rule = rules.get(i);
-            NavigableSet<Integer> wanted = CompletionIndexes.parse(rule.getSucceededIndexes());
-            long done = wanted.isEmpty()
+            NavigableSet<Integer> desired = CompletionIndexes.parse(rule.getSucceededIndexes());
+            long done = desired.isEmpty()
                     ? completed.size()
-                    : wanted.stream().filter(completed::contains).count();
-            int needed = rule.getSucceededCount() == null ? wanted.size() : rule.getSucceededCount();
-            if (needed > 0 && done >= needed) {
+                    : desired.stream().filter(completed::contains).count();
+            int required = rule.getSucceededCount() == null ? desired.size() : rule.getSucceededCount();
+            if (required > 0 && done >= required) {
                 return Optional.of(new JobOutcome(true, "SuccessPolicy", "Matched rules at index " + i));
             }
         }

@@ -34,10 +34,10 @@ final class JobPods {
     private static final String INDEX = "batch.kubernetes.io/job-completion-index";
     private static final String FAILURES = "batch.kubernetes.io/job-index-failure-count";
     private static final String IGNORED_FAILURES = "batch.kubernetes.io/job-index-ignored-failure-count";
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(10);
 
-    private static final Comparator<Pod> LEAST_ADVANCED_FIRST = Comparator.comparing(PodStates::isScheduled)
+    private static final Comparator<Pod> MIN_ADVANCED_FIRST = Comparator.comparing(PodStates::isScheduled)
             .thenComparing(pod -> PodStates.phase(pod).equals("Running"))
             .thenComparing(PodStates::isReady)
             .thenComparing(pod -> PodStates.readySince(pod).orElse(Instant.MAX), Comparator.reverseOrder())
@@ -71,8 +71,8 @@ final class JobPods {
                 .endMetadata()
                 .editSpec()
                 .withHostname(job.getMetadata().getName() + "-" + number)
-                .withContainers(knowingTheirIndex(plain.getSpec().getContainers()))
-                .withInitContainers(knowingTheirIndex(plain.getSpec().getInitContainers()))
+                .withContainers(withCompletionIndexes(plain.getSpec().getContainers()))
+                .withInitContainers(withCompletionIndexes(plain.getSpec().getInitContainers()))
                 .endSpec();
         return pod.editMetadata()
                 .addToAnnotations(failureCounts(job, replaced))
@@ -87,7 +87,7 @@ final class JobPods {
         if (replaced == null) {
             return Map.of(FAILURES, "0");
         }
-        int counted = failuresBefore(replaced)
+        int counted = previousFailures(replaced)
                 + (PodFailureRules.evaluate(job, replaced).isIgnored() ? 0 : 1);
         int ignored = attempt(replaced) - counted;
         return ignored == 0
@@ -97,7 +97,7 @@ final class JobPods {
 
     /** Returns the attempt number of the pod's index, starting at 1. Applies only with {@code backoffLimitPerIndex}. */
     static int attempt(Pod pod) {
-        return failuresBefore(pod) + number(pod, IGNORED_FAILURES).orElse(0) + 1;
+        return previousFailures(pod) + number(pod, IGNORED_FAILURES).orElse(0) + 1;
     }
 
     /** The pod's index, if it is one of the Job's. */
@@ -111,26 +111,26 @@ final class JobPods {
     /**
      * The active pods to delete: those of an Indexed Job whose index is out of range or has another pod, and then the least advanced ones.
      *
-     * @param wanted how many may remain
+     * @param desired how many may remain
      */
-    static List<Pod> surplus(Job job, List<Pod> active, int wanted) {
+    static List<Pod> surplus(Job job, List<Pod> active, int desired) {
         List<Pod> surplus = new ArrayList<>();
         Set<Integer> indexes = new HashSet<>();
-        int kept = 0;
-        for (Pod pod : active.stream().sorted(LEAST_ADVANCED_FIRST.reversed()).toList()) {
+        int retained = 0;
+        for (Pod pod : active.stream().sorted(MIN_ADVANCED_FIRST.reversed()).toList()) {
             boolean valid = !isIndexed(job) || index(job, pod).stream().anyMatch(indexes::add);
-            if (!valid || kept++ >= wanted) {
+            if (!valid || retained++ >= desired) {
                 surplus.add(pod);
             }
         }
         return surplus;
     }
 
-    private static List<Container> knowingTheirIndex(List<Container> containers) {
-        return containers.stream().map(JobPods::knowingItsIndex).toList();
+    private static List<Container> withCompletionIndexes(List<Container> containers) {
+        return containers.stream().map(JobPods::withCompletionIndex).toList();
     }
 
-    private static Container knowingItsIndex(Container container) {
+    private static Container withCompletionIndex(Container container) {
         if (container.getEnv().stream().anyMatch(each -> each.getName().equals("JOB_COMPLETION_INDEX"))) {
             return container;
         }
@@ -147,7 +147,7 @@ final class JobPods {
         return container.edit().withEnv(all).build();
     }
 
-    static int failuresBefore(Pod pod) {
+    static int previousFailures(Pod pod) {
         return number(pod, FAILURES).orElse(0);
     }
 
@@ -179,7 +179,7 @@ final class JobPods {
                         pod.getStatus().getContainerStatuses().stream());
     }
 
-    static Instant ended(Pod pod) {
+    static Instant finishTime(Pod pod) {
         Optional<Instant> last = containers(pod)
                 .map(status ->
                         status.getState() == null ? null : status.getState().getTerminated())
@@ -193,20 +193,20 @@ final class JobPods {
     }
 
     /** Returns when the next pod may start. The backoff grows with each failure until a pod succeeds. */
-    static Instant mayStart(List<Pod> pods) {
-        List<Pod> ended = pods.stream()
-                .filter(PodStates::hasEnded)
-                .sorted(Comparator.comparing(JobPods::ended).reversed())
+    static Instant nextStartTime(List<Pod> pods) {
+        List<Pod> finished = pods.stream()
+                .filter(PodStates::isTerminal)
+                .sorted(Comparator.comparing(JobPods::finishTime).reversed())
                 .toList();
-        long failures = ended.stream()
+        long failures = finished.stream()
                 .takeWhile(pod -> PodStates.phase(pod).equals("Failed"))
                 .count();
-        return failures == 0 ? Instant.MIN : afterBackoff(ended.getFirst(), failures);
+        return failures == 0 ? Instant.MIN : afterBackoff(finished.getFirst(), failures);
     }
 
     /** When the backoff ends that this pod's failure has begun. */
     static Instant afterBackoff(Pod failed, long failures) {
-        Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(failures - 1, 10));
-        return ended(failed).plus(pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause);
+        Duration delay = INITIAL_BACKOFF.multipliedBy(1L << Math.min(failures - 1, 10));
+        return finishTime(failed).plus(delay.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : delay);
     }
 }

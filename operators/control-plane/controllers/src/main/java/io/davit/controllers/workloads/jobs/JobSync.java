@@ -39,12 +39,12 @@ import org.jspecify.annotations.Nullable;
 /** One sync of a Job: counts the terminated pods, creates or deletes pods, and updates the status. */
 final class JobSync {
 
-    private static final int MOST_AT_ONCE = 500;
+    private static final int MAX_AT_ONCE = 500;
     private static final String SUSPENDED = "Suspended";
 
     private final Cluster cluster;
     private final ControlledObjects<Job, Pod> pods;
-    private final PodControl<Job> maker;
+    private final PodControl<Job> podControl;
     private final TrackingFinalizers finalizers;
     private final Instant now;
     private final List<JobCondition> conditions;
@@ -52,7 +52,7 @@ final class JobSync {
     private final boolean suspended;
 
     private Job job;
-    private Optional<JobOutcome> end;
+    private Optional<JobOutcome> outcome;
 
     /** With {@code backoffLimitPerIndex}: the failed pod of each index that keeps its finalizer until a new pod carries on its failure count. */
     private final Map<Integer, Pod> awaitingReplacement = new HashMap<>();
@@ -63,39 +63,39 @@ final class JobSync {
             Cluster cluster,
             Job job,
             ControlledObjects<Job, Pod> pods,
-            PodControl<Job> maker,
+            PodControl<Job> podControl,
             TrackingFinalizers finalizers) {
         this.cluster = cluster;
         this.job = job;
         this.pods = pods;
-        this.maker = maker;
+        this.podControl = podControl;
         this.finalizers = finalizers;
         this.now = cluster.now();
         this.conditions = new ArrayList<>(status().getConditions());
         this.counter = new TerminatedPodCounter(job, status());
         this.suspended = Boolean.TRUE.equals(job.getSpec().getSuspend());
-        this.end = JobOutcome.recorded(job);
+        this.outcome = JobOutcome.fromConditions(job);
     }
 
-    Result take() {
+    Result sync() {
         List<Pod> all = pods.of(job);
         if (isFinished() || job.getMetadata().getDeletionTimestamp() != null) {
-            all.forEach(finalizers::letGo);
+            all.forEach(finalizers::removeFinalizer);
             return Result.done();
         }
         List<Pod> active = active(all);
         count(all, active);
-        if (end.filter(JobOutcome::success).isPresent()) {
+        if (outcome.filter(JobOutcome::success).isPresent()) {
             dismiss(active);
-        } else if (end.isPresent()) {
-            maker.delete(job, active);
+        } else if (outcome.isPresent()) {
+            podControl.delete(job, active);
         } else if (suspended) {
             dismiss(active);
         } else {
             keepRunning(all, active);
         }
         report();
-        return Stream.concat(next.stream(), JobOutcome.deadline(job).filter(time -> end.isEmpty()).stream())
+        return Stream.concat(next.stream(), JobOutcome.deadline(job).filter(time -> outcome.isEmpty()).stream())
                 .min(Comparator.naturalOrder())
                 .map(time -> Result.requeueAfter(Duration.between(now, time)))
                 .orElse(Result.done());
@@ -117,41 +117,42 @@ final class JobSync {
     private void count(List<Pod> all, List<Pod> active) {
         List<Pod> held = all.stream().filter(finalizers::isHeld).toList();
         counter.settle(uids(held));
-        List<Pod> over = held.stream()
-                .filter(pod -> end.isPresent()
-                        ? PodStates.hasEnded(pod) || pods.isDeleted(pod)
-                        : PodStates.hasEnded(pod) || isFailed(pod))
-                .limit(MOST_AT_ONCE)
+        List<Pod> finished = held.stream()
+                .filter(pod -> outcome.isPresent()
+                        ? PodStates.isTerminal(pod) || pods.isDeleted(pod)
+                        : PodStates.isTerminal(pod) || isFailed(pod))
+                .limit(MAX_AT_ONCE)
                 .collect(Collectors.toCollection(ArrayList::new));
-        over.forEach(this::noteIndex);
-        if (end.isEmpty() && job.getSpec().getBackoffLimitPerIndex() != null) {
+        finished.forEach(this::recordIndex);
+        if (outcome.isEmpty() && job.getSpec().getBackoffLimitPerIndex() != null) {
             findAwaitingReplacement(held, active);
-            over.removeAll(awaitingReplacement.values());
+            finished.removeAll(awaitingReplacement.values());
         }
-        over.stream()
-                .filter(pod -> !counter.isNoted(pod.getMetadata().getUid()))
-                .forEach(this::note);
-        if (end.isEmpty()) {
+        finished.stream()
+                .filter(pod -> !counter.isRecorded(pod.getMetadata().getUid()))
+                .forEach(this::recordFinished);
+        if (outcome.isEmpty()) {
             long uncounted = awaitingReplacement.values().stream()
                     .filter(pod -> !PodFailureRules.evaluate(job, pod).isIgnored())
                     .count();
-            end = JobOutcome.of(
+            outcome = JobOutcome.of(
                     job, counter, all.stream().filter(this::isFailed).toList(), uncounted, active, now);
-            end.ifPresent(said -> conditions.add(condition(said.target(), "True", said.reason(), said.message())));
+            outcome.ifPresent(outcome ->
+                    conditions.add(condition(outcome.target(), "True", outcome.reason(), outcome.message())));
         }
-        if (over.isEmpty()) {
+        if (finished.isEmpty()) {
             return;
         }
-        write(new JobStatusBuilder(counter.on(status()))
+        write(new JobStatusBuilder(counter.applyTo(status()))
                 .withConditions(conditions)
                 .build());
-        over.forEach(finalizers::letGo);
+        finished.forEach(finalizers::removeFinalizer);
         Set<String> left = uids(held);
-        left.removeAll(uids(over));
+        left.removeAll(uids(finished));
         counter.settle(left);
     }
 
-    private void noteIndex(Pod pod) {
+    private void recordIndex(Pod pod) {
         OptionalInt index = JobPods.isIndexed(job) ? JobPods.index(job, pod) : OptionalInt.empty();
         if (index.isEmpty() || isSettled(index.getAsInt())) {
             return;
@@ -159,10 +160,10 @@ final class JobSync {
         Integer limit = job.getSpec().getBackoffLimitPerIndex();
         if (PodStates.phase(pod).equals("Succeeded")) {
             counter.completedIndexes().add(index.getAsInt());
-        } else if (limit != null && end.isEmpty()) {
+        } else if (limit != null && outcome.isEmpty()) {
             PodFailureRules.Verdict verdict = PodFailureRules.evaluate(job, pod);
             if (verdict.action().equals("FailIndex")
-                    || (!verdict.isIgnored() && JobPods.failuresBefore(pod) >= limit)) {
+                    || (!verdict.isIgnored() && JobPods.previousFailures(pod) >= limit)) {
                 counter.failedIndexes().add(index.getAsInt());
             }
         }
@@ -177,36 +178,36 @@ final class JobSync {
         Set<Integer> running = indexes(active);
         held.stream()
                 .filter(pod ->
-                        isFailed(pod) && !counter.isNoted(pod.getMetadata().getUid()))
+                        isFailed(pod) && !counter.isRecorded(pod.getMetadata().getUid()))
                 .sorted(Comparator.comparingInt(JobPods::attempt))
                 .forEach(pod -> JobPods.index(job, pod).stream()
                         .filter(index -> !isSettled(index) && !running.contains(index))
                         .forEach(index -> awaitingReplacement.put(index, pod)));
     }
 
-    private Set<Integer> indexes(List<Pod> some) {
-        return some.stream()
+    private Set<Integer> indexes(List<Pod> subset) {
+        return subset.stream()
                 .flatMap(pod -> JobPods.index(job, pod).stream().boxed())
                 .collect(Collectors.toSet());
     }
 
-    private void note(Pod pod) {
+    private void recordFinished(Pod pod) {
         String uid = pod.getMetadata().getUid();
         boolean indexed = JobPods.isIndexed(job);
         if (PodStates.phase(pod).equals("Succeeded")) {
             if (!indexed) {
-                counter.noteSuccess(uid);
+                counter.recordSuccess(uid);
             }
-        } else if ((isFailed(pod) || end.filter(JobOutcome::success).isEmpty())
+        } else if ((isFailed(pod) || outcome.filter(JobOutcome::success).isEmpty())
                 && (!indexed || JobPods.index(job, pod).isPresent())
                 && !PodFailureRules.evaluate(job, pod).isIgnored()) {
-            counter.noteFailure(uid);
+            counter.recordFailure(uid);
         }
     }
 
     /** A terminating pod counts as failed, unless the replacement policy waits for its final phase. */
     private boolean isFailed(Pod pod) {
-        return PodStates.hasEnded(pod)
+        return PodStates.isTerminal(pod)
                 ? PodStates.phase(pod).equals("Failed")
                 : pods.isDeleted(pod) && !waitsForTermination();
     }
@@ -217,49 +218,50 @@ final class JobSync {
 
     private List<Pod> active(List<Pod> all) {
         return all.stream()
-                .filter(pod -> !PodStates.hasEnded(pod) && !pods.isDeleted(pod))
+                .filter(pod -> !PodStates.isTerminal(pod) && !pods.isDeleted(pod))
                 .toList();
     }
 
-    private List<Pod> terminating(List<Pod> all) {
+    private List<Pod> terminatingPods(List<Pod> all) {
         return all.stream()
-                .filter(pod -> !PodStates.hasEnded(pod) && pods.isDeleted(pod))
+                .filter(pod -> !PodStates.isTerminal(pod) && pods.isDeleted(pod))
                 .toList();
     }
 
     /** Deletes excess pods. Their finalizers are removed first, so that they do not count as failed. */
     private void dismiss(List<Pod> unwanted) {
-        unwanted.forEach(finalizers::letGo);
-        maker.delete(job, unwanted);
+        unwanted.forEach(finalizers::removeFinalizer);
+        podControl.delete(job, unwanted);
     }
 
     private void keepRunning(List<Pod> all, List<Pod> active) {
-        int wanted = wanted(active.size());
-        List<Pod> surplus = JobPods.surplus(job, active, wanted);
+        int desired = desiredActive(active.size());
+        List<Pod> surplus = JobPods.surplus(job, active, desired);
         if (!surplus.isEmpty()) {
-            dismiss(surplus.stream().limit(MOST_AT_ONCE).toList());
+            dismiss(surplus.stream().limit(MAX_AT_ONCE).toList());
             return;
         }
-        List<Pod> present = new ArrayList<>(active);
+        List<Pod> existing = new ArrayList<>(active);
         if (waitsForTermination()) {
-            present.addAll(terminating(all));
+            existing.addAll(terminatingPods(all));
         }
-        int missing = Math.min(wanted - present.size(), MOST_AT_ONCE);
-        if (missing > 0 && (job.getSpec().getBackoffLimitPerIndex() != null || isDue(JobPods.mayStart(all)))) {
-            maker.create(job, make(present, missing));
+        int missing = Math.min(desired - existing.size(), MAX_AT_ONCE);
+        if (missing > 0 && (job.getSpec().getBackoffLimitPerIndex() != null || isDue(JobPods.nextStartTime(all)))) {
+            podControl.create(job, newPods(existing, missing));
         }
     }
 
     /** Whether a backoff is over. If not, the Job is requeued for its end. */
     private boolean isDue(Instant time) {
-        if (time.isAfter(now) && next.filter(earlier -> earlier.isBefore(time)).isEmpty()) {
+        if (time.isAfter(now)
+                && next.filter(previous -> previous.isBefore(time)).isEmpty()) {
             next = Optional.of(time);
         }
         return !time.isAfter(now);
     }
 
     /** Returns the desired number of active pods. */
-    private int wanted(int active) {
+    private int desiredActive(int active) {
         JobSpec spec = job.getSpec();
         int parallelism = orZero(spec.getParallelism());
         if (spec.getCompletions() == null) {
@@ -268,13 +270,13 @@ final class JobSync {
         return Math.min(parallelism, spec.getCompletions() - counter.succeeded());
     }
 
-    private List<Pod> make(List<Pod> present, int count) {
+    private List<Pod> newPods(List<Pod> existing, int count) {
         if (!JobPods.isIndexed(job)) {
             return Collections.nCopies(count, JobPods.build(job));
         }
-        Set<Integer> taken = indexes(present);
+        Set<Integer> used = indexes(existing);
         return IntStream.range(0, orZero(job.getSpec().getCompletions()))
-                .filter(index -> !isSettled(index) && !taken.contains(index))
+                .filter(index -> !isSettled(index) && !used.contains(index))
                 .limit(count)
                 .filter(index -> {
                     Pod failed = awaitingReplacement.get(index);
@@ -287,19 +289,20 @@ final class JobSync {
     private void report() {
         List<Pod> all = pods.of(job);
         List<Pod> active = active(all);
-        int terminating = terminating(all).size();
-        boolean over = end.isPresent()
+        int terminating = terminatingPods(all).size();
+        boolean finished = outcome.isPresent()
                 && active.isEmpty()
                 && terminating == 0
                 && counter.isSettled()
                 && all.stream().noneMatch(finalizers::isHeld);
-        if (over) {
-            end.ifPresent(said -> conditions.add(condition(said.last(), "True", said.reason(), said.message())));
-        } else if (end.isEmpty()) {
+        if (finished) {
+            outcome.ifPresent(outcome -> conditions.add(
+                    condition(outcome.terminalCondition(), "True", outcome.reason(), outcome.message())));
+        } else if (outcome.isEmpty()) {
             suspend();
         }
-        boolean complete = over && end.filter(JobOutcome::success).isPresent();
-        write(new JobStatusBuilder(counter.on(status()))
+        boolean complete = finished && outcome.filter(JobOutcome::success).isPresent();
+        write(new JobStatusBuilder(counter.applyTo(status()))
                 .withActive(orNull(active.size()))
                 .withReady((int) active.stream().filter(PodStates::isReady).count())
                 .withTerminating(terminating)
@@ -315,30 +318,30 @@ final class JobSync {
                     "TooManySucceededPods",
                     "Too many succeeded pods running after completion count reached");
         }
-        if (over) {
-            end.ifPresent(said -> record(
-                    said.success() ? Events.Type.NORMAL : Events.Type.WARNING,
-                    said.success() ? "Completed" : said.reason(),
-                    said.success() ? "Job completed" : said.message()));
+        if (finished) {
+            outcome.ifPresent(outcome -> record(
+                    outcome.success() ? Events.Type.NORMAL : Events.Type.WARNING,
+                    outcome.success() ? "Completed" : outcome.reason(),
+                    outcome.success() ? "Job completed" : outcome.message()));
         }
     }
 
     private @Nullable String startTime() {
-        if (suspended && end.isEmpty()) {
+        if (suspended && outcome.isEmpty()) {
             return null;
         }
-        boolean resumed = end.isEmpty() && JobOutcome.wasSuspended(job);
+        boolean resumed = outcome.isEmpty() && JobOutcome.wasSuspended(job);
         return resumed ? time() : Objects.requireNonNullElseGet(status().getStartTime(), this::time);
     }
 
     private void suspend() {
-        Optional<JobCondition> said = conditions.stream()
+        Optional<JobCondition> condition = conditions.stream()
                 .filter(each -> each.getType().equals(SUSPENDED))
                 .findFirst();
         if (JobOutcome.wasSuspended(job) == suspended) {
             return;
         }
-        said.ifPresent(conditions::remove);
+        condition.ifPresent(conditions::remove);
         conditions.add(
                 suspended
                         ? condition(SUSPENDED, "True", "JobSuspended", "Job suspended")

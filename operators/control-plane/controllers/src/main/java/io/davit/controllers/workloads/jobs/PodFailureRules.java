@@ -53,12 +53,12 @@ final class PodFailureRules {
         return COUNT;
     }
 
-    private static Optional<String> exit(Pod pod, PodFailurePolicyOnExitCodesRequirement wanted) {
+    private static Optional<String> exit(Pod pod, PodFailurePolicyOnExitCodesRequirement desired) {
         return JobPods.containers(pod)
-                .filter(status -> wanted.getContainerName() == null
-                        || wanted.getContainerName().equals(status.getName()))
+                .filter(status -> desired.getContainerName() == null
+                        || desired.getContainerName().equals(status.getName()))
                 .filter(status -> status.getState() != null && status.getState().getTerminated() != null)
-                .filter(status -> matches(wanted, status))
+                .filter(status -> matches(desired, status))
                 .findFirst()
                 .map(status -> "Container %s for pod %s failed with exit code %d"
                         .formatted(
@@ -67,10 +67,10 @@ final class PodFailureRules {
                                 status.getState().getTerminated().getExitCode()));
     }
 
-    private static boolean matches(PodFailurePolicyOnExitCodesRequirement wanted, ContainerStatus status) {
+    private static boolean matches(PodFailurePolicyOnExitCodesRequirement desired, ContainerStatus status) {
         int code = status.getState().getTerminated().getExitCode();
         return code != 0
-                && wanted.getValues().contains(code) == wanted.getOperator().equals("In");
+                && desired.getValues().contains(code) == desired.getOperator().equals("In");
     }
 
     private static Optional<String> condition(Pod pod, PodFailurePolicyRule rule) {
@@ -78,8 +78,8 @@ final class PodFailureRules {
                 ? Optional.empty()
                 : pod.getStatus().getConditions().stream()
                         .filter(condition -> rule.getOnPodConditions().stream()
-                                .anyMatch(wanted -> wanted.getType().equals(condition.getType())
-                                        && Objects.requireNonNullElse(wanted.getStatus(), "True")
+                                .anyMatch(desired -> desired.getType().equals(condition.getType())
+                                        && Objects.requireNonNullElse(desired.getStatus(), "True")
                                                 .equals(condition.getStatus())))
                         .findFirst()
                         .map(PodCondition::getType)

@@ -64,15 +64,15 @@ final class TerminatedPodCounter {
         return failedIndexes;
     }
 
-    boolean isNoted(String uid) {
+    boolean isRecorded(String uid) {
         return newlySucceeded.contains(uid) || newlyFailed.contains(uid);
     }
 
-    void noteSuccess(String uid) {
+    void recordSuccess(String uid) {
         newlySucceeded.add(uid);
     }
 
-    void noteFailure(String uid) {
+    void recordFailure(String uid) {
         newlyFailed.add(uid);
     }
 
@@ -89,7 +89,7 @@ final class TerminatedPodCounter {
         newlyFailed.retainAll(held);
     }
 
-    JobStatus on(JobStatus status) {
+    JobStatus applyTo(JobStatus status) {
         return new JobStatusBuilder(status)
                 .withSucceeded(orNull(indexed ? completedIndexes.size() : succeeded))
                 .withFailed(orNull(failed))

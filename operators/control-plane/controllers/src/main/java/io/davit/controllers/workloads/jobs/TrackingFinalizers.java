@@ -26,7 +26,7 @@ final class TrackingFinalizers {
      * Released pods, by UID, that no longer exist but are still in the informer's cache. Removing the last finalizer deletes a terminating pod, and the response
      * then has no new {@code resourceVersion} by which the cache would prefer it to the pod with the finalizer.
      */
-    private final Map<String, Pod> gone = new ConcurrentHashMap<>();
+    private final Map<String, Pod> deletedPods = new ConcurrentHashMap<>();
 
     TrackingFinalizers(Cluster cluster, Cache<Pod> pods) {
         this.controllerClient = new ControllerClient(cluster.api());
@@ -36,7 +36,7 @@ final class TrackingFinalizers {
     /** Returns whether the pod still has the tracking finalizer. */
     boolean isHeld(Pod pod) {
         return JobPods.isTracked(pod)
-                && !gone.containsKey(pod.getMetadata().getUid())
+                && !deletedPods.containsKey(pod.getMetadata().getUid())
                 && cached(pod).filter(JobPods::isTracked).isPresent();
     }
 
@@ -46,7 +46,7 @@ final class TrackingFinalizers {
                         now.getMetadata().getUid().equals(pod.getMetadata().getUid()));
     }
 
-    void letGo(Pod pod) {
+    void removeFinalizer(Pod pod) {
         if (!isHeld(pod)) {
             return;
         }
@@ -62,18 +62,18 @@ final class TrackingFinalizers {
             if (released.getMetadata()
                     .getResourceVersion()
                     .equals(pod.getMetadata().getResourceVersion())) {
-                markGone(pod);
+                markDeleted(pod);
             }
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404) {
                 throw e;
             }
-            markGone(pod);
+            markDeleted(pod);
         }
     }
 
-    private void markGone(Pod pod) {
-        gone.values().removeIf(each -> cached(each).isEmpty());
-        gone.put(pod.getMetadata().getUid(), pod);
+    private void markDeleted(Pod pod) {
+        deletedPods.values().removeIf(each -> cached(each).isEmpty());
+        deletedPods.put(pod.getMetadata().getUid(), pod);
     }
 }

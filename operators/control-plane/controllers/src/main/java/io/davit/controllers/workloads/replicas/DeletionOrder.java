@@ -26,21 +26,21 @@ final class DeletionOrder {
     private DeletionOrder() {}
 
     /**
-     * @param neighbours the pods of the same application, including these
+     * @param neighbors the pods of the same application, including these
      */
-    static List<Pod> first(List<Pod> pods, int count, List<Pod> neighbours, Instant now) {
-        Map<String, Long> company = neighbours.stream()
+    static List<Pod> first(List<Pod> pods, int count, List<Pod> neighbors, Instant now) {
+        Map<String, Long> podsPerNode = neighbors.stream()
                 .map(DeletionOrder::node)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-        return pods.stream().sorted(order(company, now)).limit(count).toList();
+        return pods.stream().sorted(order(podsPerNode, now)).limit(count).toList();
     }
 
-    private static Comparator<Pod> order(Map<String, Long> company, Instant now) {
+    private static Comparator<Pod> order(Map<String, Long> podsPerNode, Instant now) {
         return Comparator.comparing((Pod pod) -> !node(pod).isEmpty())
                 .thenComparingInt(pod -> PHASES.indexOf(PodStates.phase(pod)))
                 .thenComparing(PodStates::isReady)
                 .thenComparingLong(DeletionOrder::cost)
-                .thenComparing(Comparator.comparingLong((Pod pod) -> company.getOrDefault(node(pod), 0L))
+                .thenComparing(Comparator.comparingLong((Pod pod) -> podsPerNode.getOrDefault(node(pod), 0L))
                         .reversed())
                 .thenComparingInt(pod -> magnitude(PodStates.readySince(pod).orElse(Instant.EPOCH), now))
                 .thenComparing(Comparator.comparingInt(DeletionOrder::restarts).reversed())

@@ -87,7 +87,7 @@ interface ReplicaSetAdapter<T extends HasMetadata> {
         @Override
         public ReplicationController withStatus(ReplicationController object, ReplicaSetStatus status) {
             List<ReplicationControllerCondition> conditions = status.getConditions().stream()
-                    .map(OfReplicationControllers::written)
+                    .map(OfReplicationControllers::toControllerCondition)
                     .toList();
             return new ReplicationControllerBuilder(object)
                     .withStatus(new ReplicationControllerStatusBuilder()
@@ -111,7 +111,7 @@ interface ReplicaSetAdapter<T extends HasMetadata> {
                     .build();
         }
 
-        private static ReplicationControllerCondition written(ReplicaSetCondition condition) {
+        private static ReplicationControllerCondition toControllerCondition(ReplicaSetCondition condition) {
             return new ReplicationControllerConditionBuilder()
                     .withType(condition.getType())
                     .withStatus(condition.getStatus())

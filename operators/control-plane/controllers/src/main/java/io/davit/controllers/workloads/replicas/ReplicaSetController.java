@@ -31,14 +31,14 @@ import java.util.stream.Stream;
  */
 public final class ReplicaSetController<T extends HasMetadata> implements Controller {
 
-    private static final int MOST_AT_ONCE = 500;
+    private static final int MAX_AT_ONCE = 500;
 
     /*
      * Each change of a pod has all its siblings counted again. After counting a large set the controller rests, so that the next count takes in many
      * changes: otherwise it would keep a processor busy while the pods start.
      */
     private static final int LARGE = 500;
-    private static final Duration REST_FOR_EACH_POD = Duration.ofNanos(50_000);
+    private static final Duration SYNC_DELAY_PER_POD = Duration.ofNanos(50_000);
 
     private final String name;
     private final String source;
@@ -73,25 +73,25 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
         ControlledObjects<T, Pod> pods = new ControlledObjects<>(
                 cluster, adapter.kind(), Pod.class, owner -> adapter.spec(owner).getSelector());
         Keeper keeper = new Keeper(cluster, pods, new PodControl<>(cluster, source, pods), new Neighbours(cluster));
-        return ControllerClient.retrying(
-                key -> owners.get(key).map(keeper::keep).orElse(Result.done()));
+        return ControllerClient.requeueOnConflict(
+                key -> owners.get(key).map(keeper::sync).orElse(Result.done()));
     }
 
     private final class Keeper {
 
         private final Cluster cluster;
         private final ControlledObjects<T, Pod> pods;
-        private final PodControl<T> maker;
-        private final Neighbours neighbours;
+        private final PodControl<T> podControl;
+        private final Neighbours neighbors;
 
-        Keeper(Cluster cluster, ControlledObjects<T, Pod> pods, PodControl<T> maker, Neighbours neighbours) {
+        Keeper(Cluster cluster, ControlledObjects<T, Pod> pods, PodControl<T> podControl, Neighbours neighbors) {
             this.cluster = cluster;
             this.pods = pods;
-            this.maker = maker;
-            this.neighbours = neighbours;
+            this.podControl = podControl;
+            this.neighbors = neighbors;
         }
 
-        Result keep(T owner) {
+        Result sync(T owner) {
             Optional<ReplicaStatus.Failure> failure = Optional.empty();
             List<Pod> all = pods.of(owner);
             if (owner.getMetadata().getDeletionTimestamp() == null) {
@@ -108,7 +108,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
             }
             Instant now = cluster.now();
             ReplicaSetStatus before = adapter.status(owner);
-            ReplicaStatus status = new ReplicaStatus(adapter.spec(owner), active(all), terminating(all), now);
+            ReplicaStatus status = new ReplicaStatus(adapter.spec(owner), active(all), terminatingPods(all), now);
             ReplicaSetStatus after = status.report(before, owner.getMetadata().getGeneration(), failure);
             T reported = adapter.withStatus(owner, after);
             if (!reported.equals(adapter.withStatus(owner, before))) {
@@ -118,7 +118,8 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
                 throw failure.get().cause();
             }
             if (all.size() > LARGE && all.size() == adapter.spec(owner).getReplicas()) {
-                LockSupport.parkNanos(REST_FOR_EACH_POD.multipliedBy(all.size()).toNanos());
+                LockSupport.parkNanos(
+                        SYNC_DELAY_PER_POD.multipliedBy(all.size()).toNanos());
             }
             return status.nextAvailable()
                     .map(time -> Result.requeueAfter(Duration.between(now, time)))
@@ -128,23 +129,23 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
         private void correct(T owner, List<Pod> active, int missing) {
             if (missing > 0) {
                 Pod pod = PodControl.pod(owner, adapter.spec(owner).getTemplate());
-                maker.create(owner, Collections.nCopies(Math.min(missing, MOST_AT_ONCE), pod));
+                podControl.create(owner, Collections.nCopies(Math.min(missing, MAX_AT_ONCE), pod));
             } else if (missing < 0) {
                 List<Pod> surplus = DeletionOrder.first(
-                        active, Math.min(-missing, MOST_AT_ONCE), neighbours.of(owner), cluster.now());
-                maker.delete(owner, surplus);
+                        active, Math.min(-missing, MAX_AT_ONCE), neighbors.of(owner), cluster.now());
+                podControl.delete(owner, surplus);
             }
         }
 
         private List<Pod> active(List<Pod> all) {
             return all.stream()
-                    .filter(pod -> !PodStates.hasEnded(pod) && !pods.isDeleted(pod))
+                    .filter(pod -> !PodStates.isTerminal(pod) && !pods.isDeleted(pod))
                     .toList();
         }
 
-        private List<Pod> terminating(List<Pod> all) {
+        private List<Pod> terminatingPods(List<Pod> all) {
             return all.stream()
-                    .filter(pod -> !PodStates.hasEnded(pod) && pods.isDeleted(pod))
+                    .filter(pod -> !PodStates.isTerminal(pod) && pods.isDeleted(pod))
                     .toList();
         }
     }
@@ -162,11 +163,11 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
 
         List<Pod> of(HasMetadata owner) {
             Stream<String> uids = ControllerRefs.controllerOf(owner)
-                    .map(deployment -> ControlledObjects.controlled(sets, deployment.getUid()).stream()
+                    .map(deployment -> ControlledObjects.controlledBy(sets, deployment.getUid()).stream()
                             .map(set -> set.getMetadata().getUid()))
                     .orElseGet(() -> Stream.of(owner.getMetadata().getUid()));
-            return uids.flatMap(uid -> ControlledObjects.controlled(pods, uid).stream())
-                    .filter(pod -> !PodStates.hasEnded(pod)
+            return uids.flatMap(uid -> ControlledObjects.controlledBy(pods, uid).stream())
+                    .filter(pod -> !PodStates.isTerminal(pod)
                             && Objects.isNull(pod.getMetadata().getDeletionTimestamp()))
                     .toList();
         }

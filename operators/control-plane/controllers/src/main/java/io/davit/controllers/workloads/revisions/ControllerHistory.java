@@ -67,7 +67,7 @@ public final class ControllerHistory<O extends HasMetadata> {
      */
     public record Revisions(ControllerRevision update, List<ControllerRevision> all, int collisions) {
 
-        public Optional<ControllerRevision> named(String name) {
+        public Optional<ControllerRevision> findByName(String name) {
             return all.stream()
                     .filter(each -> each.getMetadata().getName().equals(name))
                     .findFirst();
@@ -81,7 +81,7 @@ public final class ControllerHistory<O extends HasMetadata> {
      */
     public Revisions of(O owner, int collisions) {
         List<ControllerRevision> all = new ArrayList<>(revisions.of(owner));
-        all.replaceAll(each -> labelled(owner, each));
+        all.replaceAll(each -> ensureHashLabel(owner, each));
         all.sort(Comparator.comparing(ControllerRevision::getRevision)
                 .thenComparing(each -> each.getMetadata().getName()));
         ObjectNode data = data(owner);
@@ -106,7 +106,7 @@ public final class ControllerHistory<O extends HasMetadata> {
     }
 
     /** Adds the label that the DaemonSet revisions of earlier releases lack. */
-    private ControllerRevision labelled(O owner, ControllerRevision revision) {
+    private ControllerRevision ensureHashLabel(O owner, ControllerRevision revision) {
         if (!(owner instanceof DaemonSet) || revision.getMetadata().getLabels().containsKey(REVISION_HASH)) {
             return revision;
         }
@@ -116,26 +116,26 @@ public final class ControllerHistory<O extends HasMetadata> {
     }
 
     private Revisions create(O owner, ObjectNode data, List<ControllerRevision> all, long number, int collisions) {
-        for (int taken = collisions; ; taken++) {
-            ControllerRevision wanted = revision(owner, data, number, taken);
+        for (int collisionCount = collisions; ; collisionCount++) {
+            ControllerRevision desired = revision(owner, data, number, collisionCount);
             try {
-                ControllerRevision created = revisions.recordWrite(owner, controllerClient.create(wanted));
+                ControllerRevision created = revisions.recordWrite(owner, controllerClient.create(desired));
                 all.add(created);
-                return new Revisions(created, all, taken);
+                return new Revisions(created, all, collisionCount);
             } catch (KubernetesClientException e) {
-                if (!ControllerClient.isTaken(e)) {
+                if (!ControllerClient.isAlreadyExists(e)) {
                     throw e;
                 }
-                Optional<ControllerRevision> present = api.get(
+                Optional<ControllerRevision> existing = api.get(
                         ControllerRevision.class,
-                        wanted.getMetadata().getNamespace(),
-                        wanted.getMetadata().getName());
+                        desired.getMetadata().getNamespace(),
+                        desired.getMetadata().getName());
                 // It may have just been orphaned, or still belong to a deleted owner of the same name.
-                if (present.filter(each -> ControllerRefs.controls(owner, each)
+                if (existing.filter(each -> ControllerRefs.controls(owner, each)
                                 || template(each).equals(template.apply(owner)))
                         .isPresent()) {
-                    all.add(present.get());
-                    return new Revisions(present.get(), all, taken);
+                    all.add(existing.get());
+                    return new Revisions(existing.get(), all, collisionCount);
                 }
             }
         }
@@ -163,9 +163,9 @@ public final class ControllerHistory<O extends HasMetadata> {
     }
 
     /** Deletes the revisions beyond the limit that no pod uses, oldest first. */
-    public void cleanUp(Revisions present, Set<String> used, int limit) {
-        List<ControllerRevision> unused = present.all().stream()
-                .filter(each -> !used.contains(each.getMetadata().getName()) && !each.equals(present.update()))
+    public void cleanUp(Revisions existing, Set<String> used, int limit) {
+        List<ControllerRevision> unused = existing.all().stream()
+                .filter(each -> !used.contains(each.getMetadata().getName()) && !each.equals(existing.update()))
                 .toList();
         unused.stream().limit(Math.max(0, unused.size() - limit)).forEach(controllerClient::delete);
     }
@@ -178,9 +178,9 @@ public final class ControllerHistory<O extends HasMetadata> {
     }
 
     /** The hashes of all revisions with the owner's current template. There are several if different controllers have each created one. */
-    public Set<String> currentHashes(O owner, Revisions present) {
-        return present.all().stream()
-                .filter(each -> each.equals(present.update()) || template(each).equals(template.apply(owner)))
+    public Set<String> currentHashes(O owner, Revisions existing) {
+        return existing.all().stream()
+                .filter(each -> each.equals(existing.update()) || template(each).equals(template.apply(owner)))
                 .flatMap(each ->
                         Stream.of(hash(each), each.getMetadata().getLabels().getOrDefault(REVISION_HASH, hash(each))))
                 .collect(Collectors.toSet());

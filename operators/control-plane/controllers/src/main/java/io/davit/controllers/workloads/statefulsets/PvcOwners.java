@@ -19,24 +19,24 @@ import java.util.Optional;
 record PvcOwners(StatefulSet set, Pod pod) {
 
     /** Returns whether another controller owns the PVC although the retention policy would manage it. */
-    boolean conflictWith(List<OwnerReference> present) {
+    boolean conflictWith(List<OwnerReference> existing) {
         var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
         return ("Delete".equals(policy.getWhenDeleted()) || "Delete".equals(policy.getWhenScaled()))
-                && present.stream()
+                && existing.stream()
                         .anyMatch(each -> isOf(set, each) || isOf(pod, each)
-                                ? !isOwn(each)
+                                ? !isManaged(each)
                                 : Boolean.TRUE.equals(each.getController()));
     }
 
     /** Returns the owner references with this owner. Other non-controller owners are kept. */
-    List<OwnerReference> with(Optional<HasMetadata> owner, List<OwnerReference> present) {
-        List<OwnerReference> owners =
-                new ArrayList<>(present.stream().filter(each -> !isOwn(each)).toList());
+    List<OwnerReference> with(Optional<HasMetadata> owner, List<OwnerReference> existing) {
+        List<OwnerReference> owners = new ArrayList<>(
+                existing.stream().filter(each -> !isManaged(each)).toList());
         owner.map(ControllerRefs::reference).ifPresent(owners::add);
         return owners;
     }
 
-    private boolean isOwn(OwnerReference reference) {
+    private boolean isManaged(OwnerReference reference) {
         return reference.getUid().equals(set.getMetadata().getUid())
                 || reference.getUid().equals(pod.getMetadata().getUid());
     }

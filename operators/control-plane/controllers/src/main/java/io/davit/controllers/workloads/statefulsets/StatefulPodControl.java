@@ -43,30 +43,35 @@ final class StatefulPodControl {
     }
 
     /** Creates the missing PVCs and then the pod; empty if the pod has to wait. */
-    Optional<Pod> create(StatefulSet set, Pod pod, List<PersistentVolumeClaim> wanted) {
+    Optional<Pod> create(StatefulSet set, Pod pod, List<PersistentVolumeClaim> desired) {
         String name = pod.getMetadata().getName();
-        if (wanted.stream()
+        if (desired.stream()
                 .flatMap(claim -> claims.get(Key.of(claim)).stream())
-                .anyMatch(claim -> isDoomed(set, claim, name))) {
+                .anyMatch(claim -> isPendingDeletion(set, claim, name))) {
             return Optional.empty();
         }
-        createClaims(set, pod, wanted);
-        String what = "Pod " + name;
+        createClaims(set, pod, desired);
+        String description = "Pod " + name;
         try {
             Pod created = pods.recordWrite(set, controllerClient.create(pod));
-            record(set, Events.Type.NORMAL, "SuccessfulCreate", "Create " + what, " successful");
+            record(set, Events.Type.NORMAL, "SuccessfulCreate", "Create " + description, " successful");
             return Optional.of(created);
         } catch (KubernetesClientException e) {
-            if (ControllerClient.isTaken(e)) {
+            if (ControllerClient.isAlreadyExists(e)) {
                 return Optional.empty(); // The previous pod still exists, or the cache is stale.
             }
-            record(set, Events.Type.WARNING, "FailedCreate", "Create " + what, " failed error: " + e.getMessage());
+            record(
+                    set,
+                    Events.Type.WARNING,
+                    "FailedCreate",
+                    "Create " + description,
+                    " failed error: " + e.getMessage());
             throw e;
         }
     }
 
     /** Whether the PVC is terminating, or is about to be collected with an earlier pod of this name. A new pod must not use it. */
-    private static boolean isDoomed(StatefulSet set, PersistentVolumeClaim claim, String pod) {
+    private static boolean isPendingDeletion(StatefulSet set, PersistentVolumeClaim claim, String pod) {
         var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
         return claim.getMetadata().getDeletionTimestamp() != null
                 || (policy != null
@@ -77,8 +82,8 @@ final class StatefulPodControl {
     }
 
     /** Creates those of a pod's PVCs that do not exist. */
-    void createClaims(StatefulSet set, Pod pod, List<PersistentVolumeClaim> wanted) {
-        wanted.stream()
+    void createClaims(StatefulSet set, Pod pod, List<PersistentVolumeClaim> desired) {
+        desired.stream()
                 .filter(claim -> claims.get(Key.of(claim)).isEmpty())
                 .forEach(claim -> create(set, claim, pod.getMetadata().getName()));
     }
@@ -94,7 +99,7 @@ final class StatefulPodControl {
                     "Create Claim %s Pod %s".formatted(name, pod),
                     " success");
         } catch (KubernetesClientException e) {
-            if (!ControllerClient.isTaken(e)) {
+            if (!ControllerClient.isAlreadyExists(e)) {
                 record(
                         set,
                         Events.Type.WARNING,
@@ -118,17 +123,17 @@ final class StatefulPodControl {
     }
 
     void delete(StatefulSet set, Pod pod) {
-        String what = "Delete Pod " + pod.getMetadata().getName();
+        String description = "Delete Pod " + pod.getMetadata().getName();
         if (pods.delete(set, pod)) {
-            record(set, Events.Type.NORMAL, "SuccessfulDelete", what, " successful");
+            record(set, Events.Type.NORMAL, "SuccessfulDelete", description, " successful");
         }
     }
 
     /** Sets or removes the owner of a pod's PVCs, which determines whether they are deleted with it. */
     void updateClaimOwners(StatefulSet set, int ordinal, Pod pod, Optional<HasMetadata> owner) {
         PvcOwners owners = new PvcOwners(set, pod);
-        for (PersistentVolumeClaim wanted : PodIdentity.claims(set, ordinal)) {
-            claims.get(Key.of(wanted)).ifPresent(claim -> {
+        for (PersistentVolumeClaim desired : PodIdentity.claims(set, ordinal)) {
+            claims.get(Key.of(desired)).ifPresent(claim -> {
                 List<OwnerReference> before = claim.getMetadata().getOwnerReferences();
                 if (owners.conflictWith(before)) {
                     String message =
@@ -149,8 +154,8 @@ final class StatefulPodControl {
         }
     }
 
-    private void record(StatefulSet set, Events.Type type, String reason, String what, String result) {
-        String message = what + " in StatefulSet " + set.getMetadata().getName() + result;
+    private void record(StatefulSet set, Events.Type type, String reason, String description, String result) {
+        String message = description + " in StatefulSet " + set.getMetadata().getName() + result;
         cluster.events().from(StatefulSetController.NAME).record(set, type, reason, message);
     }
 }

@@ -38,23 +38,23 @@ public final class StatefulSetController implements Controller {
                 set -> set.getSpec().getSelector(),
                 (set, pod) -> PodIdentity.ordinal(set, pod) >= 0);
         Cache<PersistentVolumeClaim> claims =
-                cluster.watchAll(PersistentVolumeClaim.class, claim -> namedIn(claim, sets));
+                cluster.watchAll(PersistentVolumeClaim.class, claim -> ownersByName(claim, sets));
         // A pod of another owner, or of none, may hold the name that a StatefulSet waits for.
-        cluster.watchAll(Pod.class, pod -> namedIn(pod, sets));
+        cluster.watchAll(Pod.class, pod -> ownersByName(pod, sets));
         ControllerHistory<StatefulSet> history = new ControllerHistory<>(
                 cluster,
                 StatefulSet.class,
                 set -> set.getSpec().getSelector(),
                 set -> set.getSpec().getTemplate());
         StatefulPodControl control = new StatefulPodControl(cluster, pods, claims);
-        return ControllerClient.retrying(key -> sets.get(key)
+        return ControllerClient.requeueOnConflict(key -> sets.get(key)
                 .filter(set -> !set.isMarkedForDeletion())
-                .map(set -> new StatefulSetSync(cluster, set, pods.of(set), history, control).take())
+                .map(set -> new StatefulSetSync(cluster, set, pods.of(set), history, control).sync())
                 .orElse(Result.done()));
     }
 
     /** The StatefulSets whose pod or PVC could have this object's name, which is {@code [template-]set-ordinal}. */
-    private static List<Key> namedIn(HasMetadata object, Cache<StatefulSet> sets) {
+    private static List<Key> ownersByName(HasMetadata object, Cache<StatefulSet> sets) {
         String name = object.getMetadata().getName();
         int end = name.lastIndexOf('-');
         if (end < 0 || !name.chars().skip(end + 1L).allMatch(Character::isDigit)) {

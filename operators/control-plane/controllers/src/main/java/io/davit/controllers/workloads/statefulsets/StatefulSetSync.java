@@ -35,8 +35,8 @@ final class StatefulSetSync {
     private final ControllerHistory<StatefulSet> history;
     private final StatefulPodControl control;
     private final Instant now;
-    private final int first;
-    private final int end;
+    private final int startOrdinal;
+    private final int endOrdinal;
 
     /** The pods by ordinal. */
     private final TreeMap<Integer, Pod> pods = new TreeMap<>();
@@ -55,14 +55,15 @@ final class StatefulSetSync {
         this.history = history;
         this.control = control;
         this.now = cluster.now();
-        this.first = spec.getOrdinals() == null ? 0 : orZero(spec.getOrdinals().getStart());
-        this.end = first + spec.getReplicas();
+        this.startOrdinal =
+                spec.getOrdinals() == null ? 0 : orZero(spec.getOrdinals().getStart());
+        this.endOrdinal = startOrdinal + spec.getReplicas();
         pods.stream()
                 .filter(pod -> PodIdentity.ordinal(set, pod) >= 0)
                 .forEach(pod -> this.pods.put(PodIdentity.ordinal(set, pod), pod));
         this.revisions = history.of(set, orZero(status().getCollisionCount()));
         this.current = Optional.ofNullable(status().getCurrentRevision())
-                .filter(name -> revisions.named(name).isPresent())
+                .filter(name -> revisions.findByName(name).isPresent())
                 .orElseGet(this::update);
     }
 
@@ -74,9 +75,9 @@ final class StatefulSetSync {
         return revisions.update().getMetadata().getName();
     }
 
-    Result take() {
-        pods.subMap(first, end).forEach((ordinal, pod) -> control.label(set, ordinal, pod));
-        applyRetentionPolicy(pods.subMap(first, end), false);
+    Result sync() {
+        pods.subMap(startOrdinal, endOrdinal).forEach((ordinal, pod) -> control.label(set, ordinal, pod));
+        applyRetentionPolicy(pods.subMap(startOrdinal, endOrdinal), false);
         if (fill() && shrink() && isRolling()) {
             roll();
         }
@@ -106,12 +107,12 @@ final class StatefulSetSync {
     /** Creates the missing pods, lowest ordinal first. Returns false if the next step has to wait. */
     private boolean fill() {
         boolean complete = true;
-        for (int ordinal = first; ordinal < end; ordinal++) {
+        for (int ordinal = startOrdinal; ordinal < endOrdinal; ordinal++) {
             Pod pod = pods.get(ordinal);
             if (pod == null) {
                 create(ordinal);
                 complete &= pods.containsKey(ordinal);
-            } else if (PodStates.hasEnded(pod) && !control.isDeleted(pod)) {
+            } else if (PodStates.isTerminal(pod) && !control.isDeleted(pod)) {
                 control.delete(set, pod);
             } else if (isAvailable(pod)) {
                 continue;
@@ -127,11 +128,11 @@ final class StatefulSetSync {
 
     private void create(int ordinal) {
         // Without a partition, pods that the rolling update has not reached keep their revision.
-        int kept = spec.getUpdateStrategy().getRollingUpdate() == null
+        int retained = spec.getUpdateStrategy().getRollingUpdate() == null
                 ? orZero(status().getCurrentReplicas())
                 : partition();
-        String name = ordinal < first + kept && isRolling() ? current : update();
-        ControllerRevision revision = revisions.named(name).orElse(revisions.update());
+        String name = ordinal < startOrdinal + retained && isRolling() ? current : update();
+        ControllerRevision revision = revisions.findByName(name).orElse(revisions.update());
         Pod pod = PodIdentity.pod(
                 set, history.template(revision), ordinal, revision.getMetadata().getName());
         control.create(set, pod, PodIdentity.claims(set, ordinal)).ifPresent(created -> pods.put(ordinal, created));
@@ -140,7 +141,7 @@ final class StatefulSetSync {
     /** Deletes the pods outside the range of ordinals, the highest first. In order, an unavailable one waits until all below it are available. */
     private boolean shrink() {
         TreeMap<Integer, Pod> outside = new TreeMap<>(pods);
-        outside.subMap(first, end).clear();
+        outside.subMap(startOrdinal, endOrdinal).clear();
         applyRetentionPolicy(outside, true);
         List<Pod> condemned = List.copyOf(outside.descendingMap().values());
         if (!isOrdered() || condemned.isEmpty()) {
@@ -157,7 +158,7 @@ final class StatefulSetSync {
 
     /** Deletes the pod with the highest ordinal that has an old revision, once those above it are healthy. */
     private void roll() {
-        for (int ordinal = end - 1; ordinal >= first + partition(); ordinal--) {
+        for (int ordinal = endOrdinal - 1; ordinal >= startOrdinal + partition(); ordinal--) {
             Pod pod = pods.get(ordinal);
             if (pod == null) {
                 return;
@@ -189,14 +190,14 @@ final class StatefulSetSync {
     }
 
     /** Sets the owner of each pod's PVCs to the StatefulSet, the condemned pod or none. */
-    private void applyRetentionPolicy(Map<Integer, Pod> some, boolean condemned) {
+    private void applyRetentionPolicy(Map<Integer, Pod> byOrdinal, boolean condemned) {
         var policy = spec.getPersistentVolumeClaimRetentionPolicy();
         if (policy == null || spec.getVolumeClaimTemplates().isEmpty()) {
             return;
         }
         boolean withSet = "Delete".equals(policy.getWhenDeleted());
         boolean withPod = "Delete".equals(policy.getWhenScaled());
-        some.forEach((ordinal, pod) -> {
+        byOrdinal.forEach((ordinal, pod) -> {
             Optional<HasMetadata> owner = condemned && withPod ? Optional.of(pod) : Optional.empty();
             control.updateClaimOwners(set, ordinal, pod, owner.or(() -> withSet ? Optional.of(set) : Optional.empty()));
         });

@@ -128,7 +128,7 @@ class DaemonSetControllerTest {
 
         cluster.exit(second, 1);
         cluster.eventually(() -> assertThat(status().getNumberReady()).isZero());
-        assertThat(cluster.list(Pod.class)).singleElement().matches(PodStates::hasEnded);
+        assertThat(cluster.list(Pod.class)).singleElement().matches(PodStates::isTerminal);
 
         clock.advance(Duration.ofSeconds(1));
         Pod third = cluster.awaitActivePods(1).getFirst();
@@ -164,7 +164,7 @@ class DaemonSetControllerTest {
         "an earlier release, controller.kubernetes.io/hash, abc",
         "an earlier release after kube-controller-manager, controller-revision-hash, ''"
     })
-    void keepsThePodsOf(String predecessor, String revisionLabel, String podHash) {
+    void keepsExistingPods(String predecessor, String revisionLabel, String podHash) {
         createNode();
         DaemonSet set = (DaemonSet) create("", true);
         cluster.create("""

@@ -32,7 +32,7 @@ class RolloutTest {
         "10, 3, 2, 3, 0, 10,  4, 3, 8",
         " 3, 1, 0, 5, 5,  0,  0, 3, 0",
     })
-    void takesOneStepAfterTheOther(
+    void rollsOutStepByStep(
             int replicas,
             int surge,
             int unavailable,
@@ -53,7 +53,7 @@ class RolloutTest {
     }
 
     @Test
-    void deletesMissingPodsOfTheOldestSetFirst() {
+    void scalesDownUnavailablePodsOfTheOldestSetFirst() {
         Rollout rollout = new Rollout(10, 3, 2);
 
         assertThat(rollout.shrunk(part("new", 3, 3), List.of(part("first", 4, 1), part("second", 6, 6))))
@@ -61,7 +61,7 @@ class RolloutTest {
     }
 
     @Test
-    void keepsItsBoundsWithAnySurgeAndWhateverPodsDo() {
+    void respectsMaxSurgeAndMaxUnavailable() {
         Random random = new Random(7);
         for (int surge = 0; surge <= 10; surge++) {
             for (int unavailable = surge == 0 ? 1 : 0; unavailable <= 10; unavailable++) {
@@ -95,11 +95,11 @@ class RolloutTest {
 
     @ParameterizedTest(name = "{0} pods before, {1} now: {2} and {3} become {4} and {5}")
     @CsvSource({"10, 15, 8, 5, 12, 7", "10, 5, 8, 5, 4, 3", "10, 0, 8, 5, 0, 0", "10, 10, 8, 5, 8, 5"})
-    void spreadsANewNumberInTheMiddleOfARollout(
+    void scalesProportionallyDuringARollout(
             int before, int replicas, int old, int current, int thenOld, int thenCurrent) {
-        int most = before + (before + 3) / 4;
+        int max = before + (before + 3) / 4;
         List<ReplicaSetSize> active = new ArrayList<>(
-                List.of(new ReplicaSetSize("old", old, old, most), new ReplicaSetSize("new", current, 0, most)));
+                List.of(new ReplicaSetSize("old", old, old, max), new ReplicaSetSize("new", current, 0, max)));
 
         Map<String, Integer> sizes = new Rollout(replicas, (replicas + 3) / 4, replicas / 4).spread(active, 13);
 

@@ -10,7 +10,7 @@ class CompletionIndexesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "1,3-5,7,8", "0-99,101,103-105"})
-    void readsWhatItWrites(String text) {
+    void roundTrips(String text) {
         assertThat(CompletionIndexes.format(CompletionIndexes.parse(text))).isEqualTo(text);
     }
 
@@ -18,7 +18,7 @@ class CompletionIndexesTest {
     @CsvSource(
             delimiter = '|',
             value = {"1-2|1,2", "1,2,3|1-3", "5,4,3|3-5"})
-    void writesThreeInARowAsARange(String text, String written) {
+    void formatsThreeConsecutiveIndexesAsARange(String text, String written) {
         assertThat(CompletionIndexes.format(CompletionIndexes.parse(text))).isEqualTo(written);
     }
 }

@@ -44,27 +44,27 @@ class DeletionOrderTest {
     }
 
     @Test
-    void deletesWhatWouldBeMissedLeast() {
-        String earlier = "2026-01-01T01:00:00Z";
+    void deletesTheLeastValuablePodsFirst() {
+        String previous = "2026-01-01T01:00:00Z";
         List<Pod> inOrder = List.of(
                 pod("unscheduled", "", "Pending", "", 0, "0"),
                 pod("pending", "one", "Pending", "", 0, "0"),
                 pod("not-ready", "one", "Running", "", 0, "0"),
-                pod("cheap", "one", "Running", earlier, 0, "-1"),
-                pod("in-company", "two", "Running", earlier, 0, "0"),
+                pod("cheap", "one", "Running", previous, 0, "-1"),
+                pod("in-company", "two", "Running", previous, 0, "0"),
                 pod("also-in-company", "two", "Running", "2026-01-01T00:59:00Z", 0, "5"),
                 pod("recent", "three", "Running", "2026-01-01T11:59:00Z", 0, "5"),
-                pod("restarted", "four", "Running", earlier, 3, "5"),
-                pod("steady", "five", "Running", earlier, 0, "5"));
+                pod("restarted", "four", "Running", previous, 3, "5"),
+                pod("steady", "five", "Running", previous, 0, "5"));
         List<Pod> shuffled = new ArrayList<>(inOrder);
         Collections.shuffle(shuffled, new Random(3));
-        List<Pod> neighbours = new ArrayList<>(inOrder);
+        List<Pod> neighbors = new ArrayList<>(inOrder);
 
-        assertThat(DeletionOrder.first(shuffled, 9, neighbours, NOW))
+        assertThat(DeletionOrder.first(shuffled, 9, neighbors, NOW))
                 .extracting(pod -> pod.getMetadata().getName())
                 .containsExactlyElementsOf(
                         inOrder.stream().map(pod -> pod.getMetadata().getName()).toList());
-        assertThat(DeletionOrder.first(shuffled, 1, neighbours, NOW))
+        assertThat(DeletionOrder.first(shuffled, 1, neighbors, NOW))
                 .extracting(pod -> pod.getMetadata().getName())
                 .containsExactly("unscheduled");
     }

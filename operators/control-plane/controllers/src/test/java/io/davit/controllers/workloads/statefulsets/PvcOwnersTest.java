@@ -53,7 +53,7 @@ class PvcOwnersTest {
         "Delete, Database, db, d, false, false",
         "Retain, Database, db, d, true, false",
     })
-    void anotherManagerIsAConflict(
+    void anotherControllerIsAConflict(
             String whenDeleted, String kind, String name, String uid, boolean controls, boolean conflict) {
         PvcOwners owners = new PvcOwners(set(whenDeleted), POD);
 
@@ -62,7 +62,7 @@ class PvcOwnersTest {
     }
 
     @Test
-    void othersStay() {
+    void keepsOtherOwnerReferences() {
         OwnerReference other = owner("Database", "db", "d", false);
         List<OwnerReference> before = List.of(other, owner("StatefulSet", "web", "set", true));
 

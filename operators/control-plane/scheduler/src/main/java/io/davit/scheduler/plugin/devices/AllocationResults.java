@@ -39,12 +39,12 @@ record AllocationResults(
     private static DeviceRequestAllocationResult result(DeviceAllocator.Choice choice) {
         CandidateDevice.Id id = choice.device().id();
         return new DeviceRequestAllocationResultBuilder()
-                .withRequest(choice.wish().name())
+                .withRequest(choice.subRequest().name())
                 .withDriver(id.driver())
                 .withPool(id.pool())
                 .withDevice(id.device())
-                .withAdminAccess(choice.wish().admin() ? true : null)
-                .withTolerations(choice.wish().tolerations())
+                .withAdminAccess(choice.subRequest().admin() ? true : null)
+                .withTolerations(choice.subRequest().tolerations())
                 .withBindingConditions(choice.device().device().getBindingConditions())
                 .withBindingFailureConditions(choice.device().device().getBindingFailureConditions())
                 .build();
@@ -53,8 +53,10 @@ record AllocationResults(
     /** Returns the configuration of the DeviceClasses, then that of the claim. An entry for all requests lists none. */
     private List<DeviceAllocationConfiguration> configuration() {
         Map<String, List<String>> classes = new LinkedHashMap<>();
-        for (RequestAlternative alternative :
-                choices.stream().map(DeviceAllocator.Choice::wish).distinct().toList()) {
+        for (RequestAlternative alternative : choices.stream()
+                .map(DeviceAllocator.Choice::subRequest)
+                .distinct()
+                .toList()) {
             classes.computeIfAbsent(alternative.className(), any -> new ArrayList<>())
                     .add(alternative.name());
         }
@@ -64,7 +66,7 @@ record AllocationResults(
                         .map(each -> new DeviceAllocationConfiguration(each.getOpaque(), orAll(requests), "FromClass"))
                         .forEach(all::add)));
         for (DeviceClaimConfiguration each : claim.getSpec().getDevices().getConfig()) {
-            if (choices.stream().anyMatch(choice -> choice.wish().isAmong(each.getRequests()))) {
+            if (choices.stream().anyMatch(choice -> choice.subRequest().isListedIn(each.getRequests()))) {
                 all.add(new DeviceAllocationConfiguration(each.getOpaque(), orAll(each.getRequests()), "FromClaim"));
             }
         }
@@ -79,8 +81,8 @@ record AllocationResults(
     private @Nullable NodeSelector nodes() {
         NodeSelectorTerm all = new NodeSelectorTerm();
         for (DeviceAllocator.Choice choice : choices) {
-            boolean staysHere = Boolean.TRUE.equals(choice.device().device().getBindsToNode());
-            String name = staysHere ? node : choice.device().nodeName();
+            boolean bindsToNode = Boolean.TRUE.equals(choice.device().device().getBindsToNode());
+            String name = bindsToNode ? node : choice.device().nodeName();
             if (name != null) {
                 return selector(new NodeSelectorTermBuilder()
                         .addToMatchFields(new NodeSelectorRequirement("metadata.name", "In", List.of(name)))

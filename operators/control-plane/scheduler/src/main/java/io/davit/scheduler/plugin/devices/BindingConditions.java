@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public final class BindingConditions {
 
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final Duration BINDING_TIMEOUT = Duration.ofMinutes(10);
 
     private BindingConditions() {}
 
@@ -30,17 +30,17 @@ public final class BindingConditions {
      * @throws SchedulingException if a driver reports a failure, or on timeout
      */
     public static Optional<Duration> left(Collection<ResourceClaim> claims, Instant now) {
-        Optional<Duration> least = Optional.empty();
+        Optional<Duration> min = Optional.empty();
         for (ResourceClaim claim : claims) {
             if (!isDone(claim)) {
-                Duration left = Duration.between(now, begin(claim, now).plus(LONGEST));
+                Duration left = Duration.between(now, allocationTime(claim, now).plus(BINDING_TIMEOUT));
                 if (!left.isPositive()) {
                     throw new SchedulingException("device binding timeout");
                 }
-                least = least.filter(other -> other.compareTo(left) < 0).or(() -> Optional.of(left));
+                min = min.filter(other -> other.compareTo(left) < 0).or(() -> Optional.of(left));
             }
         }
-        return least;
+        return min;
     }
 
     /** Returns whether the claim's devices are prepared for a single pod. */
@@ -53,8 +53,8 @@ public final class BindingConditions {
     private static boolean isDone(ResourceClaim claim) {
         boolean done = true;
         for (DeviceRequestAllocationResult result : results(claim)) {
-            List<Condition> told = told(claim, result);
-            for (Condition each : told) {
+            List<Condition> conditions = reportedConditions(claim, result);
+            for (Condition each : conditions) {
                 if (result.getBindingFailureConditions().contains(each.getType()) && isTrue(each)) {
                     throw new SchedulingException("claim %s binding failed: reason=%s, message=\"%s\""
                             .formatted(claim.getMetadata().getName(), each.getReason(), each.getMessage()));
@@ -62,7 +62,7 @@ public final class BindingConditions {
             }
             done &= result.getBindingConditions().stream()
                     .allMatch(type ->
-                            told.stream().anyMatch(each -> each.getType().equals(type) && isTrue(each)));
+                            conditions.stream().anyMatch(each -> each.getType().equals(type) && isTrue(each)));
         }
         return done;
     }
@@ -77,7 +77,7 @@ public final class BindingConditions {
                 : List.of();
     }
 
-    private static List<Condition> told(ResourceClaim claim, DeviceRequestAllocationResult result) {
+    private static List<Condition> reportedConditions(ResourceClaim claim, DeviceRequestAllocationResult result) {
         return claim.getStatus().getDevices().stream()
                 .filter(device -> CandidateDevice.Id.of(result)
                         .equals(new CandidateDevice.Id(device.getDriver(), device.getPool(), device.getDevice())))
@@ -85,7 +85,7 @@ public final class BindingConditions {
                 .toList();
     }
 
-    private static Instant begin(ResourceClaim claim, Instant now) {
+    private static Instant allocationTime(ResourceClaim claim, Instant now) {
         AllocationResult allocation = claim.getStatus().getAllocation();
         return allocation.getAllocationTimestamp() == null ? now : Instant.parse(allocation.getAllocationTimestamp());
     }

@@ -37,20 +37,20 @@ record CandidateDevice(Id id, Device device, ResourceSliceSpec slice) {
     /** Returns the node that the device is local to, or null. */
     @Nullable
     String nodeName() {
-        return isPlacedItself() ? device.getNodeName() : slice.getNodeName();
+        return hasOwnNodeSelection() ? device.getNodeName() : slice.getNodeName();
     }
 
     /** Returns the selector of the nodes that can access the device, or null if it has none. */
     @Nullable
     NodeSelector nodes() {
-        return isPlacedItself() ? device.getNodeSelector() : slice.getNodeSelector();
+        return hasOwnNodeSelection() ? device.getNodeSelector() : slice.getNodeSelector();
     }
 
-    boolean isEverywhere() {
-        return Boolean.TRUE.equals(isPlacedItself() ? device.getAllNodes() : slice.getAllNodes());
+    boolean isOnAllNodes() {
+        return Boolean.TRUE.equals(hasOwnNodeSelection() ? device.getAllNodes() : slice.getAllNodes());
     }
 
-    private boolean isPlacedItself() {
+    private boolean hasOwnNodeSelection() {
         return Boolean.TRUE.equals(slice.getPerDeviceNodeSelection());
     }
 

@@ -14,55 +14,56 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ClaimAssumeCache implements ObjectLister<ResourceClaim> {
 
-    private final ObjectLister<ResourceClaim> written;
-    private final Map<Key, Promise> promises = new ConcurrentHashMap<>();
+    private final ObjectLister<ResourceClaim> lister;
+    private final Map<Key, Assumption> assumptions = new ConcurrentHashMap<>();
 
-    private record Promise(String pod, ResourceClaim claim) {}
+    private record Assumption(String pod, ResourceClaim claim) {}
 
-    public ClaimAssumeCache(ObjectLister<ResourceClaim> written) {
-        this.written = written;
+    public ClaimAssumeCache(ObjectLister<ResourceClaim> lister) {
+        this.lister = lister;
     }
 
     @Override
     public Optional<ResourceClaim> get(Key key) {
-        return written.get(key).map(this::asPromised);
+        return lister.get(key).map(this::withAssumption);
     }
 
     @Override
     public List<ResourceClaim> all() {
-        return promises.isEmpty()
-                ? written.all()
-                : written.all().stream().map(this::asPromised).toList();
+        return assumptions.isEmpty()
+                ? lister.all()
+                : lister.all().stream().map(this::withAssumption).toList();
     }
 
-    private ResourceClaim asPromised(ResourceClaim claim) {
-        Promise promise = promises.get(Key.of(claim));
-        return promise == null
-                        || !promise.claim()
+    private ResourceClaim withAssumption(ResourceClaim claim) {
+        Assumption assumption = assumptions.get(Key.of(claim));
+        return assumption == null
+                        || !assumption
+                                .claim()
                                 .getMetadata()
                                 .getUid()
                                 .equals(claim.getMetadata().getUid())
                 ? claim
-                : promise.claim();
+                : assumption.claim();
     }
 
     /** Assumes the updated claims for a pod. */
-    public void promise(String pod, List<ResourceClaim> claims) {
-        claims.forEach(claim -> promises.put(Key.of(claim), new Promise(pod, claim)));
+    public void assume(String pod, List<ResourceClaim> claims) {
+        claims.forEach(claim -> assumptions.put(Key.of(claim), new Assumption(pod, claim)));
     }
 
     /** Returns the claims assumed for the pod. */
     public List<ResourceClaim> of(String pod) {
-        return promises.isEmpty()
+        return assumptions.isEmpty()
                 ? List.of()
-                : promises.values().stream()
+                : assumptions.values().stream()
                         .filter(each -> each.pod().equals(pod))
-                        .map(Promise::claim)
+                        .map(Assumption::claim)
                         .toList();
     }
 
     /** Forgets the pod's assumed claims, whether they were written or not. */
     public void forget(String pod) {
-        promises.values().removeIf(each -> each.pod().equals(pod));
+        assumptions.values().removeIf(each -> each.pod().equals(pod));
     }
 }

@@ -17,27 +17,27 @@ import java.util.Set;
  */
 record DeviceAllocationState(
         DeviceInventory inventory,
-        Set<CandidateDevice.Id> taken,
+        Set<CandidateDevice.Id> allocated,
         SharedCounters counters,
         ObjectLister<DeviceClass> classes) {
 
-    static DeviceAllocationState of(Listers known) {
-        DeviceInventory inventory = new DeviceInventory(known.resourceSlices().all());
-        Set<CandidateDevice.Id> taken = new HashSet<>();
+    static DeviceAllocationState of(Listers listers) {
+        DeviceInventory inventory = new DeviceInventory(listers.resourceSlices().all());
+        Set<CandidateDevice.Id> allocated = new HashSet<>();
         SharedCounters counters = inventory.counters();
-        for (ResourceClaim claim : known.resourceClaims().all()) {
+        for (ResourceClaim claim : listers.resourceClaims().all()) {
             if (PodResourceClaims.isAllocated(claim)) {
                 for (DeviceRequestAllocationResult each :
                         claim.getStatus().getAllocation().getDevices().getResults()) {
                     CandidateDevice.Id id = CandidateDevice.Id.of(each);
                     CandidateDevice device = inventory.find(id);
-                    if (!Boolean.TRUE.equals(each.getAdminAccess()) && taken.add(id) && device != null) {
-                        counters.take(device);
+                    if (!Boolean.TRUE.equals(each.getAdminAccess()) && allocated.add(id) && device != null) {
+                        counters.tryConsume(device);
                     }
                 }
             }
         }
-        return new DeviceAllocationState(inventory, taken, counters, known.deviceClasses());
+        return new DeviceAllocationState(inventory, allocated, counters, listers.deviceClasses());
     }
 
     Optional<DeviceClass> deviceClass(String name) {

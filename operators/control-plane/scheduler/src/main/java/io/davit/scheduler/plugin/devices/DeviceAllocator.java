@@ -31,25 +31,25 @@ import org.jspecify.annotations.Nullable;
 final class DeviceAllocator {
 
     /** The maximum number of devices per claim. */
-    private static final int MOST_DEVICES = 32;
+    private static final int MAX_DEVICES = 32;
 
     /** Bounds the search, because a claim can have billions of combinations. */
-    private static final int MOST_STEPS = 100_000;
+    private static final int MAX_STEPS = 100_000;
 
     private final List<ResourceClaim> claims;
     private final NodeInfo node;
     private final DeviceAllocationState state;
     private final List<CandidateDevice> devices;
     private final SharedCounters counters;
-    private final Map<RequestAlternative, List<CandidateDevice>> matching = new HashMap<>();
-    private final Map<CandidateDevice, Value> facts = new IdentityHashMap<>();
-    private final List<Choice> chosen = new ArrayList<>();
+    private final Map<RequestAlternative, List<CandidateDevice>> matchCache = new HashMap<>();
+    private final Map<CandidateDevice, Value> celValues = new IdentityHashMap<>();
+    private final List<Choice> selected = new ArrayList<>();
     private int steps;
 
     /**
      * @param claim the index of the claim that gets the device
      */
-    record Choice(int claim, RequestAlternative wish, CandidateDevice device) {}
+    record Choice(int claim, RequestAlternative subRequest, CandidateDevice device) {}
 
     DeviceAllocator(List<ResourceClaim> claims, NodeInfo node, DeviceAllocationState state) {
         this.claims = claims;
@@ -61,7 +61,7 @@ final class DeviceAllocator {
 
     /** Returns the allocated devices, or empty if the node cannot satisfy the claims. */
     Optional<List<Choice>> find() {
-        return fulfil(0, 0) ? Optional.of(List.copyOf(chosen)) : Optional.empty();
+        return fulfil(0, 0) ? Optional.of(List.copyOf(selected)) : Optional.empty();
     }
 
     private boolean fulfil(int claim, int request) {
@@ -74,11 +74,11 @@ final class DeviceAllocator {
         }
         for (RequestAlternative alternative : RequestAlternative.of(requests.get(request))) {
             List<CandidateDevice> candidates =
-                    matching.computeIfAbsent(alternative, each -> matching(each, claims.get(claim)));
+                    matchCache.computeIfAbsent(alternative, each -> matchingDevices(each, claims.get(claim)));
             long count = alternative.all() ? candidates.size() : alternative.count();
             if (count > 0
                     && count <= candidates.size()
-                    && count + given(claim) <= MOST_DEVICES
+                    && count + allocatedCount(claim) <= MAX_DEVICES
                     && choose(claim, request, alternative, count, candidates, 0)) {
                 return true;
             }
@@ -86,8 +86,8 @@ final class DeviceAllocator {
         return false;
     }
 
-    private long given(int claim) {
-        return chosen.stream().filter(each -> each.claim() == claim).count();
+    private long allocatedCount(int claim) {
+        return selected.stream().filter(each -> each.claim() == claim).count();
     }
 
     private boolean choose(
@@ -100,16 +100,16 @@ final class DeviceAllocator {
         if (count == 0) {
             return fulfil(claim, request + 1);
         }
-        for (int i = from; i + count <= candidates.size() && steps++ < MOST_STEPS; i++) {
+        for (int i = from; i + count <= candidates.size() && steps++ < MAX_STEPS; i++) {
             Choice choice = new Choice(claim, alternative, candidates.get(i));
-            if (isFree(choice) && isAllowed(choice) && (alternative.admin() || counters.take(choice.device()))) {
-                chosen.add(choice);
+            if (isFree(choice) && isAllowed(choice) && (alternative.admin() || counters.tryConsume(choice.device()))) {
+                selected.add(choice);
                 if (choose(claim, request, alternative, count - 1, candidates, i + 1)) {
                     return true;
                 }
-                chosen.removeLast();
+                selected.removeLast();
                 if (!alternative.admin()) {
-                    counters.giveBack(choice.device());
+                    counters.release(choice.device());
                 }
             }
         }
@@ -117,12 +117,12 @@ final class DeviceAllocator {
     }
 
     private boolean isFree(Choice choice) {
-        boolean mine = chosen.stream()
+        boolean allocatedHere = selected.stream()
                 .filter(other -> other.device().id().equals(choice.device().id()))
-                .anyMatch(other -> !choice.wish().admin() || other.claim() == choice.claim());
-        return !mine
-                && (choice.wish().admin()
-                        || !state.taken().contains(choice.device().id()));
+                .anyMatch(other -> !choice.subRequest().admin() || other.claim() == choice.claim());
+        return !allocatedHere
+                && (choice.subRequest().admin()
+                        || !state.allocated().contains(choice.device().id()));
     }
 
     /** Returns whether the device satisfies the claim's constraints, given the devices already chosen. */
@@ -132,21 +132,21 @@ final class DeviceAllocator {
     }
 
     private boolean isAllowed(Choice choice, DeviceConstraint constraint) {
-        if (!choice.wish().isAmong(constraint.getRequests())) {
+        if (!choice.subRequest().isListedIn(constraint.getRequests())) {
             return true;
         }
         boolean same = constraint.getMatchAttribute() != null;
         String name = same ? constraint.getMatchAttribute() : constraint.getDistinctAttribute();
         Object value = choice.device().attribute(name);
         return value != null
-                && chosen.stream()
-                        .filter(other ->
-                                other.claim() == choice.claim() && other.wish().isAmong(constraint.getRequests()))
+                && selected.stream()
+                        .filter(other -> other.claim() == choice.claim()
+                                && other.subRequest().isListedIn(constraint.getRequests()))
                         .allMatch(other -> value.equals(other.device().attribute(name)) == same);
     }
 
     /** Returns the node's devices that match a request, whether allocated or not. */
-    private List<CandidateDevice> matching(RequestAlternative alternative, ResourceClaim claim) {
+    private List<CandidateDevice> matchingDevices(RequestAlternative alternative, ResourceClaim claim) {
         if (alternative.all() && state.inventory().isChanging(node)) {
             return List.of(); // the complete set of devices is unknown
         }
@@ -157,15 +157,15 @@ final class DeviceAllocator {
         return devices.stream()
                 .filter(device -> hasCapacity(device, alternative) && toleratesTaints(device, alternative))
                 .filter(device -> {
-                    Value known =
-                            facts.computeIfAbsent(device, each -> each.facts().value());
+                    Value value = celValues.computeIfAbsent(
+                            device, each -> each.facts().value());
                     return DeviceSelectorEvaluator.match(
                                     type.getSpec().getSelectors(),
                                     device,
-                                    known,
+                                    value,
                                     "class " + type.getMetadata().getName())
                             && DeviceSelectorEvaluator.match(
-                                    alternative.selectors(), device, known, "claim " + Key.of(claim));
+                                    alternative.selectors(), device, value, "claim " + Key.of(claim));
                 })
                 .toList();
     }
@@ -173,14 +173,14 @@ final class DeviceAllocator {
     private static boolean hasCapacity(CandidateDevice device, RequestAlternative alternative) {
         Map<String, DeviceCapacity> capacity =
                 Objects.requireNonNullElse(device.device().getCapacity(), Map.of());
-        return alternative.capacity().entrySet().stream().allMatch(needed -> {
-            DeviceCapacity there = capacity.get(needed.getKey());
-            return there != null && isEnough(there.getValue(), needed.getValue());
+        return alternative.capacity().entrySet().stream().allMatch(required -> {
+            DeviceCapacity available = capacity.get(required.getKey());
+            return available != null && isSufficient(available.getValue(), required.getValue());
         });
     }
 
-    private static boolean isEnough(@Nullable Quantity there, Quantity needed) {
-        return there != null && there.getNumericalAmount().compareTo(needed.getNumericalAmount()) >= 0;
+    private static boolean isSufficient(@Nullable Quantity available, Quantity required) {
+        return available != null && available.getNumericalAmount().compareTo(required.getNumericalAmount()) >= 0;
     }
 
     private static boolean toleratesTaints(CandidateDevice device, RequestAlternative alternative) {

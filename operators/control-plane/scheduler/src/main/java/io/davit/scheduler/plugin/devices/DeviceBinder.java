@@ -34,9 +34,9 @@ public final class DeviceBinder {
     }
 
     /** Writes the claims. Returns false if one was modified concurrently or deleted. */
-    public boolean write(List<ResourceClaim> promised) {
+    public boolean write(List<ResourceClaim> assumed) {
         try {
-            promised.forEach(this::write);
+            assumed.forEach(this::write);
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404 || e.getCode() == 409) {
@@ -61,14 +61,14 @@ public final class DeviceBinder {
                 .withMetadata(meta)
                 .editStatus()
                 .editAllocation()
-                .withAllocationTimestamp(allocated(claim))
+                .withAllocationTimestamp(allocationTimestamp(claim))
                 .endAllocation()
                 .endStatus()
                 .build());
     }
 
     /** Returns the allocation timestamp, at which the drivers' binding timeout starts. */
-    private String allocated(ResourceClaim claim) {
+    private String allocationTimestamp(ResourceClaim claim) {
         String before = claim.getStatus().getAllocation().getAllocationTimestamp();
         return before == null ? cluster.now().truncatedTo(ChronoUnit.SECONDS).toString() : before;
     }

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 final class DeviceInventory {
 
     /** Node-local devices, by node name. */
-    private final Map<String, List<CandidateDevice>> own = new HashMap<>();
+    private final Map<String, List<CandidateDevice>> nodeLocal = new HashMap<>();
 
     private final List<CandidateDevice> common = new ArrayList<>();
 
     private final Map<CandidateDevice.Id, CandidateDevice> all = new HashMap<>();
 
     /** The nodes whose pools are being updated or are invalid; an empty name stands for all nodes. */
-    private final Set<String> changing = new HashSet<>();
+    private final Set<String> incompleteNodes = new HashSet<>();
 
     private final SharedCounters counters = new SharedCounters();
 
@@ -76,10 +76,10 @@ final class DeviceInventory {
                 CandidateDevice candidate = CandidateDevice.of(slice, device);
                 String node = candidate.nodeName();
                 if (!usable) {
-                    changing.add(node == null ? "" : node);
+                    incompleteNodes.add(node == null ? "" : node);
                 } else {
                     all.put(candidate.id(), candidate);
-                    (node == null ? common : own.computeIfAbsent(node, any -> new ArrayList<>())).add(candidate);
+                    (node == null ? common : nodeLocal.computeIfAbsent(node, any -> new ArrayList<>())).add(candidate);
                 }
             }
         }
@@ -87,13 +87,13 @@ final class DeviceInventory {
 
     /** Returns the devices that a node can access: local devices first, then shared ones. */
     List<CandidateDevice> of(NodeInfo node) {
-        List<CandidateDevice> found = new ArrayList<>(own.getOrDefault(node.name(), List.of()));
+        List<CandidateDevice> devices = new ArrayList<>(nodeLocal.getOrDefault(node.name(), List.of()));
         for (CandidateDevice each : common) {
-            if (each.isEverywhere() || isSelected(node, each.nodes())) {
-                found.add(each);
+            if (each.isOnAllNodes() || isSelected(node, each.nodes())) {
+                devices.add(each);
             }
         }
-        return found;
+        return devices;
     }
 
     static boolean isSelected(NodeInfo node, @Nullable NodeSelector nodes) {
@@ -103,7 +103,7 @@ final class DeviceInventory {
 
     /** Returns whether the node's list of devices is currently incomplete. */
     boolean isChanging(NodeInfo node) {
-        return changing.contains(node.name()) || changing.contains("");
+        return incompleteNodes.contains(node.name()) || incompleteNodes.contains("");
     }
 
     /** Returns the shared counters before any allocation. */

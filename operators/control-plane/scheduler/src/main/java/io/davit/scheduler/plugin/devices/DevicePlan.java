@@ -17,21 +17,22 @@ public final class DevicePlan {
     /** Returns the claims that change, allocated and reserved for the pod. */
     public static List<ResourceClaim> of(PodInfo pod, NodeInfo node, ClusterSnapshot cluster) {
         PodResourceClaims claims =
-                PodResourceClaims.of(pod.pod(), cluster.known().resourceClaims());
+                PodResourceClaims.of(pod.pod(), cluster.listers().resourceClaims());
         if (claims.all().isEmpty()) {
             return List.of();
         }
         List<ResourceClaim> open = DynamicResourcesFilter.open(claims);
-        DeviceAllocationState state = DeviceAllocationState.of(cluster.known());
+        DeviceAllocationState state = DeviceAllocationState.of(cluster.listers());
         List<DeviceAllocator.Choice> choices =
                 new DeviceAllocator(open, node, state).find().orElse(List.of());
         List<ResourceClaim> changed = new ArrayList<>();
         for (ResourceClaim claim : claims.all()) {
             int number = open.indexOf(claim);
             if (number >= 0) {
-                List<DeviceAllocator.Choice> own =
+                List<DeviceAllocator.Choice> claimChoices =
                         choices.stream().filter(each -> each.claim() == number).toList();
-                changed.add(reserved(pod, claim, new AllocationResults(claim, own, state, node.name()).result()));
+                changed.add(
+                        reserved(pod, claim, new AllocationResults(claim, claimChoices, state, node.name()).result()));
             } else if (!PodResourceClaims.isReservedFor(pod.pod(), claim)) {
                 changed.add(reserved(pod, claim, claim.getStatus().getAllocation()));
             }

@@ -16,7 +16,7 @@ import java.util.Map;
 /** Evaluates the CEL expressions of device selectors. */
 final class DeviceSelectorEvaluator {
 
-    private static final int MOST = 200;
+    private static final int CACHE_SIZE = 200;
 
     /** An LRU cache of compiled expressions. */
     private static final Map<String, Compilation> COMPILED =
@@ -25,7 +25,7 @@ final class DeviceSelectorEvaluator {
 
                 @Override
                 protected boolean removeEldestEntry(Map.Entry<String, Compilation> eldest) {
-                    return size() > MOST;
+                    return size() > CACHE_SIZE;
                 }
             });
 
@@ -37,37 +37,39 @@ final class DeviceSelectorEvaluator {
      * @param owner the selectors' source, for messages, such as {@code class gpu}
      * @throws SchedulingException if a selector cannot be evaluated
      */
-    static boolean match(List<DeviceSelector> selectors, CandidateDevice device, Value facts, String owner) {
+    static boolean match(List<DeviceSelector> selectors, CandidateDevice device, Value deviceValue, String owner) {
         for (int i = 0; i < selectors.size(); i++) {
-            String place = "%s: selector #%d".formatted(owner, i);
+            String location = "%s: selector #%d".formatted(owner, i);
             if (selectors.get(i).getCel() == null) {
-                throw failure(place + ": CEL expression empty (unsupported selector type?)");
+                throw failure(location + ": CEL expression empty (unsupported selector type?)");
             }
-            if (!matches(selectors.get(i).getCel().getExpression(), device, facts, place)) {
+            if (!matches(selectors.get(i).getCel().getExpression(), device, deviceValue, location)) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean matches(String expression, CandidateDevice device, Value facts, String place) {
+    private static boolean matches(String expression, CandidateDevice device, Value deviceValue, String location) {
         return switch (COMPILED.computeIfAbsent(expression, DeviceSelectorEvaluator::compile)) {
             case Compilation.Compiled compiled -> {
-                Outcome outcome = compiled.program().evaluate(Map.of(DeviceFacts.DEVICE, facts), Budget.perObject());
+                Outcome outcome =
+                        compiled.program().evaluate(Map.of(DeviceFacts.DEVICE, deviceValue), Budget.perObject());
                 yield switch (outcome) {
                     case Outcome.Result(Value value) -> value.isTrue();
                     case Outcome.Failed(String message) ->
-                        throw failure("%s on device %s: CEL runtime error: %s".formatted(place, device.id(), message));
+                        throw failure(
+                                "%s on device %s: CEL runtime error: %s".formatted(location, device.id(), message));
                     case Outcome.OverBudget ignored ->
                         throw failure("%s on device %s: CEL runtime error: %s"
-                                .formatted(place, device.id(), Outcome.OverBudget.STOPPED));
+                                .formatted(location, device.id(), Outcome.OverBudget.STOPPED));
                 };
             }
             case Compilation.Rejected rejected ->
-                throw failure("%s: CEL compile error: %s".formatted(place, rejected.message()));
+                throw failure("%s: CEL compile error: %s".formatted(location, rejected.message()));
             case Compilation.Mistyped mistyped ->
                 throw failure("%s: CEL compile error: must evaluate to bool or the unknown type, not %s"
-                        .formatted(place, mistyped.found()));
+                        .formatted(location, mistyped.found()));
         };
     }
 

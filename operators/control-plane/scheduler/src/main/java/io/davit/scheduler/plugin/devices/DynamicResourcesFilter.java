@@ -22,13 +22,13 @@ import java.util.Optional;
  */
 public final class DynamicResourcesFilter {
 
-    private static final int MOST_PODS = 256;
+    private static final int MAX_PODS = 256;
 
     private DynamicResourcesFilter() {}
 
     public static Check of(PodInfo pod, ClusterSnapshot cluster) {
         PodResourceClaims claims =
-                PodResourceClaims.of(pod.pod(), cluster.known().resourceClaims());
+                PodResourceClaims.of(pod.pod(), cluster.listers().resourceClaims());
         if (!claims.problem().isEmpty()) {
             return new Rejection(claims.problem());
         }
@@ -38,7 +38,7 @@ public final class DynamicResourcesFilter {
         if (claims.all().stream().anyMatch(claim -> isFull(pod, claim))) {
             return new Rejection("resourceclaim in use");
         }
-        DeviceAllocationState state = DeviceAllocationState.of(cluster.known());
+        DeviceAllocationState state = DeviceAllocationState.of(cluster.listers());
         List<ResourceClaim> open = open(claims);
         Optional<String> problem = open.stream()
                 .flatMap(claim -> claim.getSpec().getDevices().getRequests().stream())
@@ -50,11 +50,11 @@ public final class DynamicResourcesFilter {
     private static List<Reason> reasons(
             NodeInfo node, PodResourceClaims claims, List<ResourceClaim> open, DeviceAllocationState state) {
         if (!open.isEmpty() && new DeviceAllocator(open, node, state).find().isEmpty()) {
-            return Reason.lasting("cannot allocate all claims");
+            return Reason.unresolvable("cannot allocate all claims");
         }
         return claims.all().stream().allMatch(claim -> isAvailable(claim, node))
                 ? List.of()
-                : Reason.lasting("resourceclaim not available on the node");
+                : Reason.unresolvable("resourceclaim not available on the node");
     }
 
     static List<ResourceClaim> open(PodResourceClaims claims) {
@@ -65,7 +65,7 @@ public final class DynamicResourcesFilter {
 
     private static boolean isFull(PodInfo pod, ResourceClaim claim) {
         return claim.getStatus() != null
-                && claim.getStatus().getReservedFor().size() >= MOST_PODS
+                && claim.getStatus().getReservedFor().size() >= MAX_PODS
                 && !PodResourceClaims.isReservedFor(pod.pod(), claim);
     }
 
@@ -88,7 +88,7 @@ public final class DynamicResourcesFilter {
 
     /** Returns an allocated claim that no other pod uses and that restricts the pod to nodes where it does not fit. */
     public static Optional<ResourceClaim> idle(PodInfo pod, ClusterSnapshot cluster) {
-        return PodResourceClaims.of(pod.pod(), cluster.known().resourceClaims()).all().stream()
+        return PodResourceClaims.of(pod.pod(), cluster.listers().resourceClaims()).all().stream()
                 .filter(claim -> PodResourceClaims.isAllocated(claim)
                         && claim.getStatus().getReservedFor().stream()
                                 .allMatch(user -> pod.uid().equals(user.getUid()))

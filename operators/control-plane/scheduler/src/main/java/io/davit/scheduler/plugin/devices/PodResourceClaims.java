@@ -28,30 +28,30 @@ public record PodResourceClaims(List<ResourceClaim> all, String problem) {
         return !pod.getSpec().getResourceClaims().isEmpty();
     }
 
-    public static PodResourceClaims of(Pod pod, ObjectLister<ResourceClaim> known) {
+    public static PodResourceClaims of(Pod pod, ObjectLister<ResourceClaim> lister) {
         if (!areUsed(pod)) {
             return NONE;
         }
         String namespace = pod.getMetadata().getNamespace();
         List<ResourceClaim> claims = new ArrayList<>();
         for (PodResourceClaim use : pod.getSpec().getResourceClaims()) {
-            Optional<PodResourceClaimStatus> made = made(pod, use);
-            boolean own = use.getResourceClaimName() == null;
-            if (own && made.isEmpty()) {
+            Optional<PodResourceClaimStatus> created = generatedStatus(pod, use);
+            boolean fromTemplate = use.getResourceClaimName() == null;
+            if (fromTemplate && created.isEmpty()) {
                 return missing("pod \"%s\": ResourceClaim not created yet".formatted(Key.of(pod)));
             }
-            String name = own ? made.get().getResourceClaimName() : use.getResourceClaimName();
+            String name = fromTemplate ? created.get().getResourceClaimName() : use.getResourceClaimName();
             if (name == null) {
                 continue; // the claim was not needed
             }
-            Optional<ResourceClaim> claim = known.get(new Key(namespace, name));
+            Optional<ResourceClaim> claim = lister.get(new Key(namespace, name));
             if (claim.isEmpty()) {
                 return missing("resourceclaim.resource.k8s.io \"%s\" not found".formatted(name));
             }
             if (claim.get().getMetadata().getDeletionTimestamp() != null) {
                 return missing("resourceclaim \"%s\" is being deleted".formatted(name));
             }
-            if (own && !isOwnedBy(pod, claim.get())) {
+            if (fromTemplate && !isOwnedBy(pod, claim.get())) {
                 return missing("ResourceClaim %s/%s was not created for pod %s (pod is not owner)"
                         .formatted(namespace, name, Key.of(pod)));
             }
@@ -67,7 +67,7 @@ public record PodResourceClaims(List<ResourceClaim> all, String problem) {
                 || isOwnedBy(pod, claim);
     }
 
-    private static Optional<PodResourceClaimStatus> made(Pod pod, PodResourceClaim use) {
+    private static Optional<PodResourceClaimStatus> generatedStatus(Pod pod, PodResourceClaim use) {
         return pod.getStatus() == null
                 ? Optional.empty()
                 : pod.getStatus().getResourceClaimStatuses().stream()

@@ -75,12 +75,12 @@ record RequestAlternative(
         return Objects.requireNonNullElse(count, 1L);
     }
 
-    private static Map<String, Quantity> capacity(@Nullable CapacityRequirements needed) {
-        return needed == null || needed.getRequests() == null ? Map.of() : needed.getRequests();
+    private static Map<String, Quantity> capacity(@Nullable CapacityRequirements required) {
+        return required == null || required.getRequests() == null ? Map.of() : required.getRequests();
     }
 
     /** Returns whether the list of request names includes this one. An empty list includes all. */
-    boolean isAmong(List<String> requests) {
+    boolean isListedIn(List<String> requests) {
         return requests.isEmpty() || requests.contains(request) || requests.contains(name);
     }
 }

@@ -36,21 +36,21 @@ final class SharedCounters {
     }
 
     /** Consumes the device's counters. Returns false, and consumes nothing, if any is insufficient. */
-    boolean take(CandidateDevice device) {
+    boolean tryConsume(CandidateDevice device) {
         if (device.device().getConsumesCounters().isEmpty()) {
             return true;
         }
         change(device, BigDecimal.ONE.negate());
-        boolean enough = device.device().getConsumesCounters().stream()
+        boolean available = device.device().getConsumesCounters().stream()
                 .flatMap(each -> each.getCounters().keySet().stream().map(counter -> name(device, each, counter)))
                 .allMatch(name -> left.getOrDefault(name, BigDecimal.ZERO).signum() >= 0);
-        if (!enough) {
-            giveBack(device);
+        if (!available) {
+            release(device);
         }
-        return enough;
+        return available;
     }
 
-    void giveBack(CandidateDevice device) {
+    void release(CandidateDevice device) {
         change(device, BigDecimal.ONE);
     }
 

@@ -21,35 +21,35 @@ public final class DeclaredFeatures {
     private DeclaredFeatures() {}
 
     public static Check of(PodInfo pod) {
-        List<String> needed = needed(pod.pod().getSpec());
-        if (needed.isEmpty()) {
+        List<String> required = requiredBy(pod.pod().getSpec());
+        if (required.isEmpty()) {
             return FilterPlugin.ANY_NODE;
         }
         return node -> {
-            List<String> missing = new ArrayList<>(needed);
-            missing.removeAll(declared(node.node()));
+            List<String> missing = new ArrayList<>(required);
+            missing.removeAll(declaredBy(node.node()));
             return missing.isEmpty()
                     ? List.of()
-                    : Reason.lasting("node declared features check failed - unsatisfied requirements: "
+                    : Reason.unresolvable("node declared features check failed - unsatisfied requirements: "
                             + String.join(", ", missing));
         };
     }
 
-    private static List<String> declared(Node node) {
+    private static List<String> declaredBy(Node node) {
         return node.getStatus() == null ? List.of() : node.getStatus().getDeclaredFeatures();
     }
 
-    private static List<String> needed(PodSpec pod) {
-        List<String> needed = new ArrayList<>();
+    private static List<String> requiredBy(PodSpec pod) {
+        List<String> required = new ArrayList<>();
         boolean restartsAll = Stream.concat(pod.getContainers().stream(), pod.getInitContainers().stream())
                 .flatMap(container -> container.getRestartPolicyRules().stream())
                 .anyMatch(rule -> "RestartAllContainers".equals(rule.getAction()));
         if (restartsAll) {
-            needed.add("RestartAllContainersOnContainerExits");
+            required.add("RestartAllContainersOnContainerExits");
         }
         if (Boolean.TRUE.equals(pod.getHostNetwork()) && Boolean.FALSE.equals(pod.getHostUsers())) {
-            needed.add("UserNamespacesHostNetworkSupport");
+            required.add("UserNamespacesHostNetworkSupport");
         }
-        return needed;
+        return required;
     }
 }

@@ -23,7 +23,7 @@ public final class NodeFilters {
     private NodeFilters() {}
 
     public static Check schedulable(PodInfo pod) {
-        boolean anyway = Taints.untolerated(
+        boolean tolerated = Taints.findUntolerated(
                         List.of(new TaintBuilder()
                                 .withKey("node.kubernetes.io/unschedulable")
                                 .withEffect(Taints.NO_SCHEDULE)
@@ -31,28 +31,30 @@ public final class NodeFilters {
                         pod.pod().getSpec().getTolerations(),
                         HARD)
                 .isEmpty();
-        return node -> anyway || !node.isUnschedulable() ? List.of() : Reason.lasting("node(s) were unschedulable");
+        return node ->
+                tolerated || !node.isUnschedulable() ? List.of() : Reason.unresolvable("node(s) were unschedulable");
     }
 
-    public static Check named(PodInfo pod) {
+    public static Check nodeName(PodInfo pod) {
         String name = pod.pod().getSpec().getNodeName();
         if (name == null || name.isEmpty()) {
             return FilterPlugin.ANY_NODE;
         }
-        return node ->
-                name.equals(node.name()) ? List.of() : Reason.lasting("node(s) didn't match the requested node name");
+        return node -> name.equals(node.name())
+                ? List.of()
+                : Reason.unresolvable("node(s) didn't match the requested node name");
     }
 
-    public static Check tainted(PodInfo pod) {
+    public static Check taintToleration(PodInfo pod) {
         return node -> node.taints().isEmpty()
                 ? List.of()
-                : Taints.untolerated(node.taints(), pod.pod().getSpec().getTolerations(), HARD)
-                        .map(taint -> Reason.lasting("node(s) had untolerated taint(s)"))
+                : Taints.findUntolerated(node.taints(), pod.pod().getSpec().getTolerations(), HARD)
+                        .map(taint -> Reason.unresolvable("node(s) had untolerated taint(s)"))
                         .orElse(List.of());
     }
 
     /** Returns whether the pod places no restriction on nodes. */
-    public static boolean isAnywhere(PodSpec spec) {
+    public static boolean isUnconstrained(PodSpec spec) {
         return (spec.getNodeSelector() == null || spec.getNodeSelector().isEmpty())
                 && (spec.getAffinity() == null || spec.getAffinity().getNodeAffinity() == null);
     }
@@ -60,10 +62,10 @@ public final class NodeFilters {
     /** Checks the node selector and affinity. If the affinity lists node names, other nodes get a separate reason. */
     public static Check selected(PodInfo pod) {
         PodSpec spec = pod.pod().getSpec();
-        if (isAnywhere(spec)) {
+        if (isUnconstrained(spec)) {
             return FilterPlugin.ANY_NODE;
         }
-        boolean named = NodeMatcher.required(spec)
+        boolean selectsByName = NodeMatcher.required(spec)
                 .map(terms -> !terms.isEmpty()
                         && terms.stream()
                                 .allMatch(term -> term.getMatchFields().stream()
@@ -73,12 +75,12 @@ public final class NodeFilters {
             if (NodeMatcher.allow(spec, node.node())) {
                 return List.of();
             }
-            boolean meant = named
+            boolean nameMatches = selectsByName
                     && NodeMatcher.required(spec).orElse(List.of()).stream()
                             .flatMap(term -> term.getMatchFields().stream())
                             .anyMatch(field -> field.getValues().contains(node.name()));
-            return Reason.lasting(
-                    named && !meant
+            return Reason.unresolvable(
+                    selectsByName && !nameMatches
                             ? "node(s) didn't satisfy plugin(s) [NodeAffinity]"
                             : "node(s) didn't match Pod's node affinity/selector");
         };
@@ -103,12 +105,12 @@ public final class NodeFilters {
         String[] resources = requests.keySet().toArray(String[]::new);
         long[] amounts = requests.values().stream().mapToLong(Long::longValue).toArray();
         return node -> {
-            boolean tooMany = node.isFull();
-            boolean tooMuch = false;
+            boolean tooManyPods = node.isFull();
+            boolean insufficient = false;
             for (int i = 0; i < resources.length; i++) {
-                tooMuch |= amounts[i] > node.free(resources[i]);
+                insufficient |= amounts[i] > node.free(resources[i]);
             }
-            return tooMany || tooMuch ? lack(node, requests, tooMany) : List.of();
+            return tooManyPods || insufficient ? insufficientResources(node, requests, tooManyPods) : List.of();
         };
     }
 
@@ -117,9 +119,9 @@ public final class NodeFilters {
         return "Insufficient " + resource;
     }
 
-    private static List<Reason> lack(NodeInfo node, Map<String, Long> requests, boolean tooMany) {
+    private static List<Reason> insufficientResources(NodeInfo node, Map<String, Long> requests, boolean tooManyPods) {
         List<Reason> reasons = new ArrayList<>();
-        if (tooMany) {
+        if (tooManyPods) {
             reasons.add(new Reason("Too many pods", true));
         }
         requests.forEach((resource, amount) -> {

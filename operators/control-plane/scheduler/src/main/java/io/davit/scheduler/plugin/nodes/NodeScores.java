@@ -3,7 +3,7 @@ package io.davit.scheduler.plugin.nodes;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodInfo;
-import io.davit.scheduler.configuration.ProfileSettings.Packing;
+import io.davit.scheduler.configuration.ProfileSettings.ScoringStrategy;
 import io.davit.scheduler.plugin.ScorePlugin;
 import io.davit.scheduler.predicates.NodeMatcher;
 import io.davit.scheduler.predicates.PodRequests;
@@ -25,9 +25,9 @@ public final class NodeScores {
     private static final List<String> COMPARED = List.of(PodRequests.CPU, PodRequests.MEMORY);
 
     /** The range of image sizes that affects the score; sizes outside it are clamped. */
-    private static final long SMALLEST = 23L << 20;
+    private static final long MIN_IMAGE_BYTES = 23L << 20;
 
-    private static final long LARGEST = 1000L << 20;
+    private static final long MAX_IMAGE_BYTES = 1000L << 20;
 
     private NodeScores() {}
 
@@ -38,15 +38,16 @@ public final class NodeScores {
                 node -> node.taints().isEmpty()
                         ? 0
                         : node.taints().stream()
-                                .filter(taint -> Taints.untolerated(
+                                .filter(taint -> Taints.findUntolerated(
                                                 List.of(taint),
                                                 pod.pod().getSpec().getTolerations(),
                                                 List.of(Taints.PREFER_NO_SCHEDULE))
                                         .isPresent())
                                 .count());
-        long most = most(counts);
+        long max = max(counts);
         return Arrays.stream(counts)
-                .map(count -> most == 0 ? ScorePlugin.MOST : ScorePlugin.MOST - ScorePlugin.MOST * count / most)
+                .map(count ->
+                        max == 0 ? ScorePlugin.MAX_SCORE : ScorePlugin.MAX_SCORE - ScorePlugin.MAX_SCORE * count / max)
                 .toArray();
     }
 
@@ -66,25 +67,25 @@ public final class NodeScores {
                         .filter(term -> NodeMatcher.matches(term.getPreference(), node.node()))
                         .mapToLong(PreferredSchedulingTerm::getWeight)
                         .sum());
-        long most = most(sums);
+        long max = max(sums);
         return Arrays.stream(sums)
-                .map(sum -> most == 0 ? 0 : ScorePlugin.MOST * sum / most)
+                .map(sum -> max == 0 ? 0 : ScorePlugin.MAX_SCORE * sum / max)
                 .toArray();
     }
 
     /** Scores nodes by their free or their requested percentage, depending on the strategy. */
-    public static long[] packed(PodInfo pod, List<NodeInfo> nodes, Packing packing) {
+    public static long[] resourcesFit(PodInfo pod, List<NodeInfo> nodes, ScoringStrategy strategy) {
         long[] sums = new long[nodes.size()];
         int[] weights = new int[nodes.size()];
-        packing.weights().forEach((resource, weight) -> {
-            long asked = pod.weights().getOrDefault(resource, 0L);
+        strategy.weights().forEach((resource, weight) -> {
+            long requested = pod.weights().getOrDefault(resource, 0L);
             for (int i = 0; i < sums.length; i++) {
                 NodeInfo node = nodes.get(i);
                 long all = node.allocatable(resource);
                 if (all > 0) {
-                    long used = node.weight(resource) + asked;
-                    long counted = packing.full() ? Math.min(used, all) : Math.max(all - used, 0);
-                    sums[i] += (long) ((double) counted * ScorePlugin.MOST / all) * weight;
+                    long used = node.weight(resource) + requested;
+                    long counted = strategy.full() ? Math.min(used, all) : Math.max(all - used, 0);
+                    sums[i] += (long) ((double) counted * ScorePlugin.MAX_SCORE / all) * weight;
                     weights[i] += weight;
                 }
             }
@@ -100,7 +101,7 @@ public final class NodeScores {
         }
         List<String> images = Stream.concat(
                         pod.pod().getSpec().getInitContainers().stream(), pod.pod().getSpec().getContainers().stream())
-                .map(container -> tagged(Objects.requireNonNullElse(container.getImage(), "")))
+                .map(container -> withDefaultTag(Objects.requireNonNullElse(container.getImage(), "")))
                 .toList();
         Map<String, Double> shares = new HashMap<>();
         for (String image : images) {
@@ -109,36 +110,40 @@ public final class NodeScores {
                     .count();
             shares.put(image, (double) having / cluster.nodes().size());
         }
-        long most = LARGEST * images.size();
+        long max = MAX_IMAGE_BYTES * images.size();
         return ScorePlugin.each(nodes, node -> {
             long sum = 0;
             for (String image : images) {
                 sum += (long) (node.images().getOrDefault(image, 0L) * shares.getOrDefault(image, 0.0));
             }
-            return ScorePlugin.MOST * (Math.clamp(sum, SMALLEST, most) - SMALLEST) / (most - SMALLEST);
+            return ScorePlugin.MAX_SCORE
+                    * (Math.clamp(sum, MIN_IMAGE_BYTES, max) - MIN_IMAGE_BYTES)
+                    / (max - MIN_IMAGE_BYTES);
         });
     }
 
     /** Adds the default tag, so that the name matches those that nodes report. */
-    private static String tagged(String image) {
+    private static String withDefaultTag(String image) {
         return image.lastIndexOf(':') > image.lastIndexOf('/') ? image : image + ":latest";
     }
 
     /** Prefers nodes where the pod improves the balance between CPU and memory requests. */
-    public static long[] balanced(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
-        boolean asks = COMPARED.stream().anyMatch(resource -> pod.requests().getOrDefault(resource, 0L) > 0);
-        if (!asks) {
+    public static long[] balancedAllocation(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
+        boolean hasRequests =
+                COMPARED.stream().anyMatch(resource -> pod.requests().getOrDefault(resource, 0L) > 0);
+        if (!hasRequests) {
             return new long[nodes.size()];
         }
         return ScorePlugin.each(
                 nodes,
-                node -> ScorePlugin.MOST / 2 + (ScorePlugin.MOST / 2 + balance(node, pod) - balance(node, null)) / 2);
+                node -> ScorePlugin.MAX_SCORE / 2
+                        + (ScorePlugin.MAX_SCORE / 2 + balance(node, pod) - balance(node, null)) / 2);
     }
 
     private static long balance(NodeInfo node, @Nullable PodInfo more) {
         double cpu = used(node, more, PodRequests.CPU);
         double memory = used(node, more, PodRequests.MEMORY);
-        return (long) ((1 - Math.abs(cpu - memory) / 2) * ScorePlugin.MOST);
+        return (long) ((1 - Math.abs(cpu - memory) / 2) * ScorePlugin.MAX_SCORE);
     }
 
     private static double used(NodeInfo node, @Nullable PodInfo more, String resource) {
@@ -148,7 +153,7 @@ public final class NodeScores {
         return all == 0 ? 1 : Math.min(1, (double) requested / all);
     }
 
-    private static long most(long[] values) {
+    private static long max(long[] values) {
         return Arrays.stream(values).max().orElse(0);
     }
 }

@@ -57,10 +57,10 @@ final class DomainCounts {
             return 0;
         }
         int count = counts.getOrDefault(new Domain(key, value), 0);
-        return node == node.origin() ? count : count + on(node, key) - on(node.origin(), key);
+        return node == node.origin() ? count : count + countFor(node, key) - countFor(node.origin(), key);
     }
 
-    private int on(NodeInfo node, String key) {
+    private int countFor(NodeInfo node, String key) {
         int count = 0;
         for (PodInfo pod : node.pods()) {
             for (String each : keys.apply(pod)) {

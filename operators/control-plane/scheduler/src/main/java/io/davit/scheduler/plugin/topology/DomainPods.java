@@ -37,16 +37,16 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
         List<String> keys =
                 all.stream().map(TopologySpreadConstraint::getTopologyKey).toList();
         boolean anyNode = isAnyNode(pod, constraint);
-        Predicate<NodeInfo> counts = node -> hasAll(node, keys) && (anyNode || isMeant(node, pod, constraint));
+        Predicate<NodeInfo> counts = node -> hasAll(node, keys) && (anyNode || isEligible(node, pod, constraint));
         Map<String, Integer> pods = new HashMap<>();
-        if (TopologyScores.isUsual(constraint)) {
+        if (TopologyScores.isDefault(constraint)) {
             for (Siblings each : cluster.pods().siblings(pod.controller())) {
                 if (counts.test(each.node())) {
                     pods.merge(String.valueOf(each.node().label(key)), each.count(), Integer::sum);
                 }
             }
         } else {
-            for (Located each : cluster.pods().meant(constraint.getLabelSelector())) {
+            for (Located each : cluster.pods().candidates(constraint.getLabelSelector())) {
                 if (matches(constraint, pod, each.pod()) && counts.test(each.node())) {
                     pods.merge(String.valueOf(each.node().label(key)), 1, Integer::sum);
                 }
@@ -72,7 +72,7 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
     }
 
     /** Returns the smallest pod count of any domain. */
-    int fewest() {
+    int minCount() {
         return pods.size() < domains.size()
                 ? 0
                 : pods.values().stream().mapToInt(Integer::intValue).min().orElse(0);
@@ -94,11 +94,11 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
     private static boolean isAnyNode(PodInfo pod, TopologySpreadConstraint constraint) {
         return !"Honor".equals(constraint.getNodeTaintsPolicy())
                 && ("Ignore".equals(constraint.getNodeAffinityPolicy())
-                        || NodeFilters.isAnywhere(pod.pod().getSpec()));
+                        || NodeFilters.isUnconstrained(pod.pod().getSpec()));
     }
 
     static boolean counts(NodeInfo node, PodInfo pod, TopologySpreadConstraint constraint, List<String> keys) {
-        return hasAll(node, keys) && (isAnyNode(pod, constraint) || isMeant(node, pod, constraint));
+        return hasAll(node, keys) && (isAnyNode(pod, constraint) || isEligible(node, pod, constraint));
     }
 
     private static boolean hasAll(NodeInfo node, List<String> keys) {
@@ -110,11 +110,11 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
         return true;
     }
 
-    private static boolean isMeant(NodeInfo node, PodInfo pod, TopologySpreadConstraint constraint) {
+    private static boolean isEligible(NodeInfo node, PodInfo pod, TopologySpreadConstraint constraint) {
         PodSpec spec = pod.pod().getSpec();
         return ("Ignore".equals(constraint.getNodeAffinityPolicy()) || NodeMatcher.allow(spec, node.node()))
                 && (!"Honor".equals(constraint.getNodeTaintsPolicy())
-                        || Taints.untolerated(
+                        || Taints.findUntolerated(
                                         node.taints(),
                                         spec.getTolerations(),
                                         List.of(Taints.NO_SCHEDULE, Taints.NO_EXECUTE))

@@ -20,28 +20,29 @@ public final class InterPodAffinityFilter {
     private InterPodAffinityFilter() {}
 
     public static Check of(PodInfo pod, ClusterSnapshot cluster) {
-        List<PodAffinityTerm> near = pod.terms().near();
-        List<PodAffinityTerm> apart = pod.terms().apart();
-        List<String> wantedKeys = keys(near);
-        DomainCounts wanted = new DomainCounts(
-                near.isEmpty()
+        List<PodAffinityTerm> affinity = pod.terms().affinity();
+        List<PodAffinityTerm> antiAffinity = pod.terms().antiAffinity();
+        List<String> affinityKeys = keys(affinity);
+        DomainCounts desired = new DomainCounts(
+                affinity.isEmpty()
                         ? List.of()
-                        : cluster.pods().meant(near.getFirst().getLabelSelector()),
-                other -> meanAll(near, pod, other, cluster) ? wantedKeys : List.of());
+                        : cluster.pods().candidates(affinity.getFirst().getLabelSelector()),
+                other -> meanAll(affinity, pod, other, cluster) ? affinityKeys : List.of());
         DomainCounts shunned = new DomainCounts(
-                apart.isEmpty() ? List.of() : cluster.pods().meantByAny(apart),
-                other -> meaning(apart, pod, other, cluster));
+                antiAffinity.isEmpty() ? List.of() : cluster.pods().candidatesOfAny(antiAffinity),
+                other -> matchingTopologyKeys(antiAffinity, pod, other, cluster));
         DomainCounts shunning = new DomainCounts(
-                cluster.pods().choosyAbout(pod), other -> meaning(other.terms().apart(), other, pod, cluster));
+                cluster.pods().withAffinityFor(pod),
+                other -> matchingTopologyKeys(other.terms().antiAffinity(), other, pod, cluster));
         // The first pod of a group with affinity to itself may be scheduled anywhere.
-        boolean first = wanted.isEmpty() && meanAll(near, pod, pod, cluster);
+        boolean first = desired.isEmpty() && meanAll(affinity, pod, pod, cluster);
         return node -> {
-            for (String key : wantedKeys) {
-                if (node.label(key) == null || !(first || wanted.at(node, key) > 0)) {
-                    return Reason.lasting("node(s) didn't match pod affinity rules");
+            for (String key : affinityKeys) {
+                if (node.label(key) == null || !(first || desired.at(node, key) > 0)) {
+                    return Reason.unresolvable("node(s) didn't match pod affinity rules");
                 }
             }
-            if (!apart.isEmpty() && shunned.isAnyNear(node)) {
+            if (!antiAffinity.isEmpty() && shunned.isAnyNear(node)) {
                 return Reason.solvable("node(s) didn't match pod anti-affinity rules");
             }
             return shunning.isAnyNear(node)
@@ -59,7 +60,7 @@ public final class InterPodAffinityFilter {
     }
 
     /** Returns the topology keys of the pod's terms that match the other pod. */
-    private static List<String> meaning(
+    private static List<String> matchingTopologyKeys(
             List<PodAffinityTerm> terms, PodInfo pod, PodInfo other, ClusterSnapshot cluster) {
         return terms.isEmpty()
                 ? List.of()

@@ -20,11 +20,11 @@ import java.util.Map;
 public final class TopologyScores {
 
     /** The default constraints for pods without their own, which spread the pods of one controller. */
-    static final List<TopologySpreadConstraint> USUAL =
-            List.of(usual("kubernetes.io/hostname", 3), usual("topology.kubernetes.io/zone", 5));
+    static final List<TopologySpreadConstraint> DEFAULT_CONSTRAINTS = List.of(
+            defaultConstraint("kubernetes.io/hostname", 3), defaultConstraint("topology.kubernetes.io/zone", 5));
 
     /** The raw score of a node that lacks a topology key. */
-    private static final long UNKNOWN = -1;
+    private static final long INVALID_SCORE = -1;
 
     private TopologyScores() {}
 
@@ -32,11 +32,11 @@ public final class TopologyScores {
      * Returns whether this is a default constraint. Compares by identity, because it is called for every scheduled pod.
      */
     @SuppressWarnings("ReferenceEquality")
-    static boolean isUsual(TopologySpreadConstraint constraint) {
-        return constraint == USUAL.getFirst() || constraint == USUAL.getLast();
+    static boolean isDefault(TopologySpreadConstraint constraint) {
+        return constraint == DEFAULT_CONSTRAINTS.getFirst() || constraint == DEFAULT_CONSTRAINTS.getLast();
     }
 
-    private static TopologySpreadConstraint usual(String key, int skew) {
+    private static TopologySpreadConstraint defaultConstraint(String key, int skew) {
         return new TopologySpreadConstraintBuilder()
                 .withTopologyKey(key)
                 .withMaxSkew(skew)
@@ -50,7 +50,7 @@ public final class TopologyScores {
         }
         return pod.controller().isEmpty()
                 ? List.of()
-                : USUAL.stream()
+                : DEFAULT_CONSTRAINTS.stream()
                         .filter(each -> nodes.stream().allMatch(node -> node.label(each.getTopologyKey()) != null))
                         .toList();
     }
@@ -73,20 +73,20 @@ public final class TopologyScores {
                 TopologySpreadConstraint constraint = constraints.get(i);
                 String domain = node.label(constraint.getTopologyKey());
                 if (domain == null) {
-                    return UNKNOWN;
+                    return INVALID_SCORE;
                 }
                 sum += counts.get(i).in(domain) * weights[i] + constraint.getMaxSkew() - 1;
             }
             return Math.round(sum);
         });
         LongSummaryStatistics all =
-                Arrays.stream(sums).filter(sum -> sum != UNKNOWN).summaryStatistics();
+                Arrays.stream(sums).filter(sum -> sum != INVALID_SCORE).summaryStatistics();
         return Arrays.stream(sums)
-                .map(sum -> sum == UNKNOWN
+                .map(sum -> sum == INVALID_SCORE
                         ? 0
                         : all.getMax() == 0
-                                ? ScorePlugin.MOST
-                                : ScorePlugin.MOST * (all.getMax() + all.getMin() - sum) / all.getMax())
+                                ? ScorePlugin.MAX_SCORE
+                                : ScorePlugin.MAX_SCORE * (all.getMax() + all.getMin() - sum) / all.getMax())
                 .toArray();
     }
 
@@ -94,16 +94,16 @@ public final class TopologyScores {
     public static long[] nearness(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
         Wishes wishes = new Wishes(cluster);
         if (pod.terms().prefer()) {
-            for (Located each : cluster.pods().meantByAny(pod.terms().rather())) {
+            for (Located each : cluster.pods().candidatesOfAny(pod.terms().rather())) {
                 wishes.add(pod.terms().ratherNear(), 1, pod, each.pod(), each.node());
                 wishes.add(pod.terms().ratherApart(), -1, pod, each.pod(), each.node());
             }
         }
-        for (Located each : cluster.pods().choosyAbout(pod)) {
+        for (Located each : cluster.pods().withAffinityFor(pod)) {
             AffinityTerms terms = each.pod().terms();
             wishes.add(terms.ratherNear(), 1, each.pod(), pod, each.node());
             wishes.add(terms.ratherApart(), -1, each.pod(), pod, each.node());
-            terms.near().forEach(term -> wishes.add(term, 1, each.pod(), pod, each.node()));
+            terms.affinity().forEach(term -> wishes.add(term, 1, each.pod(), pod, each.node()));
         }
         if (wishes.weights.isEmpty()) {
             return new long[nodes.size()];
@@ -112,7 +112,7 @@ public final class TopologyScores {
         LongSummaryStatistics all = Arrays.stream(sums).summaryStatistics();
         long range = all.getMax() - all.getMin();
         return Arrays.stream(sums)
-                .map(sum -> range == 0 ? 0 : ScorePlugin.MOST * (sum - all.getMin()) / range)
+                .map(sum -> range == 0 ? 0 : ScorePlugin.MAX_SCORE * (sum - all.getMin()) / range)
                 .toArray();
     }
 
@@ -126,15 +126,15 @@ public final class TopologyScores {
             this.cluster = cluster;
         }
 
-        void add(List<WeightedPodAffinityTerm> terms, int sign, PodInfo says, PodInfo meant, NodeInfo node) {
+        void add(List<WeightedPodAffinityTerm> terms, int sign, PodInfo owner, PodInfo info, NodeInfo node) {
             for (WeightedPodAffinityTerm term : terms) {
-                add(term.getPodAffinityTerm(), (long) sign * term.getWeight(), says, meant, node);
+                add(term.getPodAffinityTerm(), (long) sign * term.getWeight(), owner, info, node);
             }
         }
 
-        void add(PodAffinityTerm term, long weight, PodInfo says, PodInfo meant, NodeInfo node) {
+        void add(PodAffinityTerm term, long weight, PodInfo owner, PodInfo info, NodeInfo node) {
             String value = node.label(term.getTopologyKey());
-            if (value != null && AffinityTerms.mean(term, says, meant, cluster)) {
+            if (value != null && AffinityTerms.mean(term, owner, info, cluster)) {
                 weights.computeIfAbsent(term.getTopologyKey(), unused -> new HashMap<>())
                         .merge(value, weight, Long::sum);
             }

@@ -23,15 +23,15 @@ public final class TopologySpreadFilter {
     private TopologySpreadFilter() {}
 
     /**
-     * @param own whether the constraint's selector matches the pod itself
+     * @param selfMatch whether the constraint's selector matches the pod itself
      */
     private record Spread(
             PodInfo pod,
             TopologySpreadConstraint constraint,
             List<String> keys,
             DomainPods pods,
-            int fewest,
-            boolean own) {
+            int minCount,
+            boolean selfMatch) {
 
         static Spread of(
                 PodInfo pod,
@@ -44,20 +44,21 @@ public final class TopologySpreadFilter {
                     constraint,
                     all.stream().map(TopologySpreadConstraint::getTopologyKey).toList(),
                     pods,
-                    pods.fewest(),
+                    pods.minCount(),
                     DomainPods.matches(constraint, pod, pod));
         }
 
         boolean allows(NodeInfo node, String domain) {
             int difference = node == node.origin() || !DomainPods.counts(node, pod, constraint, keys)
                     ? 0
-                    : matching(node) - matching(node.origin());
-            int least = difference == 0 ? fewest : pods.with(domain, difference).fewest();
-            boolean tooFew = pods.domains().size() < Objects.requireNonNullElse(constraint.getMinDomains(), 1);
-            return pods.in(domain) + difference + (own ? 1 : 0) - (tooFew ? 0 : least) <= constraint.getMaxSkew();
+                    : matchCount(node) - matchCount(node.origin());
+            int min = difference == 0 ? minCount : pods.with(domain, difference).minCount();
+            boolean belowMinDomains = pods.domains().size() < Objects.requireNonNullElse(constraint.getMinDomains(), 1);
+            return pods.in(domain) + difference + (selfMatch ? 1 : 0) - (belowMinDomains ? 0 : min)
+                    <= constraint.getMaxSkew();
         }
 
-        private int matching(NodeInfo node) {
+        private int matchCount(NodeInfo node) {
             int count = 0;
             for (PodInfo other : node.pods()) {
                 count += DomainPods.matches(constraint, pod, other) ? 1 : 0;
@@ -78,7 +79,7 @@ public final class TopologySpreadFilter {
             for (Spread each : spreads) {
                 String domain = node.label(each.constraint().getTopologyKey());
                 if (domain == null) {
-                    return Reason.lasting(MESSAGE + " (missing required label)");
+                    return Reason.unresolvable(MESSAGE + " (missing required label)");
                 }
                 if (!each.allows(node, domain)) {
                     return Reason.solvable(MESSAGE);

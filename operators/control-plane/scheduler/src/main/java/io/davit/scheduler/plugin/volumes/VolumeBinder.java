@@ -21,9 +21,9 @@ public final class VolumeBinder {
         this.cluster = cluster;
     }
 
-    public void ask(VolumePlan plan, String node) {
+    public void requestBinding(VolumePlan plan, String node) {
         plan.matches().forEach(match -> reserve(match.claim(), match.volume()));
-        plan.provisioned().stream()
+        plan.toProvision().stream()
                 .filter(claim -> PvcMatcher.annotation(claim, PvcMatcher.SELECTED_NODE) == null)
                 .forEach(claim -> select(claim, node));
     }

@@ -49,9 +49,10 @@ public final class VolumeBindingFilter {
             return new Rejection("pod has unbound immediate PersistentVolumeClaims");
         }
         if (lost) {
-            return node -> Reason.lasting("node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)");
+            return node ->
+                    Reason.unresolvable("node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)");
         }
-        List<PersistentVolumeClaim> delayed = delayed(pod, cluster);
+        List<PersistentVolumeClaim> delayed = delayedBindingClaims(pod, cluster);
         List<PersistentVolume> candidates = VolumePlan.candidates(delayed, cluster);
         return node -> {
             List<Reason> reasons = new ArrayList<>();
@@ -59,14 +60,15 @@ public final class VolumeBindingFilter {
                 reasons.add(new Reason("node(s) didn't match PersistentVolume's node affinity", false));
             }
             if (!delayed.isEmpty()) {
-                reasons.addAll(VolumePlan.on(node, delayed, candidates, cluster).problems());
+                reasons.addAll(
+                        VolumePlan.forNode(node, delayed, candidates, cluster).problems());
             }
             return reasons;
         };
     }
 
     /** Returns the pod's unbound PVCs with {@code WaitForFirstConsumer}. */
-    public static List<PersistentVolumeClaim> delayed(PodInfo pod, ClusterSnapshot cluster) {
+    public static List<PersistentVolumeClaim> delayedBindingClaims(PodInfo pod, ClusterSnapshot cluster) {
         return pod.claims().stream()
                 .flatMap(use -> cluster.claim(pod, use.name()).stream())
                 .filter(claim -> !PvcMatcher.isBound(claim))

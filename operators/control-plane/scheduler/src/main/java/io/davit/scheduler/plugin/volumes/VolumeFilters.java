@@ -31,7 +31,7 @@ public final class VolumeFilters {
     private static final String EXCLUSIVE = "ReadWriteOncePod";
 
     /** The topology labels that a node must share with a volume, mapped to their deprecated names. */
-    private static final Map<String, String> PLACES = Map.of(
+    private static final Map<String, String> TOPOLOGY_LABELS = Map.of(
             "topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone",
             "topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region");
 
@@ -61,8 +61,8 @@ public final class VolumeFilters {
                             .anyMatch(other -> disks.stream().anyMatch(disk -> collide(disk, other)))) {
                 return Reason.solvable("node(s) had no available disk");
             }
-            long elsewhere = inUse - (inUse == 0 ? 0 : users(node.origin(), pod, exclusive));
-            return inUse > 0 && elsewhere + users(node, pod, exclusive) > 0
+            long usersOnOtherNodes = inUse - (inUse == 0 ? 0 : users(node.origin(), pod, exclusive));
+            return inUse > 0 && usersOnOtherNodes + users(node, pod, exclusive) > 0
                     ? Reason.solvable(
                             "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode"
                                     + " already in-use by another pod")
@@ -122,8 +122,8 @@ public final class VolumeFilters {
 
     /** Checks the CSI drivers' limits on attached volumes per node. */
     public static Check limits(PodInfo pod, ClusterSnapshot cluster) {
-        Set<Attached> wanted = attached(pod, cluster).collect(toSet());
-        if (wanted.isEmpty()) {
+        Set<Attached> desired = attachedVolumes(pod, cluster).collect(toSet());
+        if (desired.isEmpty()) {
             return FilterPlugin.ANY_NODE;
         }
         return node -> {
@@ -131,11 +131,13 @@ public final class VolumeFilters {
             if (limits.isEmpty()) {
                 return List.of();
             }
-            Set<Attached> all = new HashSet<>(wanted);
-            node.pods().stream().flatMap(other -> attached(other, cluster)).forEach(all::add);
+            Set<Attached> all = new HashSet<>(desired);
+            node.pods().stream()
+                    .flatMap(other -> attachedVolumes(other, cluster))
+                    .forEach(all::add);
             Map<String, Integer> counts = new HashMap<>();
             all.forEach(each -> counts.merge(each.driver(), 1, Integer::sum));
-            return wanted.stream()
+            return desired.stream()
                             .map(Attached::driver)
                             .anyMatch(driver ->
                                     counts.getOrDefault(driver, 0) > limits.getOrDefault(driver, Integer.MAX_VALUE))
@@ -146,7 +148,7 @@ public final class VolumeFilters {
 
     private static Map<String, Integer> limits(NodeInfo node, ClusterSnapshot cluster) {
         Map<String, Integer> limits = new HashMap<>();
-        Optional<CSINode> attached = cluster.known().csiNodes().get(new Key(null, node.name()));
+        Optional<CSINode> attached = cluster.listers().csiNodes().get(new Key(null, node.name()));
         attached.map(CSINode::getSpec).stream()
                 .flatMap(spec -> spec.getDrivers().stream())
                 .filter(driver -> driver.getAllocatable() != null
@@ -156,13 +158,13 @@ public final class VolumeFilters {
         return limits;
     }
 
-    private static Stream<Attached> attached(PodInfo pod, ClusterSnapshot cluster) {
+    private static Stream<Attached> attachedVolumes(PodInfo pod, ClusterSnapshot cluster) {
         return pod.claims().stream()
                 .flatMap(use -> cluster.claim(pod, use.name()).stream())
-                .flatMap(claim -> attached(claim, cluster).stream());
+                .flatMap(claim -> attachedVolumes(claim, cluster).stream());
     }
 
-    private static Optional<Attached> attached(PersistentVolumeClaim claim, ClusterSnapshot cluster) {
+    private static Optional<Attached> attachedVolumes(PersistentVolumeClaim claim, ClusterSnapshot cluster) {
         if (PvcMatcher.isBound(claim)) {
             return cluster.volume(claim.getSpec().getVolumeName())
                     .map(volume -> volume.getSpec().getCsi())
@@ -184,16 +186,17 @@ public final class VolumeFilters {
             return FilterPlugin.ANY_NODE;
         }
         return node -> {
-            for (Map.Entry<String, String> place : PLACES.entrySet()) {
-                String here = place(node.labels(), place);
+            for (Map.Entry<String, String> label : TOPOLOGY_LABELS.entrySet()) {
+                String nodeValue = topologyValue(node.labels(), label);
                 for (PersistentVolume volume : volumes) {
                     Map<String, String> labels =
                             Objects.requireNonNullElse(volume.getMetadata().getLabels(), Map.of());
-                    String there = place(labels, place);
-                    if (there != null
-                            && hasPlace(node)
-                            && (here == null || !List.of(there.split("__")).contains(here))) {
-                        return Reason.lasting("node(s) had no available volume zone");
+                    String existing = topologyValue(labels, label);
+                    if (existing != null
+                            && hasTopologyLabels(node)
+                            && (nodeValue == null
+                                    || !List.of(existing.split("__")).contains(nodeValue))) {
+                        return Reason.unresolvable("node(s) had no available volume zone");
                     }
                 }
             }
@@ -201,13 +204,13 @@ public final class VolumeFilters {
         };
     }
 
-    private static @Nullable String place(Map<String, String> labels, Map.Entry<String, String> place) {
-        String value = labels.get(place.getKey());
-        return value != null ? value : labels.get(place.getValue());
+    private static @Nullable String topologyValue(Map<String, String> labels, Map.Entry<String, String> label) {
+        String value = labels.get(label.getKey());
+        return value != null ? value : labels.get(label.getValue());
     }
 
     /** Returns whether the node has zone or region labels. Nodes without them pass the check. */
-    private static boolean hasPlace(NodeInfo node) {
-        return PLACES.entrySet().stream().anyMatch(place -> place(node.labels(), place) != null);
+    private static boolean hasTopologyLabels(NodeInfo node) {
+        return TOPOLOGY_LABELS.entrySet().stream().anyMatch(label -> topologyValue(node.labels(), label) != null);
     }
 }

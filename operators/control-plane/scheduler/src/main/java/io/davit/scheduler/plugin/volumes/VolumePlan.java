@@ -20,24 +20,24 @@ import java.util.Optional;
  * How a pod's {@code WaitForFirstConsumer} PVCs would be bound on a node.
  *
  * @param matches the PVCs that existing volumes would satisfy
- * @param provisioned the PVCs that need dynamic provisioning
+ * @param toProvision the PVCs that need dynamic provisioning
  * @param problems why the node is not feasible; empty if it is
  * @see <a href="https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode">Volume binding
  *     mode</a>
  */
-public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provisioned, List<Reason> problems) {
+public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> toProvision, List<Reason> problems) {
 
-    public static final VolumePlan NOTHING = new VolumePlan(List.of(), List.of(), List.of());
+    public static final VolumePlan EMPTY = new VolumePlan(List.of(), List.of(), List.of());
 
     private static final String MISSING = "node(s) didn't find available persistent volumes to bind";
     private static final String FULL = "node(s) did not have enough free storage";
 
     /** The provisioner name of a class with statically provisioned volumes. */
-    private static final String BY_HAND = "kubernetes.io/no-provisioner";
+    private static final String NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
     /** Returns whether all PVCs are bound. */
     public boolean isDone() {
-        return matches.isEmpty() && provisioned.isEmpty();
+        return matches.isEmpty() && toProvision.isEmpty();
     }
 
     record Match(PersistentVolumeClaim claim, PersistentVolume volume) {}
@@ -46,18 +46,18 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provis
     public static List<PersistentVolume> candidates(List<PersistentVolumeClaim> claims, ClusterSnapshot cluster) {
         return claims.isEmpty()
                 ? List.of()
-                : cluster.known().volumes().all().stream()
-                        .filter(volume -> claims.stream().anyMatch(claim -> mayHave(claim, volume)))
+                : cluster.listers().volumes().all().stream()
+                        .filter(volume -> claims.stream().anyMatch(claim -> canBind(claim, volume)))
                         .sorted(Comparator.comparing(
                                 volume -> PvcMatcher.size(volume.getSpec().getCapacity())))
                         .toList();
     }
 
-    private static boolean mayHave(PersistentVolumeClaim claim, PersistentVolume volume) {
+    private static boolean canBind(PersistentVolumeClaim claim, PersistentVolume volume) {
         return PvcMatcher.isFor(volume, claim) || PvcMatcher.suits(volume, claim);
     }
 
-    public static VolumePlan on(
+    public static VolumePlan forNode(
             NodeInfo node,
             List<PersistentVolumeClaim> claims,
             List<PersistentVolume> candidates,
@@ -65,7 +65,7 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provis
         List<PersistentVolume> left = new ArrayList<>(candidates);
         left.removeIf(volume -> !isReachable(volume, node));
         List<Match> matches = new ArrayList<>();
-        List<PersistentVolumeClaim> provisioned = new ArrayList<>();
+        List<PersistentVolumeClaim> toProvision = new ArrayList<>();
         for (PersistentVolumeClaim claim :
                 claims.stream().sorted(Comparator.comparing(PvcMatcher::size)).toList()) {
             String selected = PvcMatcher.annotation(claim, PvcMatcher.SELECTED_NODE);
@@ -78,11 +78,11 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provis
             String problem =
                     selected != null && !selected.equals(node.name()) ? MISSING : problem(claim, node, cluster);
             if (!problem.isEmpty()) {
-                return new VolumePlan(List.of(), List.of(), Reason.lasting(problem));
+                return new VolumePlan(List.of(), List.of(), Reason.unresolvable(problem));
             }
-            provisioned.add(claim);
+            toProvision.add(claim);
         }
-        return new VolumePlan(matches, provisioned, List.of());
+        return new VolumePlan(matches, toProvision, List.of());
     }
 
     /** Returns the volume reserved for the PVC, or otherwise the first suitable one. */
@@ -108,23 +108,23 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provis
         StorageClass storage = cluster.storageClass(claim).orElse(null);
         if (storage == null
                 || storage.getProvisioner().isEmpty()
-                || storage.getProvisioner().equals(BY_HAND)
+                || storage.getProvisioner().equals(NO_PROVISIONER)
                 || !(storage.getAllowedTopologies().isEmpty()
                         || storage.getAllowedTopologies().stream().anyMatch(term -> matches(term, node)))) {
             return MISSING;
         }
-        boolean counted = cluster.known()
+        boolean counted = cluster.listers()
                 .csiDrivers()
                 .get(new Key(null, storage.getProvisioner()))
                 .map(CSIDriver::getSpec)
                 .filter(driver -> Boolean.TRUE.equals(driver.getStorageCapacity()))
                 .isPresent();
-        return !counted || hasRoom(claim, storage, node, cluster) ? "" : FULL;
+        return !counted || hasCapacity(claim, storage, node, cluster) ? "" : FULL;
     }
 
-    private static boolean hasRoom(
+    private static boolean hasCapacity(
             PersistentVolumeClaim claim, StorageClass storage, NodeInfo node, ClusterSnapshot cluster) {
-        return cluster.known().capacities().all().stream()
+        return cluster.listers().capacities().all().stream()
                 .filter(each -> storage.getMetadata().getName().equals(each.getStorageClassName()))
                 .filter(each -> LabelSelectors.matches(each.getNodeTopology(), node.labels()))
                 .flatMap(

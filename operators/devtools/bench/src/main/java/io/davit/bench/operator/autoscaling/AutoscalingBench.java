@@ -18,7 +18,7 @@ public final class AutoscalingBench {
 
     private static final Duration PERIOD = Duration.ofSeconds(15);
     private static final int PERIODS = 3;
-    private static final long PATIENCE = Duration.ofMinutes(2).toNanos();
+    private static final long TIMEOUT = Duration.ofMinutes(2).toNanos();
 
     private AutoscalingBench() {}
 
@@ -35,15 +35,15 @@ public final class AutoscalingBench {
                     new ConfigBuilder(Config.empty()).withMasterUrl(api.url()).build();
             long before = used();
             try (ControlPlane operator =
-                    ControlPlane.start(config, List.of(new HpaController(HpaSettings.USUAL)), clock)) {
+                    ControlPlane.start(config, List.of(new HpaController(HpaSettings.DEFAULT)), clock)) {
                 await(operator, api, autoscalers);
                 long lists = api.requests("list metrics");
                 double seconds = 0;
                 for (int period = 1; period <= PERIODS; period++) {
-                    long began = System.nanoTime();
+                    long startTime = System.nanoTime();
                     clock.advance(PERIOD);
                     await(operator, api, (long) autoscalers * (period + 1));
-                    seconds = (System.nanoTime() - began) / 1e9;
+                    seconds = (System.nanoTime() - startTime) / 1e9;
                     progress.printf(Locale.ROOT, "  %,d autoscalers in %.1f s%n", autoscalers, seconds);
                 }
                 return line("time to decide all (period: 15 s), s", seconds)
@@ -57,9 +57,9 @@ public final class AutoscalingBench {
     }
 
     private static void await(ControlPlane operator, StubApiServer api, long decided) throws InterruptedException {
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         while (api.requests("get scale") < decided || !operator.isQuiet()) {
-            if (System.nanoTime() - began > PATIENCE) {
+            if (System.nanoTime() - startTime > TIMEOUT) {
                 throw new IllegalStateException("only %d of %d decisions were made in two minutes"
                         .formatted(api.requests("get scale"), decided));
             }
@@ -72,7 +72,7 @@ public final class AutoscalingBench {
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
-    private static String line(String title, double figure) {
-        return String.format(Locale.ROOT, "%-45s %,8.1f%n", title, figure);
+    private static String line(String title, double value) {
+        return String.format(Locale.ROOT, "%-45s %,8.1f%n", title, value);
     }
 }

@@ -48,8 +48,8 @@ final class StubApiServer implements AutoCloseable {
     }
 
     /** Returns the number of requests of a type: {@code list pods}, {@code get scale} or {@code put status}. */
-    long requests(String what) {
-        return requests.getOrDefault(what, new AtomicLong()).get();
+    long requests(String description) {
+        return requests.getOrDefault(description, new AtomicLong()).get();
     }
 
     private byte[] list(String version, String kind, int each, IntFunction<String> item) {
@@ -118,19 +118,19 @@ final class StubApiServer implements AutoCloseable {
         boolean isList = method.equals("get") && (isMetrics || lists.containsKey(last));
         count((isList ? "list " : method + " ") + (isMetrics ? "metrics" : last));
         try (exchange) {
-            byte[] answer = isMetrics
+            byte[] response = isMetrics
                     ? metrics()
                     : isList
                             ? lists.getOrDefault(last, body)
                             : method.equals("get") ? object(path).getBytes(StandardCharsets.UTF_8) : body;
             exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
+            exchange.sendResponseHeaders(200, response.length);
+            exchange.getResponseBody().write(response);
         }
     }
 
-    private void count(String what) {
-        requests.computeIfAbsent(what, any -> new AtomicLong()).incrementAndGet();
+    private void count(String description) {
+        requests.computeIfAbsent(description, any -> new AtomicLong()).incrementAndGet();
     }
 
     private static String object(String path) {

@@ -11,7 +11,7 @@ import java.util.Locale;
 public final class ControllersBench {
 
     private static final int WARM_UP = 300;
-    private static final long ALONE = 2_000;
+    private static final long BASELINE_MILLIS = 2_000;
 
     private ControllersBench() {}
 
@@ -34,10 +34,10 @@ public final class ControllersBench {
             try (LatencyProbe latencyProbe = new LatencyProbe(client)) {
                 GarbageCollectionScenario owned = new GarbageCollectionScenario(client, "dependents", dependents);
                 NamespaceDeletionScenario scenario = new NamespaceDeletionScenario(client, "crowd", objects);
-                Thread.sleep(ALONE / 2); // discards the JIT warm-up
+                Thread.sleep(BASELINE_MILLIS / 2); // discards the JIT warm-up
                 latencyProbe.latency();
-                Thread.sleep(ALONE);
-                Latency alone = latencyProbe.latency();
+                Thread.sleep(BASELINE_MILLIS);
+                Latency baseline = latencyProbe.latency();
                 progress.println("  deleting an owner with " + dependents + " dependents");
                 double collected = owned.deleteOwner();
                 Latency whileCollecting = latencyProbe.latency();
@@ -55,7 +55,7 @@ public final class ControllersBench {
                                 UpstreamLowerBounds.secondsForNamespace(objects / NamespaceDeletionScenario.KINDS))
                         + String.format(
                                 Locale.ROOT, "%n%-45s %8s %8s%n", "GET and PUT by another client, ms", "median", "99 %")
-                        + line("alone", alone)
+                        + line("alone", baseline)
                         + line("during garbage collection", whileCollecting)
                         + line("during namespace deletion", whileEmptying)
                         + "* lower bound for kube-controller-manager, from its rate limits and delays\n";
@@ -68,6 +68,6 @@ public final class ControllersBench {
     }
 
     private static String line(String title, Latency latency) {
-        return String.format(Locale.ROOT, "%-45s %,8.1f %,8.1f%n", title, latency.median(), latency.most());
+        return String.format(Locale.ROOT, "%-45s %,8.1f %,8.1f%n", title, latency.median(), latency.max());
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** Many objects of one owner, which is deleted in the background. */
 final class GarbageCollectionScenario {
 
-    private static final long PATIENCE = 5;
+    private static final long TIMEOUT = 5;
 
     private final KubernetesClient client;
     private final String namespace;
@@ -34,17 +34,17 @@ final class GarbageCollectionScenario {
 
     /** Deletes the owner and returns the seconds until the last dependent is gone. */
     double deleteOwner() throws InterruptedException {
-        CountDownLatch gone = new CountDownLatch(count + 1);
-        try (var _ = client.configMaps().inNamespace(namespace).watch(new Counter(gone))) {
-            long began = System.nanoTime();
+        CountDownLatch deleted = new CountDownLatch(count + 1);
+        try (var _ = client.configMaps().inNamespace(namespace).watch(new Counter(deleted))) {
+            long startTime = System.nanoTime();
             client.resource(owner)
                     .withPropagationPolicy(DeletionPropagation.BACKGROUND)
                     .delete();
-            if (!gone.await(PATIENCE, TimeUnit.MINUTES)) {
+            if (!deleted.await(TIMEOUT, TimeUnit.MINUTES)) {
                 throw new IllegalStateException(
-                        gone.getCount() + " dependents are left after " + PATIENCE + " minutes");
+                        deleted.getCount() + " dependents are left after " + TIMEOUT + " minutes");
             }
-            return (System.nanoTime() - began) / 1e9;
+            return (System.nanoTime() - startTime) / 1e9;
         }
     }
 
@@ -57,12 +57,12 @@ final class GarbageCollectionScenario {
                 .build();
     }
 
-    private record Counter(CountDownLatch gone) implements Watcher<ConfigMap> {
+    private record Counter(CountDownLatch deleted) implements Watcher<ConfigMap> {
 
         @Override
         public void eventReceived(Action action, ConfigMap map) {
             if (action == Action.DELETED) {
-                gone.countDown();
+                deleted.countDown();
             }
         }
 

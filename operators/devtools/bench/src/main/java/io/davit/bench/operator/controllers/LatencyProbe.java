@@ -11,17 +11,17 @@ import java.util.List;
 /** A client that continuously reads and updates its own object, and records each request's latency. */
 final class LatencyProbe implements AutoCloseable {
 
-    private static final long PAUSE = 2;
+    private static final long INTERVAL_MILLIS = 2;
 
     private final KubernetesClient client;
-    private final ConfigMap own;
+    private final ConfigMap probeObject;
     private final Thread thread;
-    private volatile boolean over;
+    private volatile boolean finished;
     private final List<Double> millis = Collections.synchronizedList(new ArrayList<>());
 
     LatencyProbe(KubernetesClient client) {
         this.client = client;
-        this.own = new ConfigMapBuilder()
+        this.probeObject = new ConfigMapBuilder()
                 .withNewMetadata()
                 .withNamespace("default")
                 .withName("bystander")
@@ -31,16 +31,16 @@ final class LatencyProbe implements AutoCloseable {
     }
 
     private void run() {
-        client.resource(own).createOr(Replaceable::update);
+        client.resource(probeObject).createOr(Replaceable::update);
         try {
-            for (int i = 0; !over; i++) {
+            for (int i = 0; !finished; i++) {
                 String value = Integer.toString(i);
-                time(() -> client.resource(own).get());
-                time(() -> client.resource(new ConfigMapBuilder(own)
+                time(() -> client.resource(probeObject).get());
+                time(() -> client.resource(new ConfigMapBuilder(probeObject)
                                 .addToData("value", value)
                                 .build())
                         .update());
-                Thread.sleep(PAUSE);
+                Thread.sleep(INTERVAL_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -48,9 +48,9 @@ final class LatencyProbe implements AutoCloseable {
     }
 
     private void time(Runnable request) {
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         request.run();
-        millis.add((System.nanoTime() - began) / 1e6);
+        millis.add((System.nanoTime() - startTime) / 1e6);
     }
 
     /** Returns the latency since the last call. */
@@ -64,7 +64,7 @@ final class LatencyProbe implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        over = true;
+        finished = true;
         thread.join();
     }
 }

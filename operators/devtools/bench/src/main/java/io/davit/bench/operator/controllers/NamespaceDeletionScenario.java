@@ -20,7 +20,7 @@ final class NamespaceDeletionScenario {
 
     static final int KINDS = 20;
 
-    private static final int PATIENCE = 5;
+    private static final int TIMEOUT = 5;
 
     private final KubernetesClient client;
     private final HasMetadata namespace;
@@ -31,7 +31,7 @@ final class NamespaceDeletionScenario {
         client.resources(ServiceAccount.class)
                 .inNamespace(name)
                 .withName("default")
-                .waitUntilCondition(Objects::nonNull, PATIENCE, TimeUnit.MINUTES); // pods need it
+                .waitUntilCondition(Objects::nonNull, TIMEOUT, TimeUnit.MINUTES); // pods need it
         List<HasMetadata> kinds = client.load(NamespaceDeletionScenario.class.getResourceAsStream("kinds.yaml"))
                 .items();
         NamespacePopulator.with(client, count, number -> {
@@ -46,7 +46,7 @@ final class NamespaceDeletionScenario {
                 .inNamespace(name)
                 .withField("status.phase", "Running")
                 .informOnCondition(running -> !running.isEmpty())
-                .orTimeout(PATIENCE, TimeUnit.MINUTES)
+                .orTimeout(TIMEOUT, TimeUnit.MINUTES)
                 .join();
     }
 
@@ -55,10 +55,10 @@ final class NamespaceDeletionScenario {
         String name = namespace.getMetadata().getName();
         try (ExecutorService releasing = Executors.newFixedThreadPool(2);
                 var _ = client.configMaps().inNamespace(name).watch(new Releaser(client, releasing))) {
-            long began = System.nanoTime();
+            long startTime = System.nanoTime();
             client.resource(namespace).delete();
-            client.resource(namespace).waitUntilCondition(Objects::isNull, PATIENCE, TimeUnit.MINUTES);
-            return (System.nanoTime() - began) / 1e9;
+            client.resource(namespace).waitUntilCondition(Objects::isNull, TIMEOUT, TimeUnit.MINUTES);
+            return (System.nanoTime() - startTime) / 1e9;
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /** Creates namespaces with many objects. */
 final class NamespacePopulator {
 
-    private static final int AT_ONCE = 16;
+    private static final int CONCURRENCY = 16;
 
     private NamespacePopulator() {}
 
@@ -27,7 +27,7 @@ final class NamespacePopulator {
         IntStream.range(0, count)
                 .mapToObj(object)
                 .gather(Gatherers.mapConcurrent(
-                        AT_ONCE, each -> client.resource(each).create()))
+                        CONCURRENCY, each -> client.resource(each).create()))
                 .forEach(created -> {});
     }
 }

@@ -13,8 +13,8 @@ final class UpstreamLowerBounds {
 
     private static final double RATE = 20;
     private static final double BURST = 30;
-    private static final double BEFORE_NAMESPACE = 5;
-    private static final double AFTER_PODS = 30 / 2.0 + 1;
+    private static final double NAMESPACE_DELAY_SECONDS = 5;
+    private static final double POD_DELAY_SECONDS = 30 / 2.0 + 1;
     private static final double WHILE_FINALIZERS = 7 + 1;
 
     private UpstreamLowerBounds() {}
@@ -24,6 +24,6 @@ final class UpstreamLowerBounds {
     }
 
     static double secondsForNamespace(int claims) {
-        return BEFORE_NAMESPACE + AFTER_PODS + Math.max(WHILE_FINALIZERS, (claims - BURST) / RATE);
+        return NAMESPACE_DELAY_SECONDS + POD_DELAY_SECONDS + Math.max(WHILE_FINALIZERS, (claims - BURST) / RATE);
     }
 }

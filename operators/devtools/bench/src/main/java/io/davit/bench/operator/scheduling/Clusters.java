@@ -27,13 +27,13 @@ final class Clusters {
                 seed);
         for (int node = 0; node < nodes; node++) {
             for (int i = 0; i < PODS; i++) {
-                cluster.put(on("node" + node, node * PODS + i));
+                cluster.put(podOn("node" + node, node * PODS + i));
             }
         }
         return cluster;
     }
 
-    private static Pod on(String node, int number) {
+    private static Pod podOn(String node, int number) {
         Pod pod = PodProfile.values()[number % PodProfile.values().length].pod(number);
         return new PodBuilder(pod)
                 .editMetadata()

@@ -14,7 +14,7 @@ enum PodProfile {
     APART("with required anti-affinity");
 
     /** The number of pods per application. */
-    private static final int TOGETHER = 50;
+    private static final int PODS_PER_APPLICATION = 50;
 
     private final String title;
 
@@ -28,7 +28,7 @@ enum PodProfile {
 
     Pod pod(int number) {
         String name = name().toLowerCase(Locale.ROOT) + "-" + number;
-        String app = name().toLowerCase(Locale.ROOT) + "-" + number / TOGETHER;
+        String app = name().toLowerCase(Locale.ROOT) + "-" + number / PODS_PER_APPLICATION;
         PodBuilder pod = new PodBuilder()
                 .withNewMetadata()
                 .withNamespace("default")

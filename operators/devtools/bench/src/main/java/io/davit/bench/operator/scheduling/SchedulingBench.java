@@ -21,54 +21,54 @@ public final class SchedulingBench {
     /**
      * Measures each pod workload at each cluster size.
      *
-     * @param turn the duration of one measurement, which is preceded by a warm-up of the same length
+     * @param roundDuration the duration of one measurement, which is preceded by a warm-up of the same length
      * @param progress receives a line for each cluster
      * @return the results as a table
      */
-    public static String run(Duration turn, PrintStream progress) {
+    public static String run(Duration roundDuration, PrintStream progress) {
         List<String> header = new ArrayList<>();
         SIZES.forEach(nodes -> header.add(String.format(Locale.ROOT, "%,d nodes", nodes)));
         header.add("last to first");
         StringBuilder table = new StringBuilder(line("pods scheduled, per s", header));
-        double[][] figures = new double[PodProfile.values().length][SIZES.size()];
+        double[][] results = new double[PodProfile.values().length][SIZES.size()];
         for (int size = 0; size < SIZES.size(); size++) {
             int nodes = SIZES.get(size);
             progress.println("  " + nodes + " nodes");
             for (PodProfile pods : PodProfile.values()) {
-                SchedulingDryRun cluster = Clusters.halfFull(SchedulerConfiguration.usual("bench"), nodes, SEED);
-                perSecond(cluster, pods, turn);
-                figures[pods.ordinal()][size] = perSecond(cluster, pods, turn);
+                SchedulingDryRun cluster = Clusters.halfFull(SchedulerConfiguration.defaults("bench"), nodes, SEED);
+                perSecond(cluster, pods, roundDuration);
+                results[pods.ordinal()][size] = perSecond(cluster, pods, roundDuration);
             }
         }
         for (PodProfile pods : PodProfile.values()) {
-            double[] row = figures[pods.ordinal()];
+            double[] row = results[pods.ordinal()];
             List<String> cells = new ArrayList<>();
-            Arrays.stream(row).forEach(figure -> cells.add(String.format(Locale.ROOT, "%,.0f", figure)));
+            Arrays.stream(row).forEach(value -> cells.add(String.format(Locale.ROOT, "%,.0f", value)));
             cells.add(String.format(Locale.ROOT, "%.2f×", row[row.length - 1] / row[0]));
             table.append(line(pods.title(), cells));
         }
         return table.toString();
     }
 
-    private static String line(String title, List<String> figures) {
+    private static String line(String title, List<String> results) {
         StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "%-38s", title));
-        figures.forEach(figure -> line.append(String.format(Locale.ROOT, " %14s", figure)));
+        results.forEach(value -> line.append(String.format(Locale.ROOT, " %14s", value)));
         return line.append(System.lineSeparator()).toString();
     }
 
     /** Returns the pods scheduled per second. Each pod is removed again, so utilization stays constant. */
-    private static double perSecond(SchedulingDryRun cluster, PodProfile pods, Duration turn) {
-        long began = System.nanoTime();
+    private static double perSecond(SchedulingDryRun cluster, PodProfile pods, Duration roundDuration) {
+        long startTime = System.nanoTime();
         int placed = 0;
         do {
             Pod pod = pods.pod(placed);
-            if (cluster.place(pod).isEmpty()) {
+            if (cluster.schedule(pod).isEmpty()) {
                 throw new IllegalStateException(
                         "there is room for " + pod.getMetadata().getName());
             }
             cluster.remove(pod);
             placed++;
-        } while (System.nanoTime() - began < turn.toNanos());
-        return placed * 1e9 / (System.nanoTime() - began);
+        } while (System.nanoTime() - startTime < roundDuration.toNanos());
+        return placed * 1e9 / (System.nanoTime() - startTime);
     }
 }

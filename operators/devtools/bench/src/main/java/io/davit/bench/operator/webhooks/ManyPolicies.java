@@ -35,7 +35,7 @@ final class ManyPolicies {
      * @param forPods the number of policies that match pods
      */
     static PolicyWebhook webhook(int count, int forPods) {
-        List<Manifest> manifests = new ArrayList<>(BuiltInPolicies.chosen(
+        List<Manifest> manifests = new ArrayList<>(BuiltInPolicies.manifestsFor(
                 BuiltInPolicies.names().stream().collect(Collectors.toMap(name -> name, name -> Action.Warn)),
                 Map.of("registries", "registry.example.com,ghcr.io/acme", "labels", "owner")));
         for (int team = 0; team < count - BuiltInPolicies.names().size(); team++) {
@@ -43,15 +43,15 @@ final class ManyPolicies {
             manifests.addAll(Manifests.read("teams", ofTeam(team, resource).getBytes(StandardCharsets.UTF_8)));
         }
         PolicySet policies = new PolicySet(
-                PolicyFiles.validated(PolicyObjects.allBound(manifests, Action.Warn), BuiltInPolicies.JAVA),
+                PolicyFiles.validate(PolicyObjects.allBound(manifests, Action.Warn), BuiltInPolicies.JAVA),
                 BuiltInPolicies.JAVA,
                 Clock.systemUTC());
-        KnownObjects known = new KnownObjects();
+        KnownObjects knownObjects = new KnownObjects();
         return PolicyWebhook.validating(
                 policies,
                 new PolicyWebhook.Lookups(
-                        known,
-                        known::namespace,
+                        knownObjects,
+                        knownObjects::namespace,
                         user -> new DenyAllAuthorizer(),
                         version -> Optional.empty(),
                         Owners.NONE),

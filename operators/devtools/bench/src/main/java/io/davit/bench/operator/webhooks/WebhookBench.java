@@ -33,7 +33,7 @@ import java.util.function.Function;
 /** Benchmarks a webhook and sets of policies with repeated admission reviews of one pod. */
 public final class WebhookBench {
 
-    private static final String HERE = "127.0.0.1";
+    private static final String LOOPBACK = "127.0.0.1";
     private static final List<Size> SIZES = List.of(
             new Size(100, ManyPolicies.READY_FOR_PODS),
             new Size(1_000, ManyPolicies.READY_FOR_PODS),
@@ -46,21 +46,22 @@ public final class WebhookBench {
     /**
      * Runs the benchmark and returns the results as a table.
      *
-     * @param turn the duration of each measurement
+     * @param roundDuration the duration of each measurement
      * @param progress receives a line for each step
      */
-    public static String run(Duration turn, PrintStream progress) throws IOException {
+    public static String run(Duration roundDuration, PrintStream progress) throws IOException {
         List<AdmissionWebhook> webhooks =
                 AdmissionWebhook.of(Map.of(), Map.of(WebhookPlan.of(TaggedImages.class), new TaggedImages()));
-        Map<String, Function<WebhookRequest, WebhookResponse>> asked = new LinkedHashMap<>();
-        asked.put("a @Check method", at(WebhookPaths.CHECK + webhooks.getFirst().name(), webhooks, List.of()));
+        Map<String, Function<WebhookRequest, WebhookResponse>> handlers = new LinkedHashMap<>();
+        handlers.put(
+                "a @Check method", at(WebhookPaths.CHECK + webhooks.getFirst().name(), webhooks, List.of()));
         for (Size size : SIZES) {
             ReviewEndpoint policies = ManyPolicies.webhook(size.all(), size.matching());
-            asked.put(
+            handlers.put(
                     "%,d policies, %d match".formatted(size.all(), size.matching()),
                     at(WebhookPaths.of(policies), List.of(), List.of(policies)));
         }
-        return run(List.copyOf(asked.keySet()), List.copyOf(asked.values()), turn, progress);
+        return run(List.copyOf(handlers.keySet()), List.copyOf(handlers.values()), roundDuration, progress);
     }
 
     private static Function<WebhookRequest, WebhookResponse> at(
@@ -78,24 +79,24 @@ public final class WebhookBench {
     /** Serves all handlers from one server, each at the path of its index, and measures them. */
     private static String run(
             List<String> titles,
-            List<Function<WebhookRequest, WebhookResponse>> answers,
-            Duration turn,
+            List<Function<WebhookRequest, WebhookResponse>> responses,
+            Duration roundDuration,
             PrintStream progress)
             throws IOException {
-        ServerIdentity identity = ServerIdentity.create("bench", HostNames.of(List.of(HERE)), Clock.systemUTC());
+        ServerIdentity identity = ServerIdentity.create("bench", HostNames.of(List.of(LOOPBACK)), Clock.systemUTC());
         try (ReviewServer server = ReviewServer.start(
-                        HERE,
+                        LOOPBACK,
                         0,
                         new ServingKeyManager(identity::serving),
-                        ReviewLimits.USUAL,
-                        webhookRequest -> answers.get(
-                                        Integer.parseInt(webhookRequest.path().substring(1)))
+                        ReviewLimits.DEFAULT,
+                        webhookRequest -> responses
+                                .get(Integer.parseInt(webhookRequest.path().substring(1)))
                                 .apply(webhookRequest));
                 InputStream review = WebhookBench.class.getResourceAsStream("review.json")) {
             Map<String, URI> urls = new LinkedHashMap<>();
             titles.forEach(title ->
-                    urls.put(title, URI.create("https://%s:%d/%d".formatted(HERE, server.port(), urls.size()))));
-            return ReviewBench.run(urls, Objects.requireNonNull(review).readAllBytes(), turn, progress);
+                    urls.put(title, URI.create("https://%s:%d/%d".formatted(LOOPBACK, server.port(), urls.size()))));
+            return ReviewBench.run(urls, Objects.requireNonNull(review).readAllBytes(), roundDuration, progress);
         }
     }
 }

@@ -34,12 +34,12 @@ import javax.net.ssl.SSLSocketFactory;
  */
 record PodCreator(String url, SSLSocketFactory tls) {
 
-    private static final int AT_ONCE = 16;
-    private static final int PATIENCE = 5;
+    private static final int CONCURRENCY = 16;
+    private static final int TIMEOUT = 5;
     private static final String NAME = "\"name\":\"";
 
     /** A scheduler name that no scheduler handles. */
-    private static final String NOBODY = "nobody";
+    private static final String UNKNOWN_SCHEDULER = "nobody";
 
     /**
      * @param config a configuration with a client certificate
@@ -69,13 +69,13 @@ record PodCreator(String url, SSLSocketFactory tls) {
         try (InputStream events = open("?watch=true&labelSelector=of%3D" + name).getInputStream()) {
             FutureTask<Integer> ready = new FutureTask<>(() -> countReady(events, count));
             Thread.startVirtualThread(ready);
-            long began = System.nanoTime();
+            long startTime = System.nanoTime();
             create(name, count, "default-scheduler");
-            int found = ready.get(PATIENCE, TimeUnit.MINUTES);
+            int found = ready.get(TIMEOUT, TimeUnit.MINUTES);
             if (found < count) {
                 throw new IllegalStateException("the watch ended when " + found + " of " + count + " pods were ready");
             }
-            return perSecond(count, began);
+            return perSecond(count, startTime);
         } catch (IOException | ExecutionException | TimeoutException e) {
             throw new IllegalStateException("not all of " + count + " pods became ready: " + e, e);
         }
@@ -83,9 +83,9 @@ record PodCreator(String url, SSLSocketFactory tls) {
 
     /** Creates pods that are never scheduled, and returns how many were created per second. */
     double onlyCreated(String name, int count) throws InterruptedException {
-        long began = System.nanoTime();
-        create(name, count, NOBODY);
-        return perSecond(count, began);
+        long startTime = System.nanoTime();
+        create(name, count, UNKNOWN_SCHEDULER);
+        return perSecond(count, startTime);
     }
 
     private HttpsURLConnection open(String query) throws IOException {
@@ -93,7 +93,7 @@ record PodCreator(String url, SSLSocketFactory tls) {
                 (HttpsURLConnection) URI.create(url + query).toURL().openConnection(Proxy.NO_PROXY);
         request.setSSLSocketFactory(tls);
         request.setRequestProperty("Accept", "application/json");
-        request.setReadTimeout((int) TimeUnit.MINUTES.toMillis(PATIENCE));
+        request.setReadTimeout((int) TimeUnit.MINUTES.toMillis(TIMEOUT));
         return request;
     }
 
@@ -101,10 +101,10 @@ record PodCreator(String url, SSLSocketFactory tls) {
      * Counts ready pods in a watch stream. A pod's only container becomes ready in the same update as the pod, and the
      * first name in an event is the pod's.
      */
-    private static int countReady(InputStream events, int enough) throws IOException {
+    private static int countReady(InputStream events, int target) throws IOException {
         BufferedReader lines = new BufferedReader(new InputStreamReader(events, StandardCharsets.UTF_8));
         Set<String> ready = new HashSet<>();
-        while (ready.size() < enough) {
+        while (ready.size() < target) {
             String event = lines.readLine();
             if (event == null) {
                 break;
@@ -127,8 +127,8 @@ record PodCreator(String url, SSLSocketFactory tls) {
             }
             return count;
         };
-        try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
-            for (Future<Integer> each : threads.invokeAll(Collections.nCopies(AT_ONCE, client))) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(CONCURRENCY)) {
+            for (Future<Integer> each : threads.invokeAll(Collections.nCopies(CONCURRENCY, client))) {
                 each.get();
             }
         } catch (ExecutionException e) {
@@ -143,12 +143,12 @@ record PodCreator(String url, SSLSocketFactory tls) {
         try (OutputStream body = request.getOutputStream()) {
             body.write(pod.getBytes(StandardCharsets.UTF_8));
         }
-        try (InputStream answer = request.getInputStream()) {
-            answer.readAllBytes(); // the connection is reused only after the response is drained
+        try (InputStream response = request.getInputStream()) {
+            response.readAllBytes(); // the connection is reused only after the response is drained
         }
     }
 
-    private static double perSecond(int count, long began) {
-        return count * 1e9 / (System.nanoTime() - began);
+    private static double perSecond(int count, long startTime) {
+        return count * 1e9 / (System.nanoTime() - startTime);
     }
 }

@@ -15,5 +15,5 @@ public record Scale(int nodes, int pods, int replicas, Duration idle) {
     public static final Scale FULL = new Scale(1_000, 5_000, 5_000, Duration.ofSeconds(20));
 
     /** Takes a few seconds. */
-    public static final Scale BRIEF = new Scale(20, 100, 50, Duration.ofSeconds(1));
+    public static final Scale SHORT = new Scale(20, 100, 50, Duration.ofSeconds(1));
 }

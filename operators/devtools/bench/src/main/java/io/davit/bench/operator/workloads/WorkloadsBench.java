@@ -20,15 +20,15 @@ import java.util.stream.IntStream;
 public final class WorkloadsBench {
 
     private static final String NAMESPACE = "default";
-    private static final int PATIENCE = 5;
+    private static final int TIMEOUT = 5;
     private static final int WARM_UP = 200;
-    private static final int TRIES = 5;
+    private static final int SAMPLES = 5;
 
     /** Per-pod code is fully JIT-compiled only after about 20,000 pods. */
     private static final int ROUNDS = 3;
 
     /** With fewer pods, their heap usage is lost in the noise. */
-    private static final int ENOUGH_TO_WEIGH = 5_000;
+    private static final int MIN_FOR_HEAP_MEASUREMENT = 5_000;
 
     private final KubernetesClient client;
     private final ServerProcess server;
@@ -99,11 +99,11 @@ public final class WorkloadsBench {
     }
 
     private boolean weighs() {
-        return scale.pods() >= ENOUGH_TO_WEIGH;
+        return scale.pods() >= MIN_FOR_HEAP_MEASUREMENT;
     }
 
-    private void line(String title, double figure, String remark) {
-        table.append(String.format(Locale.ROOT, "%-48s %,10.2f  %s", title, figure, remark)
+    private void line(String title, double value, String remark) {
+        table.append(String.format(Locale.ROOT, "%-48s %,10.2f  %s", title, value, remark)
                         .stripTrailing())
                 .append(System.lineSeparator());
     }
@@ -112,8 +112,8 @@ public final class WorkloadsBench {
         client.resources(ServiceAccount.class)
                 .inNamespace(NAMESPACE)
                 .withName("default")
-                .waitUntilCondition(Objects::nonNull, PATIENCE, TimeUnit.MINUTES);
-        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(PATIENCE);
+                .waitUntilCondition(Objects::nonNull, TIMEOUT, TimeUnit.MINUTES);
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(TIMEOUT);
         while (client.nodes().list().getItems().size() < scale.nodes()) {
             if (System.nanoTime() > deadline) {
                 throw new IllegalStateException("the nodes have not registered");
@@ -123,10 +123,10 @@ public final class WorkloadsBench {
     }
 
     private double median() {
-        return IntStream.range(0, TRIES)
+        return IntStream.range(0, SAMPLES)
                 .mapToDouble(i -> available("one-" + i, 1))
                 .sorted()
-                .toArray()[TRIES / 2];
+                .toArray()[SAMPLES / 2];
     }
 
     /** Creates a Deployment and returns the seconds until all replicas are available. */
@@ -150,23 +150,23 @@ public final class WorkloadsBench {
                 .endTemplate()
                 .endSpec()
                 .build();
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         client.resource(deployment).create();
         client.resource(deployment)
                 .waitUntilCondition(
                         found -> found != null
                                 && found.getStatus() != null
                                 && Objects.equals(found.getStatus().getAvailableReplicas(), replicas),
-                        PATIENCE,
+                        TIMEOUT,
                         TimeUnit.MINUTES);
-        return (System.nanoTime() - began) / 1e9;
+        return (System.nanoTime() - startTime) / 1e9;
     }
 
     /** Returns the fraction of one CPU core that the idle server uses. */
     private double idle() throws InterruptedException {
         Duration before = server.cpu();
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         Thread.sleep(scale.idle());
-        return server.cpu().minus(before).toNanos() / (double) (System.nanoTime() - began);
+        return server.cpu().minus(before).toNanos() / (double) (System.nanoTime() - startTime);
     }
 }

@@ -46,7 +46,7 @@ class ProgrammingModelTest {
     private static final String SECRET = "apiVersion: v1\nkind: Secret\nmetadata: {name: %s}\nstringData: {key: %s}";
 
     @Test
-    void aMissingKindHoldsUpOnlyTheResourcesThatWantIt(TestCluster cluster) {
+    void aMissingKindBlocksOnlyResourcesThatNeedIt(TestCluster cluster) {
         cluster.awaitReady(cluster.apply(Thing.of("optional", "plain", "plain")));
         Thing monitored = cluster.apply(Thing.of("optional", "monitored"));
         assertThat(cluster.awaitReason(monitored, "MissingKind").getMessage())
@@ -143,7 +143,7 @@ class ProgrammingModelTest {
     }
 
     @Test
-    void tellsAMissingReferenceFromNone(TestCluster cluster) {
+    void distinguishesADanglingReferenceFromAnUnsetOne(TestCluster cluster) {
         cluster.awaitReady(cluster.apply(Thing.of("required", "none")));
         cluster.apply(SECRET.formatted("tls", "a"));
         cluster.awaitReady(cluster.apply(Thing.of("required", "tls")));

@@ -50,7 +50,7 @@ class GarbageCollectedDependentsTest {
     }
 
     @Test
-    void dependentsAndTheirDependentsGoWithTheResource(TestCluster cluster) {
+    void deletionCascadesToIndirectDependents(TestCluster cluster) {
         Fleet fleet = fleet(cluster, "north");
         List<ConfigMap> maps = mapsOf(cluster, "north");
         Secret lock = cluster.get(Secret.class, "north-log-lock");
@@ -93,8 +93,7 @@ class GarbageCollectedDependentsTest {
     }
 
     @Test
-    void aResourceDeletedInTheForegroundGoesAfterItsDependentsAndItsCleanUp(
-            TestCluster cluster, KubernetesClient client) {
+    void foregroundDeletionWaitsForDependentsAndCleanup(TestCluster cluster, KubernetesClient client) {
         Dock dock = dock(cluster, "wet");
         ConfigMap gate = cluster.get(ConfigMap.class, "wet-gate");
 

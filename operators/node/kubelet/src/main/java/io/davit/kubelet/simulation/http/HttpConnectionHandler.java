@@ -23,7 +23,7 @@ import java.nio.charset.StandardCharsets;
 /** Serves one connection to a simulated server. Only HTTP/1.1 is supported. */
 public final class HttpConnectionHandler {
 
-    private static final int LARGEST_BODY = 1 << 20;
+    private static final int MAX_BODY_BYTES = 1 << 20;
 
     /** Responds to a request for a path. */
     public interface Pages {
@@ -37,8 +37,8 @@ public final class HttpConnectionHandler {
         EmbeddedChannel connection = new EmbeddedChannel(
                 new HttpServerCodec(),
                 new HttpServerKeepAliveHandler(),
-                new HttpObjectAggregator(LARGEST_BODY),
-                new Answering(pages));
+                new HttpObjectAggregator(MAX_BODY_BYTES),
+                new Responder(pages));
         try {
             byte[] bytes = new byte[8 * 1024];
             for (int read = in.read(bytes); read >= 0 && connection.isOpen(); read = in.read(bytes)) {
@@ -56,11 +56,11 @@ public final class HttpConnectionHandler {
         }
     }
 
-    private static final class Answering extends SimpleChannelInboundHandler<FullHttpRequest> {
+    private static final class Responder extends SimpleChannelInboundHandler<FullHttpRequest> {
 
         private final Pages pages;
 
-        Answering(Pages pages) {
+        Responder(Pages pages) {
             this.pages = pages;
         }
 

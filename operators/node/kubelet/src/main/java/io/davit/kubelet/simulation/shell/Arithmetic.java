@@ -30,7 +30,7 @@ final class Arithmetic {
             token.region(token.end(), text.strip().length());
         }
         if (token.regionStart() < text.strip().length()) {
-            throw wrong();
+            throw syntaxError();
         }
     }
 
@@ -38,12 +38,12 @@ final class Arithmetic {
         Arithmetic all = new Arithmetic(shell, text);
         long value = all.level(0);
         if (all.at < all.tokens.size()) {
-            throw wrong();
+            throw syntaxError();
         }
         return value;
     }
 
-    private static ShellParser.SyntaxException wrong() {
+    private static ShellParser.SyntaxException syntaxError() {
         return new ShellParser.SyntaxException("arithmetic syntax error");
     }
 
@@ -91,7 +91,7 @@ final class Arithmetic {
         if (token.equals("(")) {
             long value = level(0);
             if (!peek().equals(")")) {
-                throw wrong();
+                throw syntaxError();
             }
             at++;
             return value;
@@ -103,7 +103,7 @@ final class Arithmetic {
             return Long.parseLong(token);
         }
         if (!token.matches("\\$?[A-Za-z_]\\w*")) {
-            throw wrong();
+            throw syntaxError();
         }
         String value = shell.variable(token.replace("$", ""));
         return value.matches("-?\\d{1,18}") ? Long.parseLong(value) : 0;

@@ -25,7 +25,7 @@ final class Commands {
 
     private static final Pattern SHELL = Pattern.compile("(/(usr/)?bin/)?(ba|a|da)?sh");
     private static final Pattern TIME = Pattern.compile("(\\d{1,9})(?:\\.(\\d{1,3})\\d*)?([smhd]?)");
-    private static final Set<String> OF_SHELL =
+    private static final Set<String> BUILTINS =
             Set.of("cd", "exit", "export", "unset", "set", ":", "command", "type", "read", "exec", "trap", "wait");
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
                     "EEE MMM ppd HH:mm:ss 'UTC' yyyy", Locale.ROOT)
@@ -84,8 +84,8 @@ final class Commands {
         ALL.put("mkdir", FileCommands::mkdir);
         ALL.put("rm", FileCommands::rm);
         ALL.put("touch", FileCommands::touch);
-        ALL.put("head", (shell, arguments, io) -> TextCommands.some(shell, arguments, io, true));
-        ALL.put("tail", (shell, arguments, io) -> TextCommands.some(shell, arguments, io, false));
+        ALL.put("head", (shell, arguments, io) -> TextCommands.headOrTail(shell, arguments, io, true));
+        ALL.put("tail", (shell, arguments, io) -> TextCommands.headOrTail(shell, arguments, io, false));
         ALL.put("grep", TextCommands::grep);
         ALL.put("wc", TextCommands::wc);
         ALL.put("seq", TextCommands::seq);
@@ -117,7 +117,7 @@ final class Commands {
 
     /** Returns whether a command is a shell builtin, which has no executable. */
     static boolean isPartOfShell(String name) {
-        return OF_SHELL.contains(name);
+        return BUILTINS.contains(name);
     }
 
     /** Returns the script that a command passes to a shell; empty for any other command. */
@@ -222,7 +222,7 @@ final class Commands {
             io.printError("sh: cd: can't cd to " + typed + ": " + FileException.MISSING);
             return 1;
         }
-        shell.go(path);
+        shell.changeDirectory(path);
         return 0;
     }
 

@@ -13,30 +13,30 @@ import java.util.TreeSet;
 /** The file system of a container: its root disk and the disks mounted in it. */
 public final class ContainerFileSystem {
 
-    private final Disk own;
-    private final Map<String, Disk> mounted;
+    private final Disk rootDisk;
+    private final Map<String, Disk> mounts;
 
     /**
-     * @param mounted the disks by mount path
+     * @param mounts the disks by mount path
      */
-    public ContainerFileSystem(Disk own, Map<String, Disk> mounted) {
-        this.own = own;
-        this.mounted = Map.copyOf(mounted);
+    public ContainerFileSystem(Disk rootDisk, Map<String, Disk> mounts) {
+        this.rootDisk = rootDisk;
+        this.mounts = Map.copyOf(mounts);
     }
 
-    private record Place(Disk disk, String path) {}
+    private record Location(Disk disk, String path) {}
 
-    private Place place(String path) {
+    private Location locate(String path) {
         String nearest = "";
-        for (String mount : mounted.keySet()) {
+        for (String mount : mounts.keySet()) {
             if ((path.equals(mount) || path.startsWith(mount + "/")) && mount.length() > nearest.length()) {
                 nearest = mount;
             }
         }
-        Disk disk = mounted.get(nearest);
+        Disk disk = mounts.get(nearest);
         return disk == null
-                ? new Place(own, path.equals("/") ? "" : path)
-                : new Place(disk, path.substring(nearest.length()));
+                ? new Location(rootDisk, path.equals("/") ? "" : path)
+                : new Location(disk, path.substring(nearest.length()));
     }
 
     /** Resolves a path to a normalized absolute one. */
@@ -53,9 +53,9 @@ public final class ContainerFileSystem {
     }
 
     Optional<Entry> find(String path) {
-        Place place = place(path);
-        Optional<Entry> found = place.disk().find(place.path());
-        boolean above = mounted.keySet().stream().anyMatch(mount -> mount.startsWith(path + "/"));
+        Location location = locate(path);
+        Optional<Entry> found = location.disk().find(location.path());
+        boolean above = mounts.keySet().stream().anyMatch(mount -> mount.startsWith(path + "/"));
         return found.isEmpty() && above ? Optional.of(new Entry(null, 0755, Instant.EPOCH, 0)) : found;
     }
 
@@ -65,10 +65,10 @@ public final class ContainerFileSystem {
 
     /** Returns the sorted names in a directory. */
     List<String> names(String directory) {
-        Place place = place(directory);
-        TreeSet<String> names = new TreeSet<>(place.disk().names(place.path()));
+        Location location = locate(directory);
+        TreeSet<String> names = new TreeSet<>(location.disk().names(location.path()));
         String prefix = directory.equals("/") ? "/" : directory + "/";
-        mounted.keySet().stream()
+        mounts.keySet().stream()
                 .filter(mount -> mount.startsWith(prefix))
                 .map(mount -> mount.substring(prefix.length()).split("/")[0])
                 .forEach(names::add);
@@ -88,14 +88,14 @@ public final class ContainerFileSystem {
         if (isDirectory(path)) {
             throw new FileException(FileException.DIRECTORY);
         }
-        Place place = place(path);
-        place.disk().write(place.path(), content, mode, time);
+        Location location = locate(path);
+        location.disk().write(location.path(), content, mode, time);
     }
 
     void makeDirectory(String path, Instant time) throws FileException {
         requireDirectoryOf(path);
-        Place place = place(path);
-        place.disk().makeDirectory(place.path(), 0755, time);
+        Location location = locate(path);
+        location.disk().makeDirectory(location.path(), 0755, time);
     }
 
     private void requireDirectoryOf(String path) throws FileException {
@@ -109,8 +109,8 @@ public final class ContainerFileSystem {
     }
 
     void remove(String path) throws FileException {
-        Place place = place(path);
-        place.disk().remove(place.path());
+        Location location = locate(path);
+        location.disk().remove(location.path());
     }
 
     /** Returns the content of a small file; empty if it does not exist. */

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 public final class Disk {
 
     /** The total capacity of all disks in this process. */
-    private static final long MOST = 64L << 20;
+    private static final long MAX_TOTAL_BYTES = 64L << 20;
 
-    private static final int ENTRY = 200;
+    private static final int ENTRY_OVERHEAD = 200;
     private static final AtomicLong USED = new AtomicLong();
 
     private final boolean readOnly;
@@ -82,18 +82,18 @@ public final class Disk {
     }
 
     void write(String path, byte[] content, int mode, Instant time) throws FileException {
-        put(path, new Entry(() -> content, mode, time, content.length + ENTRY));
+        put(path, new Entry(() -> content, mode, time, content.length + ENTRY_OVERHEAD));
     }
 
     void makeDirectory(String path, int mode, Instant time) throws FileException {
-        put(path, new Entry(null, mode, time, ENTRY));
+        put(path, new Entry(null, mode, time, ENTRY_OVERHEAD));
     }
 
     private void put(String path, Entry entry) throws FileException {
         if (readOnly) {
             throw new FileException(FileException.READ_ONLY);
         }
-        if (USED.addAndGet(entry.size()) > MOST) {
+        if (USED.addAndGet(entry.size()) > MAX_TOTAL_BYTES) {
             USED.addAndGet(-entry.size());
             throw new FileException(FileException.FULL);
         }
@@ -107,9 +107,9 @@ public final class Disk {
             throw new FileException(FileException.READ_ONLY);
         }
         entries.entrySet().removeIf(each -> {
-            boolean gone = each.getKey().equals(path) || each.getKey().startsWith(path + "/");
-            USED.addAndGet(gone ? -each.getValue().size() : 0);
-            return gone;
+            boolean removed = each.getKey().equals(path) || each.getKey().startsWith(path + "/");
+            USED.addAndGet(removed ? -each.getValue().size() : 0);
+            return removed;
         });
     }
 

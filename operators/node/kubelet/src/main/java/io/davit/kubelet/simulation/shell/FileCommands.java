@@ -54,8 +54,7 @@ final class FileCommands {
                 if (!name.startsWith(".") || options.contains("a") || !directory) {
                     io.print(
                             options.contains("l")
-                                    ? described(
-                                            shell, directory ? ContainerFileSystem.absolute(path, name) : path, name)
+                                    ? describe(shell, directory ? ContainerFileSystem.absolute(path, name) : path, name)
                                     : name);
                 }
             }
@@ -63,7 +62,7 @@ final class FileCommands {
         return worst;
     }
 
-    private static String described(Shell shell, String path, String name) {
+    private static String describe(Shell shell, String path, String name) {
         Entry entry = shell.files().find(path).orElseThrow();
         StringBuilder mode = new StringBuilder(entry.isDirectory() ? "d" : "-");
         IntStream.range(0, 9)
@@ -89,7 +88,7 @@ final class FileCommands {
                 throw new FileException("can't create directory '" + typed + "': File exists");
             }
             if (parents) {
-                makeAll(shell, path);
+                createDirectories(shell, path);
             } else {
                 shell.files().makeDirectory(path, shell.host().now());
             }
@@ -98,14 +97,14 @@ final class FileCommands {
     }
 
     /** Creates a directory and any missing parents. */
-    static void makeAll(Shell shell, String path) throws FileException {
+    static void createDirectories(Shell shell, String path) throws FileException {
         for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
-            make(shell, path.substring(0, slash));
+            createDirectory(shell, path.substring(0, slash));
         }
-        make(shell, path);
+        createDirectory(shell, path);
     }
 
-    private static void make(Shell shell, String path) throws FileException {
+    private static void createDirectory(Shell shell, String path) throws FileException {
         if (!path.equals("/") && shell.files().find(path).isEmpty()) {
             shell.files().makeDirectory(path, shell.host().now());
         }

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 final class LineReader {
 
     private static final int INTERRUPT = 3;
-    private static final int END = 4;
+    private static final int END_OF_TRANSMISSION = 4;
     private static final int BACKSPACE = 8;
     private static final int ESCAPE = 27;
     private static final int DELETE = 127;
-    private static final int LONGEST = 64 * 1024;
+    private static final int MAX_LENGTH = 64 * 1024;
 
     private final InputStream in;
     private final OutputStream echo;
@@ -31,21 +31,21 @@ final class LineReader {
     @Nullable
     String line() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
-        while (line.size() < LONGEST) {
+        while (line.size() < MAX_LENGTH) {
             int key = in.read();
             if (key == '\r' || key == '\n') {
                 echo.write('\n');
                 return line.toString(StandardCharsets.UTF_8);
             }
-            if (key < 0 || (key == END && line.size() == 0)) {
+            if (key < 0 || (key == END_OF_TRANSMISSION && line.size() == 0)) {
                 return line.size() == 0 ? null : line.toString(StandardCharsets.UTF_8);
             }
-            take(key, line);
+            handleKey(key, line);
         }
         return line.toString(StandardCharsets.UTF_8);
     }
 
-    private void take(int key, ByteArrayOutputStream line) throws IOException {
+    private void handleKey(int key, ByteArrayOutputStream line) throws IOException {
         switch (key) {
             case INTERRUPT -> {
                 line.reset();
@@ -72,7 +72,7 @@ final class LineReader {
     }
 
     /** Wraps the streams to translate line endings for a terminal. */
-    static ExecStreams atTerminal(ExecStreams streams) {
+    static ExecStreams withTerminalLineEndings(ExecStreams streams) {
         OutputStream out = toTerminal(streams.out());
         return new ExecStreams(streams.in(), out, out, true, streams.size());
     }
@@ -87,14 +87,14 @@ final class LineReader {
 
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
-                ByteArrayOutputStream shown = new ByteArrayOutputStream(length + 16);
+                ByteArrayOutputStream stream = new ByteArrayOutputStream(length + 16);
                 for (int i = offset; i < offset + length; i++) {
                     if (bytes[i] == '\n') {
-                        shown.write('\r');
+                        stream.write('\r');
                     }
-                    shown.write(bytes[i]);
+                    stream.write(bytes[i]);
                 }
-                out.write(shown.toByteArray());
+                out.write(stream.toByteArray());
             }
         };
     }

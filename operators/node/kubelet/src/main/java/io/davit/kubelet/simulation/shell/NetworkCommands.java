@@ -13,21 +13,21 @@ final class NetworkCommands {
 
     private static final Pattern URL = Pattern.compile("(?:http://)?([^/:]+)(?::(\\d{1,5}))?(/.*)?");
     private static final Pattern NAME_SERVER = Pattern.compile("nameserver (\\S+)");
-    private static final int HTTP = 80;
+    private static final int HTTP_PORT = 80;
 
     private NetworkCommands() {}
 
-    private record Place(String host, int port, String path) {}
+    private record Target(String host, int port, String path) {}
 
-    private static Place place(List<String> arguments) throws FileException {
+    private static Target parseTarget(List<String> arguments) throws FileException {
         for (int i = 0; i < arguments.size(); i++) {
             String word = arguments.get(i);
             Matcher url = URL.matcher(word);
             boolean value = i > 0 && arguments.get(i - 1).matches("-[OTtmoHXdw]|--(max-time|connect-timeout)");
             if (!word.startsWith("-") && !value && url.matches()) {
-                return new Place(
+                return new Target(
                         url.group(1),
-                        url.group(2) == null ? HTTP : Integer.parseInt(url.group(2)),
+                        url.group(2) == null ? HTTP_PORT : Integer.parseInt(url.group(2)),
                         url.group(3) == null ? "/" : url.group(3));
             }
         }
@@ -35,16 +35,16 @@ final class NetworkCommands {
     }
 
     static int wget(Shell shell, List<String> arguments, Io io) throws IOException {
-        Place place = place(arguments);
+        Target target = parseTarget(arguments);
         String options = String.join(" ", arguments);
         boolean quiet = options.matches("(.* )?-[a-zA-Z]*q.*");
         boolean spider = options.contains("--spider");
         if (!quiet) {
-            io.printError("Connecting to " + place.host() + ":" + place.port());
+            io.printError("Connecting to " + target.host() + ":" + target.port());
         }
         Page page;
         try {
-            page = shell.host().get(place.host(), place.port(), place.path());
+            page = shell.host().get(target.host(), target.port(), target.path());
         } catch (FileException e) {
             throw e;
         } catch (IOException e) {
@@ -56,7 +56,7 @@ final class NetworkCommands {
         if (spider) {
             return 0;
         }
-        String file = place.path().replaceAll(".*/", "");
+        String file = target.path().replaceAll(".*/", "");
         String to = options.matches(".*-[a-zA-Z]*O ?-.*") ? "-" : file.isEmpty() ? "index.html" : file;
         byte[] body = page.body().getBytes(StandardCharsets.UTF_8);
         if (to.equals("-")) {
@@ -68,10 +68,10 @@ final class NetworkCommands {
     }
 
     static int curl(Shell shell, List<String> arguments, Io io) throws IOException {
-        Place place = place(arguments);
+        Target target = parseTarget(arguments);
         String options = String.join(" ", arguments);
         try {
-            Page page = shell.host().get(place.host(), place.port(), place.path());
+            Page page = shell.host().get(target.host(), target.port(), target.path());
             if (options.matches("(.* )?-[a-zA-Z]*[iI].*")) {
                 io.print("HTTP/1.1 " + page.code() + "\r\n\r");
             }
@@ -84,15 +84,15 @@ final class NetworkCommands {
         } catch (FileException e) {
             throw e;
         } catch (IOException e) {
-            String why = String.valueOf(e.getMessage());
-            boolean unknown = why.startsWith("bad address");
-            boolean silent = why.endsWith("timed out");
+            String reason = String.valueOf(e.getMessage());
+            boolean unknown = reason.startsWith("bad address");
+            boolean timedOut = reason.endsWith("timed out");
             io.printError(
                     unknown
-                            ? "curl: (6) Could not resolve host: " + place.host()
-                            : "curl: (" + (silent ? 28 : 7) + ") Failed to connect to " + place.host() + " port "
-                                    + place.port() + ": " + why);
-            return unknown ? 6 : silent ? 28 : 7;
+                            ? "curl: (6) Could not resolve host: " + target.host()
+                            : "curl: (" + (timedOut ? 28 : 7) + ") Failed to connect to " + target.host() + " port "
+                                    + target.port() + ": " + reason);
+            return unknown ? 6 : timedOut ? 28 : 7;
         }
     }
 
@@ -104,7 +104,7 @@ final class NetworkCommands {
         String server = NAME_SERVER
                 .matcher(shell.files().text("/etc/resolv.conf"))
                 .results()
-                .map(found -> found.group(1))
+                .map(match -> match.group(1))
                 .findFirst()
                 .orElse("");
         io.print("Server:\t\t" + server + "\nAddress:\t" + server + ":53\n");

@@ -26,10 +26,10 @@ public final class Shell {
     private static final Pattern NAME = Pattern.compile("(/(usr/)?(local/)?s?bin/)?([^/]+)");
 
     /** The number of steps between pauses, so that a busy loop does not monopolize a CPU. */
-    private static final int STEPS_AT_ONCE = 1_000;
+    private static final int STEPS_PER_SLICE = 1_000;
 
-    private static final int DEEPEST = 50;
-    private static final int LARGEST_OUTPUT = 1 << 20;
+    private static final int MAX_DEPTH = 50;
+    private static final int MAX_OUTPUT_BYTES = 1 << 20;
 
     private final Map<String, String> variables;
     private final ContainerFileSystem files;
@@ -55,7 +55,7 @@ public final class Shell {
         this.directory = directory.isEmpty() ? "/" : directory;
         this.files = files;
         this.shellEnvironment = shellEnvironment;
-        this.terminal = terminal.terminal() ? LineReader.atTerminal(terminal) : terminal;
+        this.terminal = terminal.terminal() ? LineReader.withTerminalLineEndings(terminal) : terminal;
     }
 
     /** The streams of one command. */
@@ -97,21 +97,21 @@ public final class Shell {
     }
 
     /** Returns whether this shell supports every part of a container's command. */
-    public static boolean knows(List<String> command) {
+    public static boolean supports(List<String> command) {
         if (command.isEmpty()) {
             return false;
         }
         String script = Commands.script(command);
         try {
             return script.isEmpty()
-                    ? isKnown(command.getFirst())
-                    : ShellParser.parse(script).commands().allMatch(Shell::isKnown);
+                    ? isSupported(command.getFirst())
+                    : ShellParser.parse(script).commands().allMatch(Shell::isSupported);
         } catch (ShellParser.SyntaxException e) {
             return false;
         }
     }
 
-    private static boolean isKnown(String command) {
+    private static boolean isSupported(String command) {
         return Commands.find(name(command)) != null;
     }
 
@@ -125,16 +125,16 @@ public final class Shell {
     public int exec(List<String> command) throws IOException, InterruptedException {
         Io io = new Io(terminal.in(), terminal.out(), terminal.err());
         String program = command.getFirst();
-        if (!isKnown(program) || Commands.isPartOfShell(name(program))) {
-            boolean there = program.contains("/")
+        if (!isSupported(program) || Commands.isPartOfShell(name(program))) {
+            boolean exists = program.contains("/")
                     && files.find(ContainerFileSystem.absolute(directory, program))
                             .isPresent();
-            String why = there
+            String reason = exists
                     ? "permission denied"
                     : program.contains("/") ? "no such file or directory" : "executable file not found in $PATH";
             io.printError("OCI runtime exec failed: exec failed: unable to start container process: exec: \"" + program
-                    + "\": " + (program.contains("/") ? "stat " + program + ": " : "") + why + ": unknown");
-            return there ? 126 : 127;
+                    + "\": " + (program.contains("/") ? "stat " + program + ": " : "") + reason + ": unknown");
+            return exists ? 126 : 127;
         }
         try {
             return run(command, io);
@@ -145,7 +145,7 @@ public final class Shell {
 
     /** Runs a script until its end or an {@code exit}. */
     int script(String script, Io io) throws IOException, InterruptedException {
-        if (++depth > DEEPEST) {
+        if (++depth > MAX_DEPTH) {
             io.printError("sh: shells are nested too deeply");
             return 2;
         }
@@ -164,9 +164,9 @@ public final class Shell {
         status = switch (syntax) {
             case ShellSyntax.Command command -> command(command, io);
             case ShellSyntax.Pipeline pipeline -> pipeline(pipeline, io);
-            case ShellSyntax.Either either -> {
-                int left = run(either.left(), io);
-                yield (left == 0) == either.and() ? run(either.right(), io) : left;
+            case ShellSyntax.AndOr andOr -> {
+                int left = run(andOr.left(), io);
+                yield (left == 0) == andOr.and() ? run(andOr.right(), io) : left;
             }
             case ShellSyntax.Sequence sequence -> {
                 int last = 0;
@@ -191,13 +191,13 @@ public final class Shell {
                 yield last;
             }
             case ShellSyntax.Choice choice ->
-                run(choice.condition(), io) == 0 ? run(choice.then(), io) : run(choice.otherwise(), io);
+                run(choice.condition(), io) == 0 ? run(choice.then(), io) : run(choice.fallback(), io);
         };
         return status;
     }
 
     private void step() throws InterruptedException {
-        if (++steps % STEPS_AT_ONCE == 0) {
+        if (++steps % STEPS_PER_SLICE == 0) {
             shellEnvironment.sleep(Duration.ofMillis(10));
         }
     }
@@ -220,33 +220,33 @@ public final class Shell {
 
         @Override
         public synchronized void write(byte[] bytes, int offset, int length) {
-            super.write(bytes, offset, Math.min(length, LARGEST_OUTPUT - size()));
+            super.write(bytes, offset, Math.min(length, MAX_OUTPUT_BYTES - size()));
         }
     }
 
     private int command(ShellSyntax.Command command, Io io) throws IOException, InterruptedException {
         List<String> words = command.words();
         int first = 0;
-        Map<String, String> own = new LinkedHashMap<>();
+        Map<String, String> localVariables = new LinkedHashMap<>();
         while (first < words.size() && ASSIGNMENT.matcher(words.get(first)).matches()) {
             String[] parts = words.get(first++).split("=", 2);
-            own.put(parts[0], WordExpansion.text(this, parts[1]));
+            localVariables.put(parts[0], WordExpansion.text(this, parts[1]));
         }
         List<String> arguments = WordExpansion.expand(this, words.subList(first, words.size()));
         if (arguments.isEmpty()) {
-            own.forEach(this::set);
+            localVariables.forEach(this::set);
         }
-        Map<String, String> before = new LinkedHashMap<>(own.isEmpty() ? Map.of() : variables);
-        variables.putAll(own);
+        Map<String, String> before = new LinkedHashMap<>(localVariables.isEmpty() ? Map.of() : variables);
+        variables.putAll(localVariables);
         try (Redirected redirected = new Redirected(io, command.redirects())) {
             return arguments.isEmpty() ? 0 : run(arguments, redirected.io);
         } catch (FileException e) {
             io.printError("sh: " + e.text());
             return 1;
         } finally {
-            if (!arguments.isEmpty() && !own.isEmpty()) {
-                own.keySet().forEach(variables::remove);
-                own.keySet().stream()
+            if (!arguments.isEmpty() && !localVariables.isEmpty()) {
+                localVariables.keySet().forEach(variables::remove);
+                localVariables.keySet().stream()
                         .filter(before::containsKey)
                         .forEach(name -> variables.put(name, before.getOrDefault(name, "")));
             }
@@ -273,8 +273,8 @@ public final class Shell {
         private final Map<String, ByteArrayOutputStream> written = new LinkedHashMap<>();
         private Io io;
 
-        Redirected(Io usual, List<Redirect> redirects) throws IOException, InterruptedException {
-            io = usual;
+        Redirected(Io defaultIo, List<Redirect> redirects) throws IOException, InterruptedException {
+            io = defaultIo;
             for (Redirect redirect : redirects) {
                 String to = WordExpansion.text(Shell.this, redirect.to());
                 if (redirect.operator().equals("<")) {
@@ -345,7 +345,7 @@ public final class Shell {
         return directory;
     }
 
-    void go(String to) {
+    void changeDirectory(String to) {
         directory = to;
     }
 
@@ -366,17 +366,17 @@ public final class Shell {
     }
 
     /** Returns the files that match a glob with wildcards in its last segment. */
-    List<String> matching(String typed) {
+    List<String> expandGlob(String typed) {
         int slash = typed.lastIndexOf('/');
-        String shown = typed.substring(0, slash + 1);
+        String prefix = typed.substring(0, slash + 1);
         StringBuilder pattern = new StringBuilder();
         typed.substring(slash + 1)
                 .chars()
                 .forEach(c -> pattern.append(c == '*' ? ".*" : c == '?' ? "." : Pattern.quote(Character.toString(c))));
-        return files.names(path(shown.isEmpty() ? "." : shown)).stream()
+        return files.names(path(prefix.isEmpty() ? "." : prefix)).stream()
                 .filter(name -> !name.startsWith(".") || typed.startsWith("."))
                 .filter(name -> name.matches(pattern.toString()))
-                .map(name -> shown + name)
+                .map(name -> prefix + name)
                 .toList();
     }
 }

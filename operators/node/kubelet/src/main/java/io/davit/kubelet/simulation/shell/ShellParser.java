@@ -1,9 +1,9 @@
 package io.davit.kubelet.simulation.shell;
 
+import io.davit.kubelet.simulation.shell.ShellSyntax.AndOr;
 import io.davit.kubelet.simulation.shell.ShellSyntax.Choice;
 import io.davit.kubelet.simulation.shell.ShellSyntax.Command;
 import io.davit.kubelet.simulation.shell.ShellSyntax.Each;
-import io.davit.kubelet.simulation.shell.ShellSyntax.Either;
 import io.davit.kubelet.simulation.shell.ShellSyntax.Loop;
 import io.davit.kubelet.simulation.shell.ShellSyntax.Pipeline;
 import io.davit.kubelet.simulation.shell.ShellSyntax.Redirect;
@@ -51,8 +51,8 @@ final class ShellParser {
     }
 
     private static SyntaxException unexpected(String token) {
-        String shown = token.equals("\n") ? "newline" : token.isEmpty() ? "end of file" : token;
-        return new SyntaxException("syntax error: unexpected \"" + shown + "\"");
+        String display = token.equals("\n") ? "newline" : token.isEmpty() ? "end of file" : token;
+        return new SyntaxException("syntax error: unexpected \"" + display + "\"");
     }
 
     private static List<String> tokens(String script) {
@@ -121,9 +121,9 @@ final class ShellParser {
     }
 
     private boolean accept(String token) {
-        boolean there = at < tokens.size() && peek().equals(token);
-        at += there ? 1 : 0;
-        return there;
+        boolean exists = at < tokens.size() && peek().equals(token);
+        at += exists ? 1 : 0;
+        return exists;
     }
 
     private void expect(String token) {
@@ -156,7 +156,7 @@ final class ShellParser {
         while (peek().equals("&&") || peek().equals("||")) {
             boolean and = tokens.get(at++).equals("&&");
             skipLines();
-            left = new Either(left, and, pipeline());
+            left = new AndOr(left, and, pipeline());
         }
         return left;
     }
@@ -176,13 +176,13 @@ final class ShellParser {
             case "while", "until" -> loop(tokens.get(at++).equals("until"));
             case "for" -> each();
             case "if" -> choice();
-            case "(" -> inside("(", ")");
-            case "{" -> inside("{", "}");
+            case "(" -> parseEnclosed("(", ")");
+            case "{" -> parseEnclosed("{", "}");
             default -> simple();
         };
     }
 
-    private ShellSyntax inside(String open, String close) {
+    private ShellSyntax parseEnclosed(String open, String close) {
         expect(open);
         ShellSyntax body = sequence();
         expect(close);
@@ -191,7 +191,7 @@ final class ShellParser {
 
     private ShellSyntax loop(boolean until) {
         ShellSyntax condition = sequence();
-        return new Loop(condition, until, inside("do", "done"));
+        return new Loop(condition, until, parseEnclosed("do", "done"));
     }
 
     private ShellSyntax each() {
@@ -205,7 +205,7 @@ final class ShellParser {
             }
         }
         skipLines();
-        return new Each(name, words, inside("do", "done"));
+        return new Each(name, words, parseEnclosed("do", "done"));
     }
 
     private ShellSyntax choice() {
@@ -216,9 +216,9 @@ final class ShellParser {
         if (peek().equals("elif")) {
             return new Choice(condition, then, choice());
         }
-        ShellSyntax otherwise = accept("else") ? sequence() : new Sequence(List.of());
+        ShellSyntax fallback = accept("else") ? sequence() : new Sequence(List.of());
         expect("fi");
-        return new Choice(condition, then, otherwise);
+        return new Choice(condition, then, fallback);
     }
 
     private ShellSyntax simple() {
@@ -232,8 +232,8 @@ final class ShellParser {
             } else if (redirect.end() == token.length()) {
                 throw unexpected(peek());
             } else {
-                int usual = redirect.group(2).equals("<") ? 0 : 1;
-                int stream = redirect.group(1).isEmpty() ? usual : Integer.parseInt(redirect.group(1));
+                int defaultValue = redirect.group(2).equals("<") ? 0 : 1;
+                int stream = redirect.group(1).isEmpty() ? defaultValue : Integer.parseInt(redirect.group(1));
                 redirects.add(new Redirect(stream, redirect.group(2), token.substring(redirect.end())));
             }
         }

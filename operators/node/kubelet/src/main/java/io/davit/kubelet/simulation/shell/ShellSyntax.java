@@ -33,7 +33,7 @@ sealed interface ShellSyntax {
     /**
      * @param and true for {@code &&}, false for {@code ||}
      */
-    record Either(ShellSyntax left, boolean and, ShellSyntax right) implements ShellSyntax {
+    record AndOr(ShellSyntax left, boolean and, ShellSyntax right) implements ShellSyntax {
         @Override
         public Stream<String> commands() {
             return Stream.concat(left.commands(), right.commands());
@@ -61,10 +61,10 @@ sealed interface ShellSyntax {
         }
     }
 
-    record Choice(ShellSyntax condition, ShellSyntax then, ShellSyntax otherwise) implements ShellSyntax {
+    record Choice(ShellSyntax condition, ShellSyntax then, ShellSyntax fallback) implements ShellSyntax {
         @Override
         public Stream<String> commands() {
-            return Stream.of(condition, then, otherwise).flatMap(ShellSyntax::commands);
+            return Stream.of(condition, then, fallback).flatMap(ShellSyntax::commands);
         }
     }
 }

@@ -23,9 +23,9 @@ import java.util.regex.Pattern;
  */
 final class TarCommand {
 
-    private static final int BLOCK = 512;
-    private static final int LARGEST = 32 << 20;
-    private static final int LONGEST_NAME = 100;
+    private static final int BLOCK_SIZE = 512;
+    private static final int MAX_BYTES = 32 << 20;
+    private static final int MAX_NAME_LENGTH = 100;
     private static final Pattern PAX_PATH = Pattern.compile("(?:^|\n)\\d+ path=([^\n]*)\n");
 
     private TarCommand() {}
@@ -64,8 +64,8 @@ final class TarCommand {
 
     private static void create(Shell shell, String directory, String file, List<String> names, Io io)
             throws IOException {
-        ByteArrayOutputStream kept = new ByteArrayOutputStream();
-        OutputStream out = file.equals("-") ? io.out() : kept;
+        ByteArrayOutputStream retained = new ByteArrayOutputStream();
+        OutputStream out = file.equals("-") ? io.out() : retained;
         for (String name : names) {
             String path = ContainerFileSystem.absolute(directory, name);
             if (shell.files().find(path).isEmpty()) {
@@ -73,12 +73,12 @@ final class TarCommand {
             }
             add(shell, path, name.replaceFirst("^/+", ""), out);
         }
-        out.write(new byte[2 * BLOCK]);
+        out.write(new byte[2 * BLOCK_SIZE]);
         if (!file.equals("-")) {
             shell.files()
                     .write(
                             shell.path(file),
-                            kept.toByteArray(),
+                            retained.toByteArray(),
                             0644,
                             shell.host().now());
         }
@@ -87,7 +87,7 @@ final class TarCommand {
     private static void add(Shell shell, String path, String name, OutputStream out) throws IOException {
         Entry entry = shell.files().find(path).orElseThrow();
         byte[] content = entry.bytes();
-        if (name.length() > LONGEST_NAME) {
+        if (name.length() > MAX_NAME_LENGTH) {
             byte[] longer = pax(name);
             out.write(head("pax", longer.length, 0644, entry, 'x'));
             write(longer, out);
@@ -104,19 +104,19 @@ final class TarCommand {
     private static byte[] pax(String name) {
         String record = " path=" + name + "\n";
         int length = record.getBytes(StandardCharsets.UTF_8).length;
-        int whole = length + Integer.toString(length).length();
-        whole = length + Integer.toString(whole).length();
-        return (whole + record).getBytes(StandardCharsets.UTF_8);
+        int total = length + Integer.toString(length).length();
+        total = length + Integer.toString(total).length();
+        return (total + record).getBytes(StandardCharsets.UTF_8);
     }
 
     private static void write(byte[] content, OutputStream out) throws IOException {
         out.write(content);
-        out.write(new byte[(BLOCK - content.length % BLOCK) % BLOCK]);
+        out.write(new byte[(BLOCK_SIZE - content.length % BLOCK_SIZE) % BLOCK_SIZE]);
     }
 
     private static byte[] head(String name, int size, int mode, Entry entry, char type) {
-        byte[] head = new byte[BLOCK];
-        put(head, 0, name.substring(0, Math.min(name.length(), LONGEST_NAME)));
+        byte[] head = new byte[BLOCK_SIZE];
+        put(head, 0, name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)));
         put(head, 100, "%07o".formatted(mode));
         put(head, 108, "%07o".formatted(0));
         put(head, 116, "%07o".formatted(0));
@@ -137,12 +137,14 @@ final class TarCommand {
 
     private static void put(byte[] head, int at, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        System.arraycopy(bytes, 0, head, at, Math.min(bytes.length, LONGEST_NAME));
+        System.arraycopy(bytes, 0, head, at, Math.min(bytes.length, MAX_NAME_LENGTH));
     }
 
     private static void read(Shell shell, String directory, InputStream in, boolean extract, Io io) throws IOException {
         String longer = "";
-        for (byte[] head = in.readNBytes(BLOCK); head.length == BLOCK && head[0] != 0; head = in.readNBytes(BLOCK)) {
+        for (byte[] head = in.readNBytes(BLOCK_SIZE);
+                head.length == BLOCK_SIZE && head[0] != 0;
+                head = in.readNBytes(BLOCK_SIZE)) {
             String name = longer.isEmpty() ? name(head) : longer;
             longer = "";
             byte[] content = content(in, head);
@@ -164,20 +166,20 @@ final class TarCommand {
     private static void extract(Shell shell, String path, boolean directory, byte[] content, int mode)
             throws FileException {
         if (directory) {
-            FileCommands.makeAll(shell, path);
+            FileCommands.createDirectories(shell, path);
         } else {
-            FileCommands.makeAll(shell, path.substring(0, Math.max(1, path.lastIndexOf('/'))));
+            FileCommands.createDirectories(shell, path.substring(0, Math.max(1, path.lastIndexOf('/'))));
             shell.files().write(path, content, mode & 0777, shell.host().now());
         }
     }
 
     private static byte[] content(InputStream in, byte[] head) throws IOException {
         long size = octal(head, 124, 12);
-        if (size > LARGEST) {
+        if (size > MAX_BYTES) {
             throw new FileException(FileException.FULL);
         }
         byte[] content = in.readNBytes((int) size);
-        int rest = (int) ((BLOCK - size % BLOCK) % BLOCK);
+        int rest = (int) ((BLOCK_SIZE - size % BLOCK_SIZE) % BLOCK_SIZE);
         if (content.length < size || in.readNBytes(rest).length < rest) {
             throw new EOFException("short read");
         }
@@ -187,7 +189,7 @@ final class TarCommand {
     private static String name(byte[] head) {
         String prefix = text(head, 345, 155);
         boolean ustar = text(head, 257, 5).equals("ustar");
-        return (ustar && !prefix.isEmpty() ? prefix + "/" : "") + text(head, 0, LONGEST_NAME);
+        return (ustar && !prefix.isEmpty() ? prefix + "/" : "") + text(head, 0, MAX_NAME_LENGTH);
     }
 
     private static String text(byte[] head, int from, int length) {

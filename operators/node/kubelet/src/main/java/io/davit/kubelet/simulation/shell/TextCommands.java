@@ -13,7 +13,7 @@ final class TextCommands {
 
     private static final Pattern COUNT = Pattern.compile("-(n|c)?\\s?\\+?(\\d{1,9})(\\s|$)");
 
-    private static final Pattern PLACE = Pattern.compile("%([-0]?\\d*)([sd%])");
+    private static final Pattern FORMAT_SPECIFIER = Pattern.compile("%([-0]?\\d*)([sd%])");
 
     private TextCommands() {}
 
@@ -43,30 +43,30 @@ final class TextCommands {
             io.printError("printf: usage: printf FORMAT [ARGUMENT]...");
             return 2;
         }
-        Matcher place = PLACE.matcher(unescape(arguments.getFirst()));
+        Matcher matcher = FORMAT_SPECIFIER.matcher(unescape(arguments.getFirst()));
         StringBuilder text = new StringBuilder();
         int next = 1;
-        while (place.find()) {
-            boolean percent = place.group(2).equals("%");
+        while (matcher.find()) {
+            boolean percent = matcher.group(2).equals("%");
             String value = percent ? "%" : next < arguments.size() ? arguments.get(next++) : "";
-            place.appendReplacement(text, Matcher.quoteReplacement(value));
+            matcher.appendReplacement(text, Matcher.quoteReplacement(value));
         }
-        place.appendTail(text);
+        matcher.appendTail(text);
         io.out().write(text.toString().getBytes(StandardCharsets.UTF_8));
         return 0;
     }
 
     /** Implements {@code head} and {@code tail}. */
-    static int some(Shell shell, List<String> arguments, Io io, boolean first) throws IOException {
-        Matcher wanted = COUNT.matcher(String.join(" ", arguments) + " ");
-        boolean given = wanted.find();
-        int count = given ? Integer.parseInt(wanted.group(2)) : 10;
-        boolean bytes = given && "c".equals(wanted.group(1));
+    static int headOrTail(Shell shell, List<String> arguments, Io io, boolean first) throws IOException {
+        Matcher desired = COUNT.matcher(String.join(" ", arguments) + " ");
+        boolean specified = desired.find();
+        int count = specified ? Integer.parseInt(desired.group(2)) : 10;
+        boolean bytes = specified && "c".equals(desired.group(1));
         List<String> files = arguments.stream()
                 .filter(each -> !each.startsWith("-") && !each.matches("\\+?\\d+"))
                 .toList();
         byte[] all = Commands.input(shell, files, io);
-        if (bytes && wanted.group().contains("+")) {
+        if (bytes && desired.group().contains("+")) {
             io.out().write(all, Math.min(count - 1, all.length), Math.max(0, all.length - count + 1));
         } else if (bytes) {
             int length = Math.min(count, all.length);

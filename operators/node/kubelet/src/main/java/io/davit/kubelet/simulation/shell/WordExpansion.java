@@ -18,7 +18,7 @@ final class WordExpansion {
     private final Shell shell;
     private final List<String> fields = new ArrayList<>();
     private final StringBuilder field = new StringBuilder();
-    private boolean begun;
+    private boolean started;
     private boolean pattern;
 
     private WordExpansion(Shell shell) {
@@ -30,7 +30,7 @@ final class WordExpansion {
         for (String word : words) {
             WordExpansion expansion = new WordExpansion(shell);
             expansion.read(word, false);
-            expansion.end();
+            expansion.endWord();
             all.addAll(expansion.fields);
         }
         return all;
@@ -43,25 +43,25 @@ final class WordExpansion {
         return expansion.field.toString();
     }
 
-    private void end() {
-        if (!begun) {
+    private void endWord() {
+        if (!started) {
             return;
         }
         String done = field.toString();
-        List<String> files = pattern ? shell.matching(done) : List.of();
+        List<String> files = pattern ? shell.expandGlob(done) : List.of();
         if (files.isEmpty()) {
             fields.add(done);
         } else {
             fields.addAll(files);
         }
         field.setLength(0);
-        begun = false;
+        started = false;
         pattern = false;
     }
 
     private void add(String text) {
         field.append(text);
-        begun = true;
+        started = true;
     }
 
     /** Appends the result of an expansion. Outside quotes, blanks split it into separate arguments. */
@@ -72,7 +72,7 @@ final class WordExpansion {
         }
         for (int i = 0; i < text.length(); i++) {
             if (Character.isWhitespace(text.charAt(i))) {
-                end();
+                endWord();
             } else {
                 add(text.substring(i, i + 1));
             }
@@ -95,7 +95,7 @@ final class WordExpansion {
             } else if (c == '"') {
                 int end = quoteEnd(word, i);
                 add("");
-                quoted(word.substring(i + 1, end - 1));
+                expandQuoted(word.substring(i + 1, end - 1));
                 i = end;
             } else if (c == '\\' && i + 1 < word.length()) {
                 add(word.charAt(i + 1) == '\n' ? "" : word.substring(i + 1, i + 2));
@@ -109,7 +109,7 @@ final class WordExpansion {
         }
     }
 
-    private void quoted(String text) throws IOException, InterruptedException {
+    private void expandQuoted(String text) throws IOException, InterruptedException {
         int i = 0;
         while (i < text.length()) {
             char c = text.charAt(i);
@@ -146,7 +146,7 @@ final class WordExpansion {
             if (end < 0) {
                 throw new ShellParser.SyntaxException("syntax error: missing '}'");
             }
-            addSplit(braced(text.substring(from + 2, end)), whole);
+            addSplit(expandBraced(text.substring(from + 2, end)), whole);
             return end + 1;
         }
         Matcher name = VARIABLE.matcher(text).region(from + 1, text.length());
@@ -158,7 +158,7 @@ final class WordExpansion {
         return name.end();
     }
 
-    private String braced(String inside) throws IOException, InterruptedException {
+    private String expandBraced(String inside) throws IOException, InterruptedException {
         if (inside.startsWith("#") && inside.length() > 1) {
             return Integer.toString(shell.variable(inside.substring(1)).length());
         }

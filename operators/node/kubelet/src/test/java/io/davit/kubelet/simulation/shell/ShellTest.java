@@ -107,14 +107,14 @@ class ShellTest {
     }
 
     @Test
-    void aTerminalShowsWhatIsTypedAndAsksForMore() throws IOException, InterruptedException {
+    void aTerminalEchoesInputAndPrompts() throws IOException, InterruptedException {
         assertThat(run("stty sizx\u007fe\rexit 4\r", true, "sh")).isEqualTo(4);
 
         assertThat(out).hasToString("/ # stty sizx\b \be\r\n40 120\r\n/ # exit 4\r\n");
     }
 
     @Test
-    void aMissingProgramIsToldOfInTheRuntimesWords() throws IOException, InterruptedException {
+    void reportsAMissingExecutableLikeTheRuntime() throws IOException, InterruptedException {
         assertThat(run("", false, "nginx")).isEqualTo(127);
         assertThat(run("", false, "/etc/hostname")).isEqualTo(126);
         assertThat(err.toString(StandardCharsets.UTF_8))
@@ -122,7 +122,7 @@ class ShellTest {
     }
 
     @Test
-    void endsWithTheCodeOfWhatItRuns() throws IOException, InterruptedException {
+    void propagatesTheExitCode() throws IOException, InterruptedException {
         assertThat(run("", false, "sh", "-c", "echo x; exit 3; echo y")).isEqualTo(3);
         assertThat(run("", false, "false")).isEqualTo(1);
         assertThat(run("", false, "sh", "-c", "nginx")).isEqualTo(127);

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The rooms of the house with the rooms below them: the architecture page's table as code. */
-enum Room {
+/** The modules and their dependencies: the architecture page's table as code. */
+enum Module {
     MODEL("io.davit.model"),
     SCHEMA("io.davit.schema", MODEL),
     QUOTA("io.davit.quota", MODEL),
@@ -84,27 +84,28 @@ enum Room {
             Set.of("io.davit.operator.cache", "io.davit.operator.client", "io.davit.operator.controller");
 
     private final String packageName;
-    private final Set<Room> below;
+    private final Set<Module> dependencies;
 
-    Room(String packageName, Room... below) {
+    Module(String packageName, Module... dependencies) {
         this.packageName = packageName;
-        this.below = Stream.of(below).flatMap(Room::reachable).collect(Collectors.toUnmodifiableSet());
+        this.dependencies = Stream.of(dependencies).flatMap(Module::reachable).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The room a package belongs to: the one with the longest matching name. */
-    static Optional<Room> of(String packageName) {
+    /** The module a package belongs to: the one with the longest matching name. */
+    static Optional<Module> of(String packageName) {
         if (OPERATOR_API.contains(packageName)) {
             return Optional.of(OPERATOR);
         }
         String prefix = packageName + ".";
         return Arrays.stream(values())
-                .filter(room -> prefix.startsWith(room.packageName) && prefix.charAt(room.packageName.length()) == '.')
-                .max(Comparator.comparingInt(room -> room.packageName.length()));
+                .filter(module ->
+                        prefix.startsWith(module.packageName) && prefix.charAt(module.packageName.length()) == '.')
+                .max(Comparator.comparingInt(module -> module.packageName.length()));
     }
 
-    /** Whether this room may import the other: itself, or anything below. */
-    boolean mayImport(Room other) {
-        return other == this || below.contains(other);
+    /** Whether this module may import the other: itself, or anything below. */
+    boolean mayImport(Module other) {
+        return other == this || dependencies.contains(other);
     }
 
     /** Whether it is in the half of the clients, which knows no server: annotations, generator, operators. */
@@ -136,7 +137,7 @@ enum Room {
         return packageName + "..";
     }
 
-    private Stream<Room> reachable() {
-        return Stream.concat(Stream.of(this), below.stream());
+    private Stream<Module> reachable() {
+        return Stream.concat(Stream.of(this), dependencies.stream());
     }
 }

@@ -28,18 +28,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Keeps the picture of the architecture true. Each rule says why it is one. */
+/** Enforces the documented architecture. Each rule states its reason. */
 @AnalyzeClasses(packages = "io.davit", importOptions = ImportOption.DoNotIncludeTests.class)
-class HouseTest {
+class ArchitectureTest {
 
     /** What the public {@code ReviewEndpoint} returns and throws. */
     private static final Set<String> REVIEW_ENDPOINT_TYPES = Set.of(
             "io.davit.webhook.review.AdmissionReviews$Answer", "io.davit.webhook.review.MalformedReviewException");
 
     @ArchTest
-    static final ArchRule roomsImportOnlyDownward = classes()
-            .should(importOnlyRoomsBelow())
-            .because("each ring can then be understood, tested and replaced without those above it");
+    static final ArchRule modulesImportOnlyLowerLayers = classes()
+            .should(importOnlyLowerModules())
+            .because("each layer can then be understood, tested and replaced without those above it");
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles = classes()
@@ -61,15 +61,15 @@ class HouseTest {
     static final ArchRule reactorStaysAtTheEdge = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    Room.APISERVER.packages(),
-                    Room.CONSOLE.packages(),
-                    Room.BENCH.packages(),
+                    Module.APISERVER.packages(),
+                    Module.CONSOLE.packages(),
+                    Module.BENCH.packages(),
                     "io.davit.operator.runtime.connection..",
                     "io.davit.app.local..",
                     "io.davit.loadbalancer.http..",
                     "io.davit.kubelet.server..",
                     "io.davit.kubelet.simulation.http..",
-                    Room.GRPC.packages())
+                    Module.GRPC.packages())
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("reactor..", "org.reactivestreams..", "io.netty..")
@@ -79,18 +79,19 @@ class HouseTest {
     static final ArchRule springStaysAtTheEdge = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    outsideOf(Room.APISERVER, Room.STARTER, Room.TEST, Room.DEVELOPMENT, Room.APPLICATION))
+                    outsideOf(Module.APISERVER, Module.STARTER, Module.TEST, Module.DEVELOPMENT, Module.APPLICATION))
             .and()
             .resideOutsideOfPackage("io.davit.console.oidc..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.springframework..")
-            .because("the inner rings must run in any JVM, started by anything");
+            .because("the lower layers must run in any JVM, started by anything");
 
     @ArchTest
-    static final ArchRule theHalvesMeetOnlyOverHttp = noClasses()
+    static final ArchRule serverAndClientsMeetOnlyOverHttp = noClasses()
             .that()
-            .resideOutsideOfPackages(outsideOf(Room.TEST, Room.DEVELOPMENT, Room.APPLICATION, Room.KINDS_GENERATOR))
+            .resideOutsideOfPackages(
+                    outsideOf(Module.TEST, Module.DEVELOPMENT, Module.APPLICATION, Module.KINDS_GENERATOR))
             .and()
             .resideOutsideOfPackage("io.davit.admin.client..")
             .should()
@@ -100,34 +101,34 @@ class HouseTest {
                     + " only what starts both halves knows both");
 
     @ArchTest
-    static final ArchRule backupsAreProvenInOnePackage = noClasses()
+    static final ArchRule onlyBackupVerificationUsesTheServer = noClasses()
             .that()
-            .resideInAPackage(Room.BACKUP.packages())
+            .resideInAPackage(Module.BACKUP.packages())
             .and()
             .resideOutsideOfPackage("io.davit.backup.verification..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(Room.APISERVER.packages(), Room.REGISTRY.packages())
+            .resideInAnyPackage(Module.APISERVER.packages(), Module.REGISTRY.packages())
             .because("a backup is restored into an API server of its own; the operator itself runs on any cluster");
 
     @ArchTest
     static final ArchRule bundledOperatorsUseOnlyPublicApi = noClasses()
             .that()
             .resideInAnyPackage(
-                    Room.BACKUP.packages(),
-                    Room.ETCD_SNAPSHOT.packages(),
-                    Room.HPA.packages(),
-                    Room.LOCATIONS.packages(),
-                    Room.REPOSITORY.packages(),
-                    Room.ADMISSION_WEBHOOKS.packages())
+                    Module.BACKUP.packages(),
+                    Module.ETCD_SNAPSHOT.packages(),
+                    Module.HPA.packages(),
+                    Module.LOCATIONS.packages(),
+                    Module.REPOSITORY.packages(),
+                    Module.ADMISSION_WEBHOOKS.packages())
             .should()
             .dependOnClassesThat(areInternalToTheSdk())
             .because("what Davit's own operators need, users' operators need too");
 
     @ArchTest
-    static final ArchRule serverSpeaksJackson3 = noClasses()
+    static final ArchRule serverUsesJackson3 = noClasses()
             .that()
-            .resideOutsideOfPackages(outsideOf(Room.TEST, Room.DEVELOPMENT, Room.KINDS_GENERATOR))
+            .resideOutsideOfPackages(outsideOf(Module.TEST, Module.DEVELOPMENT, Module.KINDS_GENERATOR))
             .should()
             .dependOnClassesThat(resideInJackson2())
             .because("two object trees in one half would be converted into each other for ever");
@@ -137,7 +138,10 @@ class HouseTest {
             .that()
             .resideOutsideOfPackages(
                     // Its Pattern is made of constants: names have fixed forms.
-                    "io.davit.model.name..", Room.BENCH.packages(), Room.APPLICATION.packages(), Room.TEST.packages())
+                    "io.davit.model.name..",
+                    Module.BENCH.packages(),
+                    Module.APPLICATION.packages(),
+                    Module.TEST.packages())
             .should()
             .callMethodWhere(compilesAPatternAtRunTime())
             .because(
@@ -158,9 +162,9 @@ class HouseTest {
             .because("a package is a feature, and these names say nothing about one");
 
     @ArchTest
-    static final ArchRule applicationOnlyComposes = noClasses()
+    static final ArchRule onlyTheApplicationUsesPicocli = noClasses()
             .that()
-            .resideOutsideOfPackages(Room.APPLICATION.packages())
+            .resideOutsideOfPackages(Module.APPLICATION.packages())
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("picocli..")
@@ -175,7 +179,7 @@ class HouseTest {
             throw new UncheckedIOException(e);
         }
         return JavaClass.Predicates.resideInAnyPackage(
-                        Room.OPERATOR.packages(), "io.davit.operator.plan..", Room.WEBHOOK.packages())
+                        Module.OPERATOR.packages(), "io.davit.operator.plan..", Module.WEBHOOK.packages())
                 .and(DescribedPredicate.describe(
                         "are not public API",
                         type -> !published.contains(type.getName())
@@ -183,10 +187,10 @@ class HouseTest {
                                 && !REVIEW_ENDPOINT_TYPES.contains(type.getName())));
     }
 
-    /** The packages of these rooms and of the clients' half, for rules about the server's. */
-    private static String[] outsideOf(Room... others) {
-        return Stream.concat(Stream.of(others), Stream.of(Room.values()).filter(Room::isClient))
-                .map(Room::packages)
+    /** The packages of these modules and of the clients' half, for rules about the server's. */
+    private static String[] outsideOf(Module... others) {
+        return Stream.concat(Stream.of(others), Stream.of(Module.values()).filter(Module::isClient))
+                .map(Module::packages)
                 .toArray(String[]::new);
     }
 
@@ -206,14 +210,14 @@ class HouseTest {
         };
     }
 
-    private static ArchCondition<JavaClass> importOnlyRoomsBelow() {
-        return new ArchCondition<>("import only rooms below their own") {
+    private static ArchCondition<JavaClass> importOnlyLowerModules() {
+        return new ArchCondition<>("import only modules below their own") {
             @Override
             public void check(JavaClass item, ConditionEvents events) {
-                Optional<Room> home = Room.of(item.getPackageName());
-                if (home.isEmpty()) {
+                Optional<Module> source = Module.of(item.getPackageName());
+                if (source.isEmpty()) {
                     events.add(SimpleConditionEvent.violated(
-                            item, item.getName() + " lives in no known room: give its package one in Room"));
+                            item, item.getName() + " belongs to no known module: add its package to Module"));
                     return;
                 }
                 for (Dependency dependency : item.getDirectDependenciesFromSelf()) {
@@ -221,8 +225,8 @@ class HouseTest {
                     if (!target.getPackageName().startsWith("io.davit")) {
                         continue;
                     }
-                    Optional<Room> other = Room.of(target.getPackageName());
-                    if (other.isEmpty() || !home.get().mayImport(other.get())) {
+                    Optional<Module> other = Module.of(target.getPackageName());
+                    if (other.isEmpty() || !source.get().mayImport(other.get())) {
                         events.add(SimpleConditionEvent.violated(item, dependency.getDescription()));
                     }
                 }
