@@ -2,6 +2,7 @@ package io.davit.operator.runtime.kubeconfig;
 
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
+import io.davit.operator.runtime.api.KubernetesJson;
 import io.fabric8.kubernetes.api.model.ExecConfig;
 import io.fabric8.kubernetes.api.model.ExecEnvVar;
 import io.fabric8.kubernetes.api.model.NamedExtension;
@@ -123,7 +124,12 @@ final class CredentialPlugin {
         }
         Objects.requireNonNullElse(cluster.entry().getExtensions(), List.<NamedExtension>of()).stream()
                 .filter(each -> EXTENSION.equals(each.getName()))
-                .forEach(each -> info.set("config", Json.mapper().valueToTree(each.getExtension())));
+                .forEach(each -> info.set(
+                        "config",
+                        Json.parse(new KubernetesJson()
+                                .mapper()
+                                .valueToTree(each.getExtension())
+                                .toString())));
         return info;
     }
 
