@@ -125,10 +125,12 @@ class TestClusterTest {
     void listsExistingObjectsWhenOneIsMissing() {
         cluster.apply("settings.yaml");
         assertThatThrownBy(() -> cluster.get(ConfigMap.class, "setings"))
-                .hasMessage("ConfigMap setings does not exist."
-                        + " Existing ConfigMap objects in namespace nameswhatisthereinstead: more-settings, settings");
+                .hasMessage(
+                        "ConfigMap setings does not exist."
+                                + " Existing ConfigMap objects in namespace listsexistingobjectswhenoneismissing: more-settings, settings");
         assertThatThrownBy(() -> cluster.get(Secret.class, "login"))
-                .hasMessage("Secret login does not exist. There is no Secret in namespace nameswhatisthereinstead");
+                .hasMessage(
+                        "Secret login does not exist. There is no Secret in namespace listsexistingobjectswhenoneismissing");
     }
 
     @Test
@@ -143,7 +145,7 @@ class TestClusterTest {
     @Test
     void reportsWhyAWaitFailed() {
         cluster.apply(SETTINGS);
-        TestCluster impatient = cluster("tellswhyawaitfailed", Duration.ofMillis(300));
+        TestCluster impatient = cluster("reportswhyawaitfailed", Duration.ofMillis(300));
         assertThatThrownBy(() -> impatient.await(ConfigMap.class, "settings", it -> false))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("ConfigMap settings is not as expected after 0.3 s: the condition is false");

@@ -298,7 +298,7 @@ class ReleasedRepositoryTest {
 
     private int run(List<String> words, String... more) {
         output = new StringWriter();
-        CommandLine davit = Davit.commandLine("backup");
+        CommandLine davit = Davit.commandLine();
         davit.setOut(new PrintWriter(output, true));
         davit.setErr(new PrintWriter(output, true));
         List<String> arguments = new ArrayList<>(words);

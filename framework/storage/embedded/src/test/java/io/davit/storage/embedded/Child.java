@@ -1,5 +1,6 @@
 package io.davit.storage.embedded;
 
+import io.davit.model.file.PortableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,6 +59,7 @@ final class Child {
                         locationOf(EmbeddedStore.class),
                         locationOf(Child.class),
                         locationOf(io.davit.storage.Store.class),
+                        locationOf(PortableFiles.class),
                         locationOf(RocksDB.class)));
     }
 
