@@ -11,7 +11,9 @@ final class PodMemory {
 
     /** Returns a line for each pod in the namespace, and one for their total. */
     static String report(Node node, String namespace) throws IOException, InterruptedException {
-        String name = node.get("nodes").at("/items/0/metadata/name").asString();
+        String name = node.get("pods --namespace " + namespace)
+                .at("/items/0/spec/nodeName")
+                .asString();
         JsonNode summary = JsonMapper.shared()
                 .readTree(node.run("kubectl get --raw '/api/v1/nodes/%s/proxy/stats/summary?only_cpu_and_memory=true'"
                         .formatted(name)));

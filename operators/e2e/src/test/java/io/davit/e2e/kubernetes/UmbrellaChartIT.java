@@ -58,7 +58,6 @@ class UmbrellaChartIT extends BundledOperatorsContract {
     /** Runs before the operators get any work. The kubelet samples every 10 to 20 seconds. */
     @Test
     @Order(1)
-    @Tag("main-job")
     void reportsTheMemoryOfTheIdleOperators() throws Exception {
         String report = await().pollDelay(Duration.ofSeconds(20))
                 .atMost(Duration.ofMinutes(2))
