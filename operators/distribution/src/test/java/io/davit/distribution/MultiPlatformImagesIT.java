@@ -2,10 +2,12 @@ package io.davit.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.image.Architecture;
 import io.davit.port.FreePort;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -88,7 +90,10 @@ class MultiPlatformImagesIT {
                             + " --port 0 --nodes 0 --backup-dir none --controllers namespace-controller")) {
                 server.await("export KUBECONFIG=");
                 String kubeconfig = "env KUBECONFIG=" + davit.resolve("var/lib/davit/.davit/kubeconfig");
-                assertThat(run(kubeconfig + " kubectl create namespace stored")).contains("created");
+                // Under QEMU, the first TLS handshakes can exceed kubectl's timeout.
+                Await.atMost(Duration.ofMinutes(5))
+                        .untilAsserted(() -> assertThat(run(kubeconfig + " kubectl create namespace stored"))
+                                .contains("created"));
             }
         }
     }
