@@ -183,7 +183,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
         author.run("cd ../web-pages");
         // The project's default base image would have to be pulled.
         String base = Checkout.artifact("davit-base", "tar");
-        author.run("./mvnw package -DskipTests");
+        author.run("./mvnw package -DskipTests"); // ProjectsIT runs the project's tests
         author.run("./mvnw davit:image -Ddavit.image=by-plugin -Ddavit.aot=false -Ddavit.baseImage=tar://" + base);
         author.run("buildah --root ../images --runroot ../run --storage-driver vfs build --isolation chroot"
                 + " --build-arg BASE_IMAGE=docker-archive:" + base
