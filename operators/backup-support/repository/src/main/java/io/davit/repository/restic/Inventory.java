@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  * so the repository stays valid for restic whichever runs are deleted.
  *
  * @param files their sizes by name
- * @param added those that no earlier verification has read
+ * @param added those that have not been read back yet
  */
 record Inventory(Map<String, Long> files, Set<String> added) {
 

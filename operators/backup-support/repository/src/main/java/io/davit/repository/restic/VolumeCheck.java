@@ -62,20 +62,19 @@ final class VolumeCheck {
     List<RepositoryException> read(Collection<String> files) {
         Queue<RepositoryException> problems = new ConcurrentLinkedQueue<>();
         Parallel.forEach(
-                Math.min(CONCURRENCY, repository.requests()),
+                concurrency(repository),
                 files.stream().filter(fileSizes::containsKey).toList(),
                 file -> read(file).ifPresent(problems::add));
         return List.copyOf(problems);
     }
 
+    static int concurrency(ResticRepository repository) {
+        return Math.min(CONCURRENCY, repository.requests());
+    }
+
     private Optional<RepositoryException> read(String file) {
         try {
-            READERS.acquire();
-        } catch (InterruptedException e) {
-            throw Parallel.interrupted(e);
-        }
-        try {
-            requireIntact(file, fileSizes.getOrDefault(file, 0L).intValue());
+            requireIntact(repository, file, fileSizes.getOrDefault(file, 0L).intValue());
             if (fileSizes.remove(marker(file)) != null) {
                 repository.unmark(marker(file));
             }
@@ -84,6 +83,18 @@ final class VolumeCheck {
             repository.mark(marker(file));
             fileSizes.put(marker(file), 0L);
             return Optional.of(repository.damage(file, "is damaged: " + e.getMessage()));
+        }
+    }
+
+    /** @throws FormatException if the file is missing or corrupt */
+    static void requireIntact(ResticRepository repository, String file, int size) {
+        try {
+            READERS.acquire();
+        } catch (InterruptedException e) {
+            throw Parallel.interrupted(e);
+        }
+        try {
+            verifyHashes(repository, file, size);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
@@ -91,7 +102,7 @@ final class VolumeCheck {
         }
     }
 
-    private void requireIntact(String file, int size) throws IOException {
+    private static void verifyHashes(ResticRepository repository, String file, int size) throws IOException {
         if (size == 0) {
             throw new FormatException("it is empty");
         }

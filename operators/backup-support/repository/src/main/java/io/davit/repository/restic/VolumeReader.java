@@ -35,7 +35,7 @@ public final class VolumeReader implements AutoCloseable {
     }
 
     /**
-     * Checks that all stored files exist and that none is known to be corrupt, and reads those that this backup added.
+     * Checks that all stored files exist and that none is known to be corrupt, and reads those that have not been read back.
      *
      * @param readReused whether to read the others too
      * @throws RepositoryException with {@link Reason#Damaged} if the check fails

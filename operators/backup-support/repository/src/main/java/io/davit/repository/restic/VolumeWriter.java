@@ -66,6 +66,7 @@ public final class VolumeWriter implements AutoCloseable {
     private final ResticRepository repository;
     private final Target target;
     private final BlobIndex index;
+    private final ReadBack readBack;
 
     /** The sizes of the files that the backup may use. */
     private final Map<String, Long> usable = new ConcurrentHashMap<>();
@@ -83,6 +84,7 @@ public final class VolumeWriter implements AutoCloseable {
             Predicate<String> isMarkedForDeletion) {
         this.repository = repository;
         this.target = target;
+        this.readBack = new ReadBack(repository);
         Map<String, Long> existing = repository.list("");
         repository.initialize(existing.keySet());
         repository.mark(ResticRepository.STARTED + target.time().getEpochSecond());
@@ -140,6 +142,7 @@ public final class VolumeWriter implements AutoCloseable {
         withValidHeader(content, _ -> {});
         store(ResticRepository.pack(id), content);
         if (!index.hasPack(id) && uploaded.add(id)) {
+            readBack.add(ResticRepository.pack(id), content.size());
             // On another thread, because the interrupt that ends a session would close the index's files.
             CompletableFuture.runAsync(
                             () -> withValidHeader(content, blobs -> index.add(id, blobs.iterator())),
@@ -186,6 +189,7 @@ public final class VolumeWriter implements AutoCloseable {
         files.add(store(ResticRepository.SNAPSHOTS + snapshotId, BlobContent.of(snapshot)));
         usable.keySet().retainAll(files);
         files.removeAll(verified);
+        files.removeAll(readBack.finish());
 
         StoredVolume volume = new StoredVolume(
                 target.volume(), repository.folder(), snapshotId, root.toString(), inventory(target.writer()), bytes);
@@ -255,6 +259,7 @@ public final class VolumeWriter implements AutoCloseable {
     /** Keeps the uploaded packs, from which another attempt can resume. */
     @Override
     public void close() {
+        readBack.close();
         index.close();
         usable.clear();
         verified.clear();

@@ -42,7 +42,20 @@ final class SampleLocation {
     volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
     volatile @Nullable RepositoryException failure;
 
+    /** Whether the store flips a bit in the next pack. */
+    volatile boolean corruptNextPack;
+
     final InMemoryBlobStore store = new InMemoryBlobStore() {
+        @Override
+        public boolean create(String name, byte[] content) {
+            byte[] stored = content.clone();
+            if (corruptNextPack && name.contains("/data/")) {
+                corruptNextPack = false;
+                stored[20] ^= 1;
+            }
+            return super.create(name, stored);
+        }
+
         @Override
         public byte[] read(String name) {
             reads.add(name);

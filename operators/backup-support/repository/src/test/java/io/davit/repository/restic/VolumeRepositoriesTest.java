@@ -38,10 +38,31 @@ class VolumeRepositoriesTest {
         assertThat(repository.runs()).hasSize(2).noneMatch(Run::isVerified);
     }
 
+    @Test
+    void packsAreReadBackOnceDuringTheUpload() {
+        try (RunWriter run = location.begin("first")) {
+            location.upload(run, "new").finish(0);
+            assertThat(location.reads).contains(location.packOf("new"));
+
+            location.reads.clear();
+            location.commit(run);
+            assertThat(location.reads).doesNotContain(location.packOf("new"));
+        }
+    }
+
+    @Test
+    void aPackThatTheStoreCorruptsFailsVerification() {
+        location.corruptNextPack = true;
+
+        assertThatThrownBy(() -> location.backUp("first", "a", "b"))
+                .hasMessageContaining(location.packOf("a") + " is damaged");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theUploadOfAnInterruptedRunIsReusedAndVerified(boolean committed) {
         location.backUp("first", "old");
+        location.corruptNextPack = true;
         try (RunWriter run = location.begin("interrupted")) {
             VolumeWriter volume = location.upload(run, "new");
             if (committed) {
@@ -52,7 +73,6 @@ class VolumeRepositoriesTest {
         }
         String uploaded = location.packOf("new");
         location.collectDaily(2);
-        location.flipBit("new");
 
         assertThatThrownBy(() -> location.backUp("next", "new")).hasMessageContaining(uploaded + " is damaged");
     }

@@ -1,0 +1,61 @@
+package io.davit.repository.restic;
+
+import io.davit.repository.transfer.Parallel;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reads new packs back from the location while the data mover uploads the next ones. It stops at the first failure, and
+ * leaves that pack and the remaining ones to the run's verification, which reports the cause.
+ */
+final class ReadBack implements AutoCloseable {
+
+    private final ResticRepository repository;
+    private final ThreadPoolExecutor readers;
+    private final Set<String> intact = ConcurrentHashMap.newKeySet();
+
+    ReadBack(ResticRepository repository) {
+        int threads = VolumeCheck.concurrency(repository);
+        this.repository = repository;
+        this.readers = new ThreadPoolExecutor(
+                threads,
+                threads,
+                1,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().daemon().name("read-back").factory(),
+                new ThreadPoolExecutor.DiscardPolicy());
+        readers.allowCoreThreadTimeOut(true);
+    }
+
+    void add(String file, int size) {
+        readers.execute(() -> {
+            try {
+                VolumeCheck.requireIntact(repository, file, size);
+                intact.add(file);
+            } catch (RuntimeException e) {
+                readers.shutdown();
+                readers.getQueue().clear();
+            }
+        });
+    }
+
+    /** Waits for the pending reads, and returns the files that are intact. */
+    Set<String> finish() {
+        readers.shutdown();
+        try {
+            readers.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            throw Parallel.interrupted(e);
+        }
+        return intact;
+    }
+
+    @Override
+    public void close() {
+        readers.shutdownNow();
+    }
+}
