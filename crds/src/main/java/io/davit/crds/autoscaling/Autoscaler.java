@@ -1,6 +1,7 @@
 package io.davit.crds.autoscaling;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
@@ -231,6 +232,7 @@ public class Autoscaler extends CustomResource<Autoscaler.Spec, Autoscaler.Statu
             @Default("45s") @JsonPropertyDescription("How long metrics must fail before the fallback applies.")
             Duration after) {}
 
+    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(
             @PrinterColumn(name = "Replicas")
             @JsonPropertyDescription("The replica count of the workload after the last evaluation.")

@@ -1,6 +1,7 @@
 package io.davit.crds.backup;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
@@ -508,6 +509,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @Nullable
             List<String> restore) {}
 
+    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(
             @PrinterColumn(name = "Last Verified")
             @JsonPropertyDescription("The start time of the latest verified run. For a Git location, where runs are"

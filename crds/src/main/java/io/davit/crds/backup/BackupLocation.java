@@ -1,6 +1,7 @@
 package io.davit.crds.backup;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
@@ -249,6 +250,7 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @NotBlank @JsonPropertyDescription("The socket of the KMS plugin, such as unix:///run/kms.sock.")
             String endpoint) {}
 
+    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(
             @JsonPropertyDescription("The total size of the data in the location, in bytes.") @Nullable
             Long storedBytes,

@@ -1,6 +1,7 @@
 package io.davit.crds.backup;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.operator.Reconciled;
@@ -32,6 +33,7 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
             Instant scheduledTime) {}
 
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(
             @PrinterColumn(name = "Progress")
             @JsonPropertyDescription("A human-readable description of the current step or the result.")

@@ -1,6 +1,7 @@
 package io.davit.crds.backup;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.operator.Reconciled;
@@ -62,6 +63,7 @@ public class BackupRunDeletion extends CustomResource<BackupRunDeletion.Spec, Ba
             Boolean allowLastVerified) {}
 
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(
             @JsonPropertyDescription(
                     "The time the run started. Set when the request is accepted, before anything is deleted.")

@@ -1,6 +1,7 @@
 package io.davit.crds.etcd;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
@@ -38,6 +39,7 @@ public class EtcdMaintenance extends CustomResource<EtcdMaintenance.Spec, EtcdMa
                     + " and disarming the alarm. Compaction discards the history of all keys.")
             boolean endNoSpace) {}
 
+    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(
             @PrinterColumn(name = "State")
             @JsonPropertyDescription(

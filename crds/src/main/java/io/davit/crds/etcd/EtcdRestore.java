@@ -1,6 +1,7 @@
 package io.davit.crds.etcd;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.crds.backup.Failure;
 import io.davit.operator.Reconciled;
@@ -123,6 +124,7 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
             @Nullable
             String directory) {}
 
+    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(
             @PrinterColumn(name = "Progress")
             @JsonPropertyDescription("A human-readable description of the current step or the result.")

@@ -1,6 +1,7 @@
 package io.davit.crds.etcd;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Failure;
@@ -39,6 +40,7 @@ public class EtcdSnapshot extends CustomResource<EtcdSnapshot.Spec, EtcdSnapshot
             @JsonPropertyDescription("The time the snapshot was due. Set only for scheduled snapshots.") @Nullable
             Instant scheduledTime) {}
 
+    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(
             @PrinterColumn(name = "Progress")
             @JsonPropertyDescription("A human-readable description of the current step or the result.")

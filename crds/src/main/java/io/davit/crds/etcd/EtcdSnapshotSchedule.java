@@ -1,6 +1,7 @@
 package io.davit.crds.etcd;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.crds.backup.Takeover;
 import io.davit.operator.Reconciled;
@@ -70,6 +71,7 @@ public class EtcdSnapshotSchedule extends CustomResource<EtcdSnapshotSchedule.Sp
         }
     }
 
+    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(
             @PrinterColumn(name = "Last Verified")
             @JsonPropertyDescription("The start time of the latest verified snapshot.")
