@@ -4,6 +4,7 @@ import io.davit.storage.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import org.rocksdb.BlockBasedTableConfig;
@@ -48,6 +49,7 @@ final class RocksDatabase implements AutoCloseable {
     private static final int MERGED_TABLES = 8;
     private static final int MERGE = FLUSHED_TABLES + MERGED_TABLES + 4;
 
+    private static final long STALL_POLL_NANOS = 1_000_000;
     private static final long BLOCK_CACHE = 16L << 20;
 
     static {
@@ -59,6 +61,8 @@ final class RocksDatabase implements AutoCloseable {
     private final BloomFilter filter = new BloomFilter(10);
     private final Options options = new Options();
     private final WriteOptions durable = new WriteOptions().setSync(true);
+    private final WriteOptions durableWithoutStall =
+            new WriteOptions().setSync(true).setNoSlowdown(true);
     private final CompactRangeOptions reclaimOptions = new CompactRangeOptions();
     private final WriteOptions lazy = new WriteOptions();
     private final RocksDB db;
@@ -177,9 +181,30 @@ final class RocksDatabase implements AutoCloseable {
         T apply(RocksDB db, ReadOptions at, RocksIterator rows) throws RocksDBException;
     }
 
-    /** Writes the batch and syncs it to disk. */
+    /**
+     * Writes the batch and syncs it to disk. It polls during a write stop, because a write that waits inside RocksDB
+     * does not fail when the pending flush runs out of space.
+     */
     void writeDurably(WriteBatch batch) throws RocksDBException {
-        db.write(durable, batch);
+        while (!tryWriteDurably(batch)) {
+            if (db.getLongProperty("rocksdb.is-write-stopped") == 0) {
+                db.write(durable, batch); // only throttled
+                return;
+            }
+            LockSupport.parkNanos(STALL_POLL_NANOS);
+        }
+    }
+
+    private boolean tryWriteDurably(WriteBatch batch) throws RocksDBException {
+        try {
+            db.write(durableWithoutStall, batch);
+            return true;
+        } catch (RocksDBException e) {
+            if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Incomplete) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /** Writes the batch without a sync. It becomes durable no later than the next synced write. */
@@ -291,6 +316,7 @@ final class RocksDatabase implements AutoCloseable {
             closed = true;
             db.close();
             durable.close();
+            durableWithoutStall.close();
             lazy.close();
             reclaimOptions.close();
             options.close();
