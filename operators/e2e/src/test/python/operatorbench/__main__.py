@@ -1,4 +1,4 @@
-"""Compares the operator of `davit new` with the same operator on controller-runtime and on java-operator-sdk, and with a baseline.
+"""Compares the operator of `davit new` with the same operator on controller-runtime and on java-operator-sdk, and with two baselines.
 
 It needs Linux, Go, etcd, kube-apiserver and kubectl. The builds and logs stay in $TMPDIR/davit-operator-benchmark.
 """
@@ -10,7 +10,7 @@ import sys
 from . import builds, classlist, comparison, soak
 from .servers import SERVERS
 
-PEERS = ["go", "josdk", "baseline"]
+PEERS = ["go", "josdk", "libraries", "baseline"]
 
 
 def main() -> None:

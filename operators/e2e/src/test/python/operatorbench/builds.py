@@ -66,10 +66,22 @@ def build_josdk(davit: Program) -> Program:
 
 
 def build_baseline(davit: Program, train: Callable[[Program], None]) -> Program:
-    """It gets Davit's JVM flags, and an AOT cache from a run against an API server."""
+    return _with_aot_cache("Baseline", [_build_peers(davit.command[0])], davit, train)
+
+
+def build_libraries(davit: Program, train: Callable[[Program], None]) -> Program:
+    """Its class path is that of Davit's operator, without Davit's jars."""
+    target = _build_peers(davit.command[0]).parents[1] / "target"
+    jar = shutil.copy(target / "peer-1.jar.original", target / "classes.jar")
+    libraries = sorted(each for each in davit.directory.glob("lib/*.jar") if not each.name.startswith("davit-"))
+    return _with_aot_cache("Libraries", [Path(jar), *libraries], davit, train)
+
+
+def _with_aot_cache(name: str, class_path: list[Path], davit: Program, train: Callable[[Program], None]) -> Program:
+    """Gives a peer Davit's JVM flags, and an AOT cache from a run against an API server."""
     josdk = build_josdk(davit)
-    java = [davit.command[0], f"@{davit.directory}/jvm.options", "-XX:+UseSerialGC", "-cp", josdk.command[-1]]
-    main, configuration, cache = "com.example.peer.Baseline", "-XX:AOTConfiguration=baseline.conf", "-XX:AOTCache=baseline.aot"
+    java = [davit.command[0], f"@{davit.directory}/jvm.options", "-XX:+UseSerialGC", "-cp", os.pathsep.join(map(str, class_path))]
+    main, configuration, cache = f"com.example.peer.{name}", f"-XX:AOTConfiguration={name}.conf", f"-XX:AOTCache={name}.aot"
     train(josdk._replace(command=[*java, "-XX:AOTMode=record", configuration, main], environment={}))
     run(*java, "-XX:AOTMode=create", configuration, cache, cwd=josdk.directory)
     return josdk._replace(command=[*java, cache, main])

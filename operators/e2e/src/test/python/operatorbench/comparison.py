@@ -23,6 +23,8 @@ def new_cluster(name: str, server: str = "kube-apiserver") -> AbstractContextMan
 def build_peer(name: str, davit: Program) -> Program:
     if name == "baseline":
         return builds.build_baseline(davit, _train)
+    if name == "libraries":
+        return builds.build_libraries(davit, _train)
     return builds.build_go() if name == "go" else builds.build_josdk(davit)
 
 

@@ -14,7 +14,7 @@ from .cluster import Cluster
 
 T = TypeVar("T")
 
-TIMEOUT_SECONDS = 900
+TIMEOUT_SECONDS = 300
 
 
 class Program(NamedTuple):

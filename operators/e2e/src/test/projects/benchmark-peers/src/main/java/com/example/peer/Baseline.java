@@ -55,7 +55,8 @@ public class Baseline {
 
     static void reconcile(String name, String event) throws Exception {
         WebPage page = JSON.readValue(event, Event.class).object();
-        if (page.getStatus() != null && page.getMetadata().getGeneration() == 1) {
+        boolean unchanged = page.getMetadata().getGeneration() == 1 || event.startsWith("{\"type\":\"ADDED\"");
+        if (page.getStatus().url() != null && unchanged) {
             return;
         }
         apply("api/v1/namespaces/default/configmaps/" + name, page.html(), page);

@@ -30,7 +30,7 @@ public class JosdkOperator {
         @Override
         public UpdateControl<WebPage> reconcile(WebPage page, Context<WebPage> context) {
             WebPage patch = page.statusPatch();
-            return patch.getStatus().equals(page.getStatus()) ? UpdateControl.noUpdate() : UpdateControl.patchStatus(patch);
+            return patch.getStatus().url().equals(page.getStatus().url()) ? UpdateControl.noUpdate() : UpdateControl.patchStatus(patch);
         }
     }
 

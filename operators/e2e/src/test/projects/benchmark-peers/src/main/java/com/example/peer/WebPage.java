@@ -1,5 +1,6 @@
 package com.example.peer;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -22,7 +23,9 @@ public class WebPage extends CustomResource<WebPage.Spec, WebPage.Status> implem
 
     public record Spec(String html) {}
 
-    public record Status(String url) {}
+    /** The CRD's default is a status with an observedGeneration of -1. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Status(String url, Long observedGeneration) {}
 
     ConfigMap html() {
         return new ConfigMapBuilder().withMetadata(part("html")).addToData("index.html", getSpec().html()).build();
@@ -46,7 +49,7 @@ public class WebPage extends CustomResource<WebPage.Spec, WebPage.Status> implem
     WebPage statusPatch() {
         WebPage patch = new WebPage();
         patch.setMetadata(new ObjectMetaBuilder().withName(getMetadata().getName()).withNamespace(getMetadata().getNamespace()).build());
-        patch.setStatus(new Status("http://" + getMetadata().getName()));
+        patch.setStatus(new Status("http://" + getMetadata().getName(), null));
         return patch;
     }
 
