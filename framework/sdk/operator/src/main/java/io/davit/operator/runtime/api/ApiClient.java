@@ -310,7 +310,8 @@ public final class ApiClient {
         ListPage<T> page;
         do {
             String part = page(path, limit, next);
-            page = requests.read(part, acceptHeader(type, "List"), body -> ListPage.read(body, json.mapper(), type));
+            page = requests.readCompressed(
+                    part, acceptHeader(type, "List"), body -> ListPage.read(body, json.mapper(), type));
             long bytes = 1;
             for (int i = 0; i < page.items().size(); i++) {
                 bytes += page.sources().get(i).remaining();

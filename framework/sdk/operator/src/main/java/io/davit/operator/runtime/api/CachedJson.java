@@ -51,6 +51,15 @@ public final class CachedJson {
         return false;
     }
 
+    /** Decodes JSON that still has its managed fields, and replaces them with their digest. */
+    public static <T extends HasMetadata> T decodeAndDigest(ApiClient api, byte[] json, Class<T> type, String manager) {
+        try {
+            return api.observed(api.decoder(type).decodeForCache(json, 0, json.length), manager);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Decodes an object as {@link ApiClient#observed} returned it, with the digest of its applied fields. */
     public static <T extends HasMetadata> T decode(ApiClient api, byte[] json, Class<T> type, long appliedDigest) {
         try {

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests synchronously. Any failure is thrown as a {@link KubernetesClientException}. */
@@ -52,6 +54,23 @@ record RequestSender(
 
     byte[] read(String path, String accept) {
         return exchange(client.getHttpClient(), "GET", path, request(path, accept));
+    }
+
+    /** Accepts gzip, as client-go does: the API server compresses large responses, which saves decrypting them. */
+    <R> R readCompressed(String path, String accept, Reading<R> reading) {
+        byte[] body = exchange(
+                client.getHttpClient(), "GET", path, request(path, accept).header("Accept-Encoding", "gzip"));
+        return parse("GET", path, body, bytes -> reading.read(decompress(bytes)));
+    }
+
+    /** Checks the content instead of the header, because some HTTP clients decompress it themselves. */
+    private static byte[] decompress(byte[] body) throws IOException {
+        if (body.length < 2 || body[0] != 0x1f || body[1] != (byte) 0x8b) {
+            return body;
+        }
+        try (InputStream plain = new GZIPInputStream(new ByteArrayInputStream(body), 8192)) {
+            return plain.readAllBytes();
+        }
     }
 
     /** Parses a response body. */
@@ -178,7 +197,7 @@ record RequestSender(
 
     private KubernetesClientException rejected(String method, String path, int code, byte @Nullable [] body) {
         try {
-            Status status = json.readValue(body == null ? new byte[0] : body, Status.class);
+            Status status = json.readValue(body == null ? new byte[0] : decompress(body), Status.class);
             if (status.getMessage() != null) {
                 return new KubernetesClientException(status.getMessage(), code, status);
             }

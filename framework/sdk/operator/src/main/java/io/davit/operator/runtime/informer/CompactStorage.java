@@ -7,6 +7,7 @@ import io.davit.operator.runtime.api.Unreadable;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +23,14 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
     private final ApiClient api;
     private final Class<T> type;
+    private final String manager;
     private final JsonCompressor compressor = new JsonCompressor();
     private final Queue<Entry> recent = new ArrayDeque<>();
     private volatile boolean disabled;
 
-    CompactStorage(ApiClient api, Class<T> type) {
+    /** @param manager the field manager whose applied fields are digested; empty for none */
+    CompactStorage(ApiClient api, Class<T> type, String manager) {
+        this.manager = manager;
         this.api = api;
         this.type = type;
     }
@@ -38,7 +42,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
     @Override
     public Supplier<T> store(T object, ByteBuffer json, int cached) {
-        if (disabled || cached < DECODED_CACHE_SIZE || Unreadable.of(object).isPresent()) {
+        if (staysDecoded(object, cached)) {
             return () -> object;
         }
         Entry entry = new Entry(
@@ -46,6 +50,20 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
                 object.getMetadata() instanceof ObservedMeta meta ? meta.appliedDigest() : 0);
         cacheDecoded(entry, object);
         return entry;
+    }
+
+    @Override
+    public Optional<Supplier<T>> defer(T object, ByteBuffer json, int cached) {
+        if (manager.isEmpty() || staysDecoded(object, cached)) {
+            return Optional.empty();
+        }
+        byte[] source = new byte[json.remaining()];
+        json.get(json.position(), source);
+        return Optional.of(new DeferredEntry(compressor.compress(source)));
+    }
+
+    private boolean staysDecoded(T object, int cached) {
+        return disabled || cached < DECODED_CACHE_SIZE || Unreadable.of(object).isPresent();
     }
 
     @Override
@@ -63,6 +81,25 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
         recent.add(entry);
         if (recent.size() > DECODED_CACHE_SIZE) {
             recent.remove().decoded = null;
+        }
+    }
+
+    /** Holds the JSON with its managed fields, and becomes an {@link Entry} on first use. */
+    private final class DeferredEntry implements Supplier<T> {
+        private volatile Supplier<T> delegate;
+
+        DeferredEntry(byte[] compressed) {
+            delegate = () -> {
+                byte[] json = compressor.decompress(compressed);
+                T object = CachedJson.decodeAndDigest(api, json, type, manager);
+                delegate = store(object, ByteBuffer.wrap(json), DECODED_CACHE_SIZE);
+                return object;
+            };
+        }
+
+        @Override
+        public T get() {
+            return delegate.get();
         }
     }
 

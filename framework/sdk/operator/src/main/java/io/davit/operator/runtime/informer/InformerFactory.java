@@ -90,7 +90,7 @@ public final class InformerFactory implements AutoCloseable {
 
     private <T extends HasMetadata> InformerCache<T> cache(WatchScope<T> scope, boolean sharded, Predicate<T> filter) {
         return cache(
-                scope, sharded, filter, new CompactStorage<>(api, scope.kind().type()));
+                scope, sharded, filter, new CompactStorage<>(api, scope.kind().type(), scope.manager()));
     }
 
     @SuppressWarnings("unchecked")

@@ -23,6 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -355,7 +356,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         Set<Key> absent = new HashSet<>(objects.keys());
         BiConsumer<T, ByteBuffer> action = (object, json) -> {
             absent.remove(Key.of(object));
-            put(object, json);
+            put(object, json, true);
         };
         String listed =
                 streamsLists ? api.stream(path, type, action) : api.forEach(path, type, storage.firstPage(), action);
@@ -400,7 +401,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private void handleEvents(WatchStream<T> events) throws IOException {
         for (var event = events.next(); event != null && !isCancelled(); event = events.next()) {
             switch (event) {
-                case WatchStream.Upserted<T>(T object, ByteBuffer json) -> put(object, json);
+                case WatchStream.Upserted<T>(T object, ByteBuffer json) -> put(object, json, false);
                 case WatchStream.Deleted<T>(T object) -> remove(transform.apply(object));
                 case WatchStream.Bookmark<T> bookmark -> {
                     // A bookmark carries only a resourceVersion.
@@ -410,7 +411,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         }
     }
 
-    private void put(T read, ByteBuffer json) {
+    private void put(T read, ByteBuffer json, boolean listed) {
         Key key = Key.of(read);
         if (!filter.test(read)) {
             remove(key);
@@ -420,8 +421,12 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         if (before != null && Objects.equals(version(before), version(read))) {
             return;
         }
+        Optional<Supplier<T>> deferred = listed ? storage.defer(read, json, objects.size()) : Optional.empty();
+        if (deferred.isPresent()) {
+            read.getMetadata().setManagedFields(null); // indexes and listeners need no digest
+        }
         T after = transform.apply(read);
-        if (objects.putIf(after, storage.store(after, json, objects.size()), filter)) {
+        if (objects.putIf(after, deferred.orElseGet(() -> storage.store(after, json, objects.size())), filter)) {
             Optional<String> unreadable = Unreadable.of(after).map(Unreadable::message);
             if (unreadable.isPresent()
                     && (before == null

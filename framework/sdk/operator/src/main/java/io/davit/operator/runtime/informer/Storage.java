@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.informer;
 
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The form in which a cache holds its objects. */
@@ -17,6 +18,15 @@ interface Storage<T> {
      * @param cached the number of objects in the cache
      */
     Supplier<T> store(T object, ByteBuffer json, int cached);
+
+    /**
+     * Like {@link #store}, for a listed object whose managed fields need not be digested until it is first used.
+     *
+     * @return empty if the caller must transform and store the object
+     */
+    default Optional<Supplier<T>> defer(T object, ByteBuffer json, int cached) {
+        return Optional.empty();
+    }
 
     /** Returns the size of a list's first page, which is requested before the size of the objects is known. */
     default long firstPage() {

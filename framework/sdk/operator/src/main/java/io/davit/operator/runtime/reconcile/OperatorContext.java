@@ -25,6 +25,7 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -152,10 +153,11 @@ record OperatorContext<P extends HasMetadata>(
 
     /** Whether a method returns objects of this kind, in any version. */
     static boolean isSameKind(Step desired, HasMetadata object) {
+        Kind<?> kind = Kind.of(object);
         return desired.kinds().stream()
-                .anyMatch(type -> type == object.getClass()
-                        || HasMetadata.getFullResourceName(type)
-                                .equals(HasMetadata.getFullResourceName(object.getClass())));
+                .map(Kind::of)
+                .anyMatch(other -> other.plural().equals(kind.plural())
+                        && Objects.equals(HasMetadata.getGroup(other.type()), HasMetadata.getGroup(kind.type())));
     }
 
     /** Records a Warning Event. */
