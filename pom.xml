@@ -109,8 +109,8 @@
     <kubernetes-models-with-enums.version>15.0.0</kubernetes-models-with-enums.version>
     <!-- Tests finish before the optimizing compiler pays off, except those that generate many keys. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
-    <!-- Tests that need other programs, root or minutes run with -Pe2e. -->
-    <excludedGroups>e2e</excludedGroups>
+    <!-- Tests that need other programs, root or minutes run with -Pe2e. Slow ones also run with -Pmain-jobs. -->
+    <excludedGroups>e2e,slow</excludedGroups>
     <!-- The phase that builds the SBOMs and the executable jar, which only the packages need. -->
     <distribution.phase>none</distribution.phase>
     <protobuf-maven-plugin.version>5.1.11</protobuf-maven-plugin.version>
@@ -426,7 +426,7 @@
         <excludedGroups>none</excludedGroups>
       </properties>
     </profile>
-    <!-- Adds the packages, and the tests of operators/e2e that are tagged main-job. -->
+    <!-- Adds the packages, the slow tests, and those of operators/e2e that are tagged main-job. -->
     <profile>
       <id>main-jobs</id>
       <modules>
@@ -435,6 +435,7 @@
       </modules>
       <properties>
         <distribution.phase>package</distribution.phase>
+        <excludedGroups>e2e</excludedGroups>
       </properties>
     </profile>
     <!-- With deploy: signed artifacts with sources and Javadoc, as a repository in target/repository. -->

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -202,6 +203,7 @@ class ReadyPoliciesTest {
     /** The API server itself evaluates them as the check does. */
     @ParameterizedTest
     @MethodSource("inCel")
+    @Tag("slow")
     void getTheSameVerdictFromAnApiServer(String name) {
         TestedPolicy policy = BuiltInPolicies.withExamples(name);
         try (DryRunApiServer api = new DryRunApiServer()) {

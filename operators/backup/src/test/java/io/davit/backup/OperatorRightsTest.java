@@ -36,10 +36,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With the rights of its chart the operator backs up all there is, and writes only what is its own. */
+@Tag("slow")
 class OperatorRightsTest {
 
     private static final Path PERMISSIONS = Path.of("../../charts/backup/files/rbac");

@@ -14,12 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A snapshot has every Secret: nobody gets one through the operator who could not have it without. */
+@Tag("slow")
 class AccessPolicyTest {
 
     private static final String DEFINITION = "/META-INF/fabric8/%s.davit.io-v1.yml";

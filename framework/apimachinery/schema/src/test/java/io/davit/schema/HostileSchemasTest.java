@@ -8,6 +8,7 @@ import io.davit.model.error.Cause;
 import io.davit.model.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.node.ArrayNode;
@@ -44,6 +45,7 @@ class HostileSchemasTest {
     }
 
     @Test
+    @Tag("slow")
     void abortsOnTooManyAlternativesAndValues() {
         StringBuilder alternatives = new StringBuilder();
         for (int i = 0; i < 2_000; i++) {

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ class DeadlineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"?timeout=200ms", "?timeout=0s", "?timeout=1h", ""})
+    @Tag("slow")
     void nothingIsStoredWhenAWebhookTakesTooLong(String timeout) throws Exception {
         HttpResponse<String> late = server.send(
                 "POST",

@@ -6,6 +6,7 @@ import io.davit.kinds.protobuf.Protobuf;
 import io.davit.model.json.Json;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,7 @@ class LongListTest {
 
     /** With 25 MB, most objects are kept compressed, and the protobuf list is encoded twice. */
     @Test
+    @Tag("slow")
     void largeListsAreCompleteInJsonAndProtobuf() throws Exception {
         try (LocalServer server = LocalServer.start()) {
             for (int i = 0; i < OBJECTS; i++) {

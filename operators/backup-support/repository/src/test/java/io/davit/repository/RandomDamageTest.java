@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,6 +57,7 @@ class RandomDamageTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void aRestoreIsExactOrNamesTheDamage(long seed) {
         Random random = new Random(seed);
         RunId newest = writeRuns(random);

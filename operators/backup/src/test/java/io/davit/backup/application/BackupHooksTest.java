@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -23,6 +24,7 @@ import org.springframework.test.context.DynamicPropertySource;
 
 /** The hooks of Backups on simulated nodes. Each writes its name to a log in the pod. */
 @OperatorTest
+@Tag("slow")
 class BackupHooksTest {
 
     private static final String OBJECTS = "sources: [{resources: [pods]}], ";

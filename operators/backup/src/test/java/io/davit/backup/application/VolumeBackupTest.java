@@ -29,6 +29,7 @@ import org.springframework.test.context.DynamicPropertySource;
 
 /** The discovery of PVCs and the copying of their snapshots, on simulated nodes. */
 @OperatorTest
+@Tag("slow")
 class VolumeBackupTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

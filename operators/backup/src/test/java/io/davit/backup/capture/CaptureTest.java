@@ -33,6 +33,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -121,6 +122,7 @@ class CaptureTest {
     }
 
     @Test
+    @Tag("slow")
     void capturesOneRevisionDuringConcurrentWrites() {
         createNamespace("fleet");
         IntStream.range(0, KINDS).forEach(CaptureTest::define);

@@ -28,6 +28,7 @@ import org.springframework.context.annotation.Configuration;
 /** Restores into local volumes with WaitForFirstConsumer, on simulated nodes. */
 @OperatorTest
 @Timeout(180)
+@Tag("slow")
 class DataMoverPlacementTest {
 
     @Configuration(proxyBeanMethods = false)

@@ -23,12 +23,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.test.context.ContextConfiguration;
 
 /** Hooks after a restore, in running pods. */
 @OperatorTest
 @ContextConfiguration(classes = ClusterRestorerTest.Application.class)
+@Tag("slow")
 class RestoreHooksTest {
 
     private static final String DATABASE = """

@@ -40,6 +40,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
@@ -133,6 +134,7 @@ class ReleasedRepositoryTest {
 
     /** A separate process, because the SDK finds the SSO token through {@code HOME}. Its hosts file resolves only the mock's names. */
     @Test
+    @Tag("slow")
     void opensAVirtualHostedBucketWithAnSsoProfile() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::respond);

@@ -11,9 +11,11 @@ import io.davit.pki.Kubeconfig;
 import io.davit.storage.compaction.CompactionSchedule;
 import java.nio.file.Path;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class NodeRenewalTest {
 
     @TempDir

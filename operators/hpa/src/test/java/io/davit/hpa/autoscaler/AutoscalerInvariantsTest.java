@@ -51,6 +51,7 @@ class AutoscalerInvariantsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void invariantsHoldAcrossADaylightSavingChange(int seed) {
         assertThat(new Scenario(seed).run(35)).as("scale-downs").isGreaterThan(10);
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,7 @@ class LabelSelectorPropertiesTest {
                 "\ud83d",
                 "a in (b,"
             })
+    @Tag("slow")
     void parsesHugeInputInLinearTime(String part) {
         readOrRejected(part.repeat(1_000_000 / part.length()));
         readOrRejected("a in (" + part.repeat(1_000_000 / part.length()) + ")");

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.springframework.context.support.GenericApplicationContext;
 
 /** The webhooks of an OLM bundle. The test does OLM's part: it issues the certificate and registers the webhooks. */
 @Timeout(120)
+@Tag("slow")
 class OlmTest {
 
     private static final YAMLMapper YAML = new YAMLMapper();

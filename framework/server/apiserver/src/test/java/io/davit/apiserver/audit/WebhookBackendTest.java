@@ -16,6 +16,7 @@ import java.net.URI;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -28,6 +29,7 @@ class WebhookBackendTest {
     private final List<String> names = new CopyOnWriteArrayList<>();
 
     @Test
+    @Tag("slow")
     void flushesOnShutdownAfterAnInitialOutage() throws IOException {
         HttpServer receiver = receiver();
         try {

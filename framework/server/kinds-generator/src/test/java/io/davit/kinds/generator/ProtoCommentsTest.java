@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProtoCommentsTest {
@@ -26,6 +27,7 @@ class ProtoCommentsTest {
 
     /** That the two libraries are of one release shows in that they say the same. */
     @Test
+    @Tag("slow")
     void mostlyAgreeWithTheClientModels() throws IOException {
         ProtoComments comments = ProtoComments.read();
         int same = 0;

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,6 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>{@code known-differences.txt} lists cases that are not right yet. It only shrinks: a listed case that passes says so, that its line may be
  * deleted. {@code -Dcorpus=certificate,gateway} runs only definitions whose names contain one of these.
  */
+@Tag("slow")
 class CorpusTest {
 
     private static final int CONCURRENCY = 4;

@@ -56,6 +56,7 @@ import org.junit.jupiter.api.TestInstance;
  * <p>{@code -Dgolden=write/,crd/table-columns} runs only cases whose names contain one of these.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 public class GoldenTest {
 
     /** Cases wait for one another's sleeps more than for the processor. */

@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ class OwnershipTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void remainingObjectsMatchTheModel(long seed) throws Exception {
         Random random = new Random(seed);
         namespace = "graph-" + seed;

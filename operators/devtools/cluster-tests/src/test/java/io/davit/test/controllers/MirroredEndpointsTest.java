@@ -9,12 +9,14 @@ import io.fabric8.kubernetes.api.model.Endpoints;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
 /** With {@code davit.test.nodes=1}. */
 @OperatorTest
+@Tag("slow")
 class MirroredEndpointsTest {
 
     @Configuration(proxyBeanMethods = false)

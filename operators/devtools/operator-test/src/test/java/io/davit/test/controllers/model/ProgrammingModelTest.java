@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
@@ -46,6 +47,7 @@ class ProgrammingModelTest {
     private static final String SECRET = "apiVersion: v1\nkind: Secret\nmetadata: {name: %s}\nstringData: {key: %s}";
 
     @Test
+    @Tag("slow")
     void aMissingKindBlocksOnlyResourcesThatNeedIt(TestCluster cluster) {
         cluster.awaitReady(cluster.apply(Thing.of("optional", "plain", "plain")));
         Thing monitored = cluster.apply(Thing.of("optional", "monitored"));
