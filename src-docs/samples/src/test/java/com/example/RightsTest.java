@@ -99,28 +99,28 @@ class RightsTest {
         cluster.apply(RESOURCES);
         cluster.apply(BADGE);
         cluster.advance(Duration.ofMinutes(5));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
 
         // Finished runs go.
         Job run = cluster.list(Job.class).getFirst();
-        cluster.pretendReady(Job.class, name(run));
-        cluster.awaitGone(run);
+        cluster.simulateReady(Job.class, name(run));
+        cluster.awaitDeleted(run);
 
         // Somebody else has the name of the next run.
         cluster.apply(JOB.formatted(Long.parseLong(name(run).replace("report-", "")) + 5));
 
         // What an earlier release has called otherwise goes, too.
         List<HasMetadata> old = dependents(client).stream().map(each -> client.resource(copy(client, each)).create()).toList();
-        old.forEach(cluster::awaitGone);
+        old.forEach(cluster::awaitDeleted);
 
         // Somebody removes labels by which operators know their objects.
         dependents(client).forEach(each -> client.resource(each).edit(unlabelled()));
         cluster.advance(Duration.ofMinutes(5));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
 
         // A resource is no longer meant.
         cluster.apply(BADGE.replace("yes", "no"));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
 
         assertThat(cluster.unusedPermissions()).isEmpty();
     }

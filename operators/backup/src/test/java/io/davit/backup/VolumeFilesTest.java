@@ -83,7 +83,7 @@ class VolumeFilesTest {
                 .getMetadata()
                 .getName();
         this.cluster = cluster.in(namespace);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
     }
 
     private void startApp(String accessMode) throws IOException {
@@ -201,7 +201,7 @@ class VolumeFilesTest {
                 metadata: {name: small}
                 spec: {limits: [{type: Container, max: {memory: 64Mi}}]}
                 """);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
 
         assertThat(startMover(DataMover.DEFAULT)
                         .getSpec()
@@ -217,7 +217,7 @@ class VolumeFilesTest {
                 metadata: {name: one}
                 spec: {hard: {pods: '1'}}
                 """);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
 
         assertThatThrownBy(() -> backUp(volume()))
                 .isInstanceOf(BackupException.class)

@@ -92,7 +92,7 @@ class ControllerFaultsTest {
 
     @BeforeAll
     static void settle(TestCluster cluster) {
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
     }
 
     @Test
@@ -112,7 +112,7 @@ class ControllerFaultsTest {
         Namespace doomed = (Namespace) apply("v1", "Namespace", cluster.namespace() + "-doomed", "");
         cluster.in(doomed.getMetadata().getName()).apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: content}");
         cluster.delete(doomed);
-        cluster.awaitGone(doomed);
+        cluster.awaitDeleted(doomed);
     }
 
     @Order(EARLY)
@@ -129,9 +129,9 @@ class ControllerFaultsTest {
                       name: %1$s
                       ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: %1$s, uid: %2$s, blockOwnerDeletion: true}]
                     """.formatted(name, owner.getMetadata().getUid()));
-            cluster.awaitQuiet();
+            cluster.awaitIdle();
             client.resource(owner).withPropagationPolicy(policy).delete();
-            cluster.awaitGone(owner);
+            cluster.awaitDeleted(owner);
         }
         until(Duration.ZERO, () -> cluster.list(Secret.class).size() == 1);
     }
@@ -178,7 +178,7 @@ class ControllerFaultsTest {
         cluster.await(
                 PersistentVolume.class, "disk", it -> it.getStatus().getPhase().equals("Released"));
         cluster.delete(volume);
-        cluster.awaitGone(volume);
+        cluster.awaitDeleted(volume);
     }
 
     @ExploreFaults
@@ -239,7 +239,7 @@ class ControllerFaultsTest {
         cluster.await(
                 CertificateSigningRequest.class, "kubelet", it -> it.getStatus().getCertificate() != null);
         cluster.advance(Duration.ofHours(2));
-        cluster.awaitGone(request);
+        cluster.awaitDeleted(request);
     }
 
     @ExploreFaults
@@ -327,7 +327,7 @@ class ControllerFaultsTest {
     @Running("ttl-after-finished-controller")
     void aFinishedJobIsDeleted() {
         apply("batch/v1", "Job", "once", "spec: {ttlSecondsAfterFinished: 600, " + JOB_SPEC + "}");
-        cluster.pretendReady(Job.class, "once");
+        cluster.simulateReady(Job.class, "once");
         until(
                 Duration.ofMinutes(6),
                 () -> cluster.find(Job.class, "once")
@@ -423,7 +423,7 @@ class ControllerFaultsTest {
                 "VolumeAttachment",
                 "disk",
                 "spec: {attacher: example.com, nodeName: lost, source: {persistentVolumeName: disk}}");
-        cluster.awaitGone(attachment);
+        cluster.awaitDeleted(attachment);
         pod("nodeName: lost");
         until(Duration.ofSeconds(30), () -> cluster.list(Pod.class).isEmpty());
     }
@@ -437,7 +437,7 @@ class ControllerFaultsTest {
                 "gold",
                 "driverName: example.com\nparameters: {iops: '500'}");
         cluster.delete(gold);
-        cluster.awaitGone(gold);
+        cluster.awaitDeleted(gold);
     }
 
     @ExploreFaults
@@ -551,7 +551,7 @@ class ControllerFaultsTest {
         cluster.await(Deployment.class, "web", it -> it.getSpec().getReplicas() == 3);
         cluster.await(HorizontalPodAutoscaler.class, "web", it -> it.getStatus().getLastScaleTime() != null);
         // The conditions of the look that scaled last only until the next one.
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         cluster.advance(Duration.ofMinutes(1));
         cluster.await(
                 HorizontalPodAutoscaler.class,
@@ -572,7 +572,7 @@ class ControllerFaultsTest {
                 """);
         apply("v1", "ServiceAccount", "old", "secrets: [{name: token}]");
         cluster.apply(token("old"));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         cluster.advance(Duration.ofDays(370));
         cluster.await(
                 Secret.class,
@@ -583,7 +583,7 @@ class ControllerFaultsTest {
     /** Lets the controllers come to rest and moves the clock by a step, until something holds. */
     private void until(Duration step, BooleanSupplier condition) {
         for (int steps = 0; steps < 200; steps++) {
-            cluster.awaitQuiet();
+            cluster.awaitIdle();
             if (condition.getAsBoolean()) {
                 return;
             }

@@ -101,7 +101,7 @@ class RestoredClaimTest {
                     .hasMessageContaining("etcd-0 uses PVC " + CLAIM);
         } finally {
             cluster.delete(etcd);
-            cluster.awaitGone(etcd);
+            cluster.awaitDeleted(etcd);
         }
     }
 

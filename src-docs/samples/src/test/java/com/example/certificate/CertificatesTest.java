@@ -42,12 +42,12 @@ class CertificatesTest {
         Secret pair = cluster.get(Secret.class, "shop");
 
         cluster.advance(Duration.ofDays(59));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(cluster.get(Secret.class, "shop")).isEqualTo(pair);
 
         cluster.advance(Duration.ofDays(2));
         cluster.await(Certificate.class, "shop", it -> it.getStatus().notAfter().isAfter(end));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
     }
 
     @ExploreFaults
@@ -72,7 +72,7 @@ class CertificatesTest {
 
         cluster.apply(SHOP.replace("[shop.example.com]", "[shop.example.com, www.example.com]"));
         cluster.await(Secret.class, "shop", it -> !it.getData().equals(pair.getData()));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
     }
 
     @Test

@@ -50,29 +50,29 @@ class ScheduledJobsTest {
     void runOneAfterAnother(TestCluster cluster) {
         CronJob report = cluster.apply(REPORT);
         cluster.advance(Duration.ofMinutes(5));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         Job first = cluster.list(Job.class).getFirst();
         cluster.await(CronJob.class, "report", it -> it.getStatus().active().contains(name(first)));
 
         cluster.advance(Duration.ofMinutes(5));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(cluster.list(Job.class)).hasSize(1);
 
-        cluster.pretendReady(Job.class, name(first));
+        cluster.simulateReady(Job.class, name(first));
         cluster.advance(Duration.ofMinutes(5));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(cluster.list(Job.class)).hasSize(2);
 
         cluster.delete(report);
-        cluster.awaitGone(report);
-        cluster.awaitGone(first);
+        cluster.awaitDeleted(report);
+        cluster.awaitDeleted(first);
     }
 
     @Test
     void startNothingWhileSuspended(TestCluster cluster) {
         cluster.apply(REPORT.replace("name: report}\n", "name: idle}\n").replace("spec:\n  schedule", "spec:\n  suspend: true\n  schedule"));
         cluster.advance(Duration.ofHours(1));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(cluster.list(Job.class)).noneMatch(it -> name(it).startsWith("idle"));
     }
 

@@ -27,7 +27,7 @@ class MemcachedsTest {
     @Test
     void reportsItsPods(TestCluster cluster) {
         Memcached cache = cluster.apply(CACHE);
-        Deployment server = cluster.pretendReady(Deployment.class, "cache");
+        Deployment server = cluster.simulateReady(Deployment.class, "cache");
         cluster.awaitReady(cache);
 
         var template = server.getSpec().getTemplate();
@@ -36,14 +36,14 @@ class MemcachedsTest {
                 .withSpec(template.getSpec())
                 .build());
         cluster.await(Memcached.class, "cache", it -> it.getStatus().nodes().contains("cache-a"));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
     }
 
     @ExploreFaults
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
     void runsDespiteFaults(TestCluster cluster) {
         Memcached cache = cluster.apply(CACHE);
-        cluster.pretendReady(Deployment.class, "cache");
+        cluster.simulateReady(Deployment.class, "cache");
         cluster.awaitReady(cache);
     }
 
@@ -54,7 +54,7 @@ class MemcachedsTest {
         cluster.await(Deployment.class, "cache");
         Memcached cache = cluster.apply(CACHE.replace("2", "3"));
         cluster.await(Deployment.class, "cache", it -> it.getSpec().getReplicas() == 3);
-        cluster.pretendReady(Deployment.class, "cache");
+        cluster.simulateReady(Deployment.class, "cache");
         cluster.awaitReady(cache);
     }
 
@@ -79,6 +79,6 @@ class MemcachedsTest {
         assertThat(server.getMetadata().getOwnerReferences()).hasSize(1);
 
         cluster.delete(cache);
-        cluster.awaitGone(server);
+        cluster.awaitDeleted(server);
     }
 }

@@ -45,7 +45,7 @@ class SchemasTest {
         Secret login = cluster.get(Secret.class, "shop");
         assertThat(text(login, "user")).isEqualTo(id);
         assertThat(DATABASE.passwords).containsEntry(id, text(login, "password"));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
     }
 
     @ExploreFaults
@@ -54,7 +54,7 @@ class SchemasTest {
         Schema old = cluster.awaitReady(cluster.apply(SCHEMA.replace("shop", "old")));
         cluster.awaitReady(cluster.apply(SCHEMA));
         cluster.delete(old);
-        cluster.awaitGone(old);
+        cluster.awaitDeleted(old);
     }
 
     @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
@@ -73,9 +73,9 @@ class SchemasTest {
         assertThat(cluster.get(Secret.class, "shop").getData()).isEqualTo(login.getData());
 
         cluster.delete(login);
-        cluster.awaitGone(login);
+        cluster.awaitDeleted(login);
         Secret renewed = cluster.await(Secret.class, "shop");
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(renewed.getData()).isNotEqualTo(login.getData());
         assertThat(DATABASE.passwords).containsValue(text(renewed, "password"));
     }
@@ -97,7 +97,7 @@ class SchemasTest {
         DATABASE.passwords.clear();
 
         cluster.advance(Duration.ofMinutes(10));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(DATABASE.passwords).containsKey(cluster.namespace() + ".shop");
     }
 
@@ -107,7 +107,7 @@ class SchemasTest {
         cluster.awaitReady(schema);
 
         cluster.delete(schema);
-        cluster.awaitGone(schema);
+        cluster.awaitDeleted(schema);
         assertThat(DATABASE.passwords).doesNotContainKey(cluster.namespace() + ".shop");
     }
 }

@@ -38,8 +38,8 @@ class SharedSecretsTest {
         cluster.in("guest").await(Secret.class, "registry", it -> it.getData().equals(edited.getData()));
 
         cluster.apply(GUEST.replace("example.com/wants: registry", ""));
-        cluster.awaitGone(copy);
-        cluster.awaitQuiet();
+        cluster.awaitDeleted(copy);
+        cluster.awaitIdle();
     }
 
     @ExploreFaults
@@ -49,7 +49,7 @@ class SharedSecretsTest {
         Secret registry = cluster.apply(REGISTRY);
         Secret copy = cluster.in("guest").await(Secret.class, "registry");
         cluster.delete(registry);
-        cluster.awaitGone(copy);
+        cluster.awaitDeleted(copy);
     }
 
     @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
@@ -61,7 +61,7 @@ class SharedSecretsTest {
         Secret edited = cluster.apply(REGISTRY.replace("alice", "bob"));
         cluster.in("guest").await(Secret.class, "registry", it -> it.getData().equals(edited.getData()));
         cluster.delete(edited);
-        cluster.awaitGone(edited);
+        cluster.awaitDeleted(edited);
     }
 
     @Test
@@ -71,13 +71,13 @@ class SharedSecretsTest {
         Secret copy = cluster.in("guest").await(Secret.class, "registry");
 
         cluster.apply(REGISTRY.replace("yes", "no"));
-        cluster.awaitGone(copy);
+        cluster.awaitDeleted(copy);
 
         cluster.apply(REGISTRY);
         copy = cluster.in("guest").await(Secret.class, "registry");
         cluster.delete(registry);
-        cluster.awaitGone(copy);
-        cluster.awaitGone(registry);
+        cluster.awaitDeleted(copy);
+        cluster.awaitDeleted(registry);
     }
 
     @Test
@@ -86,7 +86,7 @@ class SharedSecretsTest {
         Secret own = cluster.in("guest").apply(REGISTRY.replace("registry", "login").replace("yes", "no"));
 
         cluster.apply(REGISTRY.replace("registry", "login").replace("alice", "bob"));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(cluster.in("guest").get(Secret.class, "login").getData()).isEqualTo(own.getData());
     }
 }

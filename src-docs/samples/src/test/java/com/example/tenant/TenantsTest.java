@@ -35,7 +35,7 @@ class TenantsTest {
         assertThat(dev.get(ResourceQuota.class, "acme").getSpec().getHard()).containsEntry("pods", new Quantity("10"));
         assertThat(dev.get(RoleBinding.class, "acme").getSubjects()).extracting("name").containsExactly("alice");
         dev.get(NetworkPolicy.class, "acme");
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
     }
 
     @ExploreFaults
@@ -52,7 +52,7 @@ class TenantsTest {
         cluster.awaitReady(cluster.apply(initech));
         Namespace dev = cluster.get(Namespace.class, "initech-dev");
         cluster.awaitReady(cluster.apply(initech.replace("dev, ", "")));
-        cluster.awaitGone(dev);
+        cluster.awaitDeleted(dev);
     }
 
     @Test
@@ -61,9 +61,9 @@ class TenantsTest {
         Namespace dev = cluster.get(Namespace.class, "acme-dev");
 
         cluster.apply(TENANT.replace("dev, ", "").replace("alice", "bob"));
-        cluster.awaitGone(dev);
+        cluster.awaitDeleted(dev);
         cluster.in("acme-prod").await(RoleBinding.class, "acme", it -> it.getSubjects().getFirst().getName().equals("bob"));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
     }
 
     @Test
@@ -84,7 +84,7 @@ class TenantsTest {
         Namespace prod = cluster.get(Namespace.class, "acme-prod");
 
         cluster.delete(acme);
-        cluster.awaitGone(acme);
-        cluster.awaitGone(prod);
+        cluster.awaitDeleted(acme);
+        cluster.awaitDeleted(prod);
     }
 }

@@ -31,9 +31,9 @@ class CronJobVersionsTest {
     }
 
     @Test
-    void losesNothing() {
+    void convertsWithoutDataLoss() {
         RoundTrip.of(new CronJobVersions())
                 .with("spec.schedule", random -> "%d */%d * * 1-5".formatted(random.nextInt(60), random.nextInt(1, 24)))
-                .losesNothing();
+                .verify();
     }
 }

@@ -29,18 +29,18 @@ class WebPagesTest {
     @Test
     void servesThePage(TestCluster cluster) {
         WebPage page = cluster.apply(PAGE);
-        cluster.pretendReady(Deployment.class, "hello");
+        cluster.simulateReady(Deployment.class, "hello");
 
         assertThat(cluster.awaitReady(page).getStatus().url()).isEqualTo("http://hello.example.com");
         assertThat(cluster.get(ConfigMap.class, "hello").getData()).containsEntry("index.html", "<h1>Ahoy</h1>");
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
     }
 
     @ExploreFaults
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
     void servesThePageDespiteFaults(TestCluster cluster) {
         WebPage page = cluster.apply(PAGE);
-        cluster.pretendReady(Deployment.class, "hello");
+        cluster.simulateReady(Deployment.class, "hello");
         cluster.awaitReady(page);
     }
 
@@ -50,8 +50,8 @@ class WebPagesTest {
         cluster.apply(PAGE);
         Ingress ingress = cluster.await(Ingress.class, "hello");
         WebPage page = cluster.apply(PAGE.replace(", host: hello.example.com", ""));
-        cluster.awaitGone(ingress);
-        cluster.pretendReady(Deployment.class, "hello");
+        cluster.awaitDeleted(ingress);
+        cluster.simulateReady(Deployment.class, "hello");
         cluster.awaitReady(page);
     }
 
@@ -61,7 +61,7 @@ class WebPagesTest {
         Ingress ingress = cluster.await(Ingress.class, "hello");
 
         cluster.apply(PAGE.replace("Ahoy", "Moin").replace(", host: hello.example.com", ""));
-        cluster.awaitGone(ingress);
+        cluster.awaitDeleted(ingress);
         cluster.await(ConfigMap.class, "hello", it -> it.getData().get("index.html").equals("<h1>Moin</h1>"));
         cluster.await(WebPage.class, "hello", it -> it.getStatus().url().equals("http://hello"));
     }
@@ -72,7 +72,7 @@ class WebPagesTest {
         Service service = cluster.await(Service.class, "hello");
 
         cluster.delete(service);
-        cluster.awaitGone(service);
+        cluster.awaitDeleted(service);
         cluster.await(Service.class, "hello");
     }
 
@@ -82,8 +82,8 @@ class WebPagesTest {
         Deployment server = cluster.await(Deployment.class, "hello");
 
         cluster.delete(page);
-        cluster.awaitGone(page);
-        cluster.awaitGone(server);
+        cluster.awaitDeleted(page);
+        cluster.awaitDeleted(server);
     }
 
     @Test

@@ -50,18 +50,18 @@ class AccountsTest {
         cluster.apply(login("theirs"));
         Account first = cluster.awaitReady(cluster.apply(account("shop", "free", "ours", Map.of("davit.io/deletion-policy", "Retain"))));
         cluster.delete(first);
-        cluster.awaitGone(first);
+        cluster.awaitDeleted(first);
         var existing = Map.of("davit.io/external-name", first.getStatus().id());
 
         Account other = cluster.apply(account("other", "pro", "theirs", existing));
         cluster.awaitReason(other, "NotFound");
         cluster.delete(other);
-        cluster.awaitGone(other);
+        cluster.awaitDeleted(other);
 
         Account imported = cluster.awaitReady(cluster.apply(account("imported", "pro", "ours", existing)));
         assertThat(SERVICE.named("shop")).map(AccountService.Stored::plan).containsExactly("pro");
         cluster.delete(imported);
-        cluster.awaitGone(imported);
+        cluster.awaitDeleted(imported);
         assertThat(SERVICE.named("shop")).isEmpty();
     }
 
@@ -90,7 +90,7 @@ class AccountsTest {
             if (random.nextInt(4) > 0) verify(batch, cluster, false);
         }
         batch.forEach(each -> each.inject(AccountService.Fault.NONE));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         cluster.advance(Duration.ofMinutes(5));
         verify(batch, cluster, true);
 
@@ -100,7 +100,7 @@ class AccountsTest {
     }
 
     private static void verify(List<AccountSequence> batch, TestCluster cluster, boolean recovered) {
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         Map<String, Account> accounts = cluster.list(Account.class).stream().collect(Collectors.toMap(Resources::name, it -> it));
         batch.forEach(each -> each.verify(accounts.get(each.name()), recovered));
     }

@@ -34,14 +34,14 @@ class NamespacesTest {
     void deletesOnlyExpiredPreviews(TestCluster cluster) {
         Namespace preview = cluster.apply(NAMESPACE.formatted("preview-1", "example.com/preview: 'true'"));
         cluster.apply(NAMESPACE.formatted("preview-kept", "example.com/preview: 'false'"));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         cluster.advance(Duration.ofDays(6));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(cluster.get(Namespace.class, "preview-1").isMarkedForDeletion())
                 .isFalse();
 
         cluster.advance(Duration.ofDays(2));
-        cluster.awaitGone(preview);
+        cluster.awaitDeleted(preview);
         assertThat(cluster.get(Namespace.class, "preview-kept").isMarkedForDeletion())
                 .isFalse();
     }

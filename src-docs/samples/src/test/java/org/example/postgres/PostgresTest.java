@@ -105,7 +105,7 @@ class PostgresTest {
 
         // It starts without the Prometheus Operator.
         PostgresServer server = cluster.apply(yaml);
-        StatefulSet first = cluster.pretendReady(StatefulSet.class, "main");
+        StatefulSet first = cluster.simulateReady(StatefulSet.class, "main");
         cluster.awaitReady(server);
         assertThat(first.getSpec().getTemplate().getSpec().getContainers().getFirst().getResources().getLimits())
                 .containsEntry("memory", new Quantity("1Gi"));
@@ -117,9 +117,9 @@ class PostgresTest {
         yaml = yaml.replace("17.5", "17.6");
         cluster.apply(yaml);
         cluster.await(Job.class, "main-migration");
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(image(cluster.get(StatefulSet.class, "main"))).isEqualTo("postgres:17.5");
-        cluster.pretendReady(Job.class, "main-migration");
+        cluster.simulateReady(Job.class, "main-migration");
         StatefulSet upgraded = cluster.await(StatefulSet.class, "main", it -> image(it).equals("postgres:17.6"));
 
         // New settings restart the pod.
@@ -128,31 +128,31 @@ class PostgresTest {
         cluster.await(StatefulSet.class, "main", it -> !checksum(it).equals(checksum(upgraded)));
 
         // The volume grows.
-        cluster.pretendReady(PersistentVolumeClaim.class, "data-main-0");
+        cluster.simulateReady(PersistentVolumeClaim.class, "data-main-0");
         cluster.apply(yaml.replace("storageGi: 1", "storageGi: 2"));
         cluster.await(PersistentVolumeClaim.class, "data-main-0", it -> size(it).equals("2Gi"));
         cluster.await(StatefulSet.class, "main", it -> size(it.getSpec().getVolumeClaimTemplates().getFirst()).equals("2Gi"));
-        cluster.pretendReady(StatefulSet.class, "main");
+        cluster.simulateReady(StatefulSet.class, "main");
         assertThat(cluster.awaitReady(server).getStatus().version()).isEqualTo("17.6");
         assertThatThrownBy(() -> cluster.apply(SERVER.replace("NAME", "main"))).hasMessageContaining("volumes cannot shrink");
 
         // The Prometheus Operator was installed meanwhile, and is removed again.
         cluster.await(ServiceMonitor.class, "main");
         cluster.delete(crd);
-        cluster.awaitGone(crd);
+        cluster.awaitDeleted(crd);
 
         cluster.delete(database);
-        cluster.awaitGone(database);
+        cluster.awaitDeleted(database);
         assertThat(((RecordingSql) sql).passwords).isEmpty();
         cluster.delete(server);
-        cluster.awaitGone(server);
+        cluster.awaitDeleted(server);
         assertThat(cluster.find(Service.class, "main")).isEmpty();
         assertThat(cluster.find(Secret.class, "main-superuser")).isPresent();
         PersistentVolumeClaim claim = cluster.get(PersistentVolumeClaim.class, "data-main-0");
 
         // A bound PersistentVolume could not be cleaned up.
         cluster.delete(claim);
-        cluster.awaitGone(claim);
+        cluster.awaitDeleted(claim);
     }
 
     @ExploreFaults
@@ -169,13 +169,13 @@ class PostgresTest {
 
     private static void upgrade(TestCluster cluster) {
         PostgresServer server = cluster.apply(SERVER.replace("NAME", "pg"));
-        cluster.pretendReady(StatefulSet.class, "pg");
+        cluster.simulateReady(StatefulSet.class, "pg");
         cluster.awaitReady(cluster.apply(DATABASE.replace("NAME", "pg")));
 
         cluster.apply(SERVER.replace("NAME", "pg").replace("17.5", "17.6").replace("storageGi: 1", "storageGi: 2"));
-        cluster.pretendReady(Job.class, name(server, "migration"));
+        cluster.simulateReady(Job.class, name(server, "migration"));
         cluster.await(StatefulSet.class, "pg", it -> image(it).equals("postgres:17.6"));
-        cluster.pretendReady(StatefulSet.class, "pg");
+        cluster.simulateReady(StatefulSet.class, "pg");
         cluster.awaitReady(server);
     }
 

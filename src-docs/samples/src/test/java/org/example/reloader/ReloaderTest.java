@@ -13,7 +13,7 @@ class ReloaderTest {
     @Test
     void changesThePodTemplateWhenAMountedConfigMapChanges(TestCluster cluster) {
         cluster.apply(SETTINGS.formatted("red"));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         cluster.apply("""
                 apiVersion: apps/v1
                 kind: Deployment
@@ -27,7 +27,7 @@ class ReloaderTest {
                       volumes: [{name: settings, configMap: {name: settings}}]
                 """);
         String red = checksum(cluster.await(Deployment.class, "web", it -> checksum(it) != null));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
 
         cluster.apply(SETTINGS.formatted("blue"));
 

@@ -40,7 +40,7 @@ class SiteReconcilerTest {
         cluster.await(Site.class, "shop", site -> site.getStatus() != null);
         assertThat(cluster.find(Service.class, "shop")).isEmpty();
 
-        Deployment server = cluster.pretendReady(Deployment.class, "shop");
+        Deployment server = cluster.simulateReady(Deployment.class, "shop");
 
         cluster.await(Site.class, "shop", site -> site.getStatus().available());
         assertThat(cluster.find(Service.class, "shop")).isPresent();
@@ -53,7 +53,7 @@ class SiteReconcilerTest {
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
     void publishesTheSiteDespiteFaults(TestCluster cluster) {
         cluster.apply(SITE);
-        cluster.pretendReady(Deployment.class, "shop");
+        cluster.simulateReady(Deployment.class, "shop");
         cluster.await(Site.class, "shop", site -> site.getStatus() != null && site.getStatus().available());
     }
 

@@ -23,7 +23,7 @@ record ApplicationOperators(
         boolean verifiesCaches) implements RunningOperators {
 
     @Override
-    public boolean isQuiet() {
+    public boolean isIdle() {
         return operators.isIdle()
                 && cluster.isIdle()
                 && (!verifiesCaches || (cachesMatchServer() && operators.isIdle()));

@@ -89,7 +89,7 @@ final class EmbeddedCluster extends SharedCluster {
 
     @Override
     boolean isIdle() {
-        return controllers.stream().allMatch(TestControllers.Running::isQuiet);
+        return controllers.stream().allMatch(TestControllers.Running::isIdle);
     }
 
     @Override

@@ -212,16 +212,16 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     @Override
-    public synchronized boolean isQuiet() {
+    public synchronized boolean isIdle() {
         if (failure != null) {
             throw failure;
         }
         OperatorProcess process = currentProcess;
         return process != null
-                && process.operators().isQuiet()
+                && process.operators().isIdle()
                 && writtenObjects().allMatch(objectRef -> isObserved(objectRef, process.proxy()))
                 && process.isIdle()
-                && process.operators().isQuiet();
+                && process.operators().isIdle();
     }
 
     /** Fewer checks are needed here, because the proxy knows which events are in flight. */
@@ -275,7 +275,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         if (hasFailed() || System.nanoTime() - deadline > 0) {
             return false;
         }
-        if (!plan.hasFault() || !isQuiet()) {
+        if (!plan.hasFault() || !isIdle()) {
             return true;
         }
         Duration leap = clockJumps.poll();

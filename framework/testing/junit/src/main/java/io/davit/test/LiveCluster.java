@@ -137,16 +137,19 @@ final class LiveCluster implements TestCluster {
     }
 
     @Override
+    @Deprecated
     public void awaitGone(HasMetadata object) {
         waits.until(objectRef(object), Expectation.deleted(object), "still exists");
     }
 
     @Override
+    @Deprecated
     public void awaitQuiet() {
         waits.untilIdle();
     }
 
     @Override
+    @Deprecated
     public <T extends HasMetadata> T pretendReady(Class<T> kind, String name) {
         T object = await(kind, name);
         if (run.runsPods()) {
@@ -165,7 +168,7 @@ final class LiveCluster implements TestCluster {
         if (object instanceof PersistentVolumeClaim && SharedCluster.get().hasControllerManager()) {
             return awaitReady(object); // The volume controller would reset a simulated phase.
         }
-        awaitQuiet();
+        awaitIdle();
         ObjectRef objectRef = objectRef(kind, name);
         GenericKubernetesResource existing =
                 Objects.requireNonNull(objects.at(objectRef).get());

@@ -28,10 +28,10 @@ import org.springframework.core.GenericTypeResolver;
  * <p>The objects are generated deterministically from the schema of their version. No cluster is needed:
  *
  * <pre>{@code
- * @Test void losesNothing() {
+ * @Test void convertsWithoutDataLoss() {
  *     RoundTrip.of(new CronJobVersions())
  *         .with("spec.schedule", random -> random.nextInt(60) + " 4 * * *")
- *         .losesNothing();
+ *         .verify();
  * }
  * }</pre>
  */
@@ -74,14 +74,21 @@ public final class RoundTrip {
     }
 
     /** Converts 10,000 objects of each version. */
-    public void losesNothing() {
+    public void verify() {
         CustomResourceDefinition definition =
                 CrdGenerator.of(List.of(stored, other)).getFirst();
-        losesNothing(definition, stored, other);
-        losesNothing(definition, other, stored);
+        verify(definition, stored, other);
+        verify(definition, other, stored);
     }
 
-    private void losesNothing(CustomResourceDefinition definition, Class<?> from, Class<?> to) {
+    /** @deprecated use {@link #verify()} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public void losesNothing() {
+        verify();
+    }
+
+    private void verify(CustomResourceDefinition definition, Class<?> from, Class<?> to) {
         JSONSchemaProps schema = definition.getSpec().getVersions().stream()
                 .filter(version -> version.getName().equals(HasMetadata.getVersion(from)))
                 .findFirst()

@@ -15,7 +15,7 @@ interface RunningOperators {
     int IDLE_CHECKS = 5;
 
     /** Returns whether the operators have seen all changes and are idle. */
-    boolean isQuiet();
+    boolean isIdle();
 
     /** Returns the number of consecutive idle checks required before a test continues. */
     default int requiredIdleChecks() {

@@ -29,7 +29,7 @@ public interface TestCluster {
      */
     <T extends HasMetadata> T apply(T object);
 
-    /** Requests the object's deletion without waiting; see {@link #awaitGone}. Succeeds if it is already deleted. */
+    /** Requests the object's deletion without waiting; see {@link #awaitDeleted}. Succeeds if it is already deleted. */
     void delete(HasMetadata object);
 
     /** Returns the object, which must exist. */
@@ -64,9 +64,21 @@ public interface TestCluster {
     <T extends HasMetadata> T await(Class<T> kind, String name, Predicate<T> until);
 
     /** Waits until the object no longer exists. */
+    default void awaitDeleted(HasMetadata object) {
+        awaitGone(object);
+    }
+
+    /** @deprecated use {@link #awaitDeleted} */
+    @Deprecated
     void awaitGone(HasMetadata object);
 
     /** Waits until the operators have seen every change and are idle. */
+    default void awaitIdle() {
+        awaitQuiet();
+    }
+
+    /** @deprecated use {@link #awaitIdle} */
+    @Deprecated
     void awaitQuiet();
 
     /**
@@ -74,6 +86,12 @@ public interface TestCluster {
      * of a ready Deployment, a complete Job or a running Pod. If the cluster has controllers, it waits for them
      * instead; if that cluster has no nodes, it reports the workload's pods as ready or succeeded meanwhile.
      */
+    default <T extends HasMetadata> T simulateReady(Class<T> kind, String name) {
+        return pretendReady(kind, name);
+    }
+
+    /** @deprecated use {@link #simulateReady} */
+    @Deprecated
     <T extends HasMetadata> T pretendReady(Class<T> kind, String name);
 
     /**

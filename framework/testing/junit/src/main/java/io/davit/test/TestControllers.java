@@ -35,6 +35,12 @@ public interface TestControllers {
     interface Running extends AutoCloseable {
 
         /** Returns whether the controllers are idle. */
+        default boolean isIdle() {
+            return isQuiet();
+        }
+
+        /** @deprecated use {@link #isIdle} */
+        @Deprecated
         boolean isQuiet();
 
         @Override

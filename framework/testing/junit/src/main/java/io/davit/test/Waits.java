@@ -94,7 +94,7 @@ final class Waits {
         int times = 1;
         for (int idleChecks = 0;
                 idleChecks < requiredChecks;
-                idleChecks = run.operators().isQuiet() ? idleChecks + 1 : 0) {
+                idleChecks = run.operators().isIdle() ? idleChecks + 1 : 0) {
             DeniedRequests.reject(run.operators());
             if (System.nanoTime() - startTime > times * run.timeout().toNanos()) {
                 if (!run.operators().help()) {

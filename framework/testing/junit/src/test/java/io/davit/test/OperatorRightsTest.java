@@ -112,7 +112,7 @@ class OperatorRightsTest {
                 data: {user: jane}
                 """);
         cluster.await(Secret.class, "jane");
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
     }
 
     @AfterAll

@@ -51,7 +51,7 @@ class TestClusterTest {
     static TestCluster cluster(String namespace, Duration timeout) {
         RunningOperators none = new RunningOperators() {
             @Override
-            public boolean isQuiet() {
+            public boolean isIdle() {
                 return SharedCluster.get().isIdle();
             }
 
@@ -154,7 +154,7 @@ class TestClusterTest {
                         "settings",
                         it -> Integer.parseInt(it.getMetadata().getName()) > 0))
                 .hasMessageContaining("the condition threw java.lang.NumberFormatException");
-        assertThatThrownBy(() -> impatient.awaitGone(cluster.get(ConfigMap.class, "settings")))
+        assertThatThrownBy(() -> impatient.awaitDeleted(cluster.get(ConfigMap.class, "settings")))
                 .hasMessageContaining(
                         "ConfigMap settings still exists after 0.3 s: its deletion has not been requested");
     }
@@ -201,9 +201,9 @@ class TestClusterTest {
                 Pod.class,
                 PersistentVolumeClaim.class,
                 Service.class)) {
-            cluster.awaitReady(cluster.pretendReady(kind, "web"));
+            cluster.awaitReady(cluster.simulateReady(kind, "web"));
         }
-        assertThatThrownBy(() -> cluster.pretendReady(Namespace.class, cluster.namespace()))
+        assertThatThrownBy(() -> cluster.simulateReady(Namespace.class, cluster.namespace()))
                 .hasMessageContaining("nothing to pretend");
     }
 }

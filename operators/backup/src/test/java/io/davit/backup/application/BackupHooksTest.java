@@ -133,7 +133,7 @@ class BackupHooksTest {
         client.resource(backup).delete();
         client.resource(run).delete();
 
-        cluster.awaitGone(backup);
+        cluster.awaitDeleted(backup);
         assertThat(log("a")).startsWith("start freeze thaw");
     }
 

@@ -101,12 +101,12 @@ class BackupOperatorTest {
         cluster.apply(config("ship", "sound"));
         cluster.apply(backup(
                 "nightly", "schedule: '%d %d * * *', retention: 2".formatted(later().getMinute(), later().getHour())));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(runs(cluster, "nightly")).isEmpty();
 
         for (int day = 0; day < 3; day++) {
             cluster.advance(DAY);
-            cluster.awaitQuiet();
+            cluster.awaitIdle();
         }
         assertThat(runs(cluster, "nightly")).hasSize(2).allSatisfy(run -> {
             assertThat(run.getStatus().verification())
@@ -135,11 +135,11 @@ class BackupOperatorTest {
         assertThat(cluster.awaitReady(restore).getStatus().updated()).isEqualTo(1);
         assertThat(cluster.get(ConfigMap.class, "ship").getData()).isEqualTo(Map.of("value", "sound"));
 
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         cluster.awaitReady(restore);
         cluster.apply(config("ship", "refitted"));
         cluster.delete(restore);
-        cluster.awaitGone(restore);
+        cluster.awaitDeleted(restore);
         Restore recreated = cluster.apply(salvage);
         assertThat(cluster.awaitReason(recreated, "AlreadyRestored").getMessage())
                 .contains("another name");
@@ -149,7 +149,7 @@ class BackupOperatorTest {
     @Test
     void countsMissedRunsAndStartsTheLatest(TestCluster cluster) {
         cluster.apply(backup("hourly", "schedule: '%d * * * *'".formatted(later().getMinute())));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         cluster.advance(Duration.ofHours(5));
         Backup hourly =
                 cluster.await(Backup.class, "hourly", each -> each.getStatus().runs() == 1);

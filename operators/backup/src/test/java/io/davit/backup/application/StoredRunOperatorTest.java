@@ -130,13 +130,13 @@ class StoredRunOperatorTest {
         cluster.awaitReason(deletion(cluster, "denied", spec), "ReadOnly");
         StoredRun deleted = listed(cluster, "archive").getFirst();
         cluster.delete(deleted);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         cluster.advance(Duration.ofMinutes(10));
         cluster.await(StoredRun.class, deleted.getMetadata().getName());
         assertThat(files(directory(cluster, "archive"))).isEqualTo(before);
 
         cluster.delete(archive);
-        cluster.awaitGone(deleted);
+        cluster.awaitDeleted(deleted);
     }
 
     @Test
@@ -150,9 +150,9 @@ class StoredRunOperatorTest {
         assertThat(cluster.awaitReason(deletion(cluster, "foreign", spec + "run: foreign"), "ForeignRun")
                         .getMessage())
                 .contains("set spec.cluster to west");
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         cluster.advance(Duration.ofMinutes(10));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(listed(cluster, "disk")).hasSize(1);
 
         var backup = cluster.apply("""
@@ -179,14 +179,14 @@ class StoredRunOperatorTest {
         cluster.awaitReason(deletion(cluster, "last", spec + "run: own"), "LastVerifiedRun");
         spec += "allowLastVerified: true, ";
         cluster.awaitReady(deletion(cluster, "own", spec + "run: own"));
-        cluster.awaitGone(own);
+        cluster.awaitDeleted(own);
         cluster.awaitReady(deletion(cluster, "named", spec + "run: foreign, cluster: west"));
         assertThat(listed(cluster, "disk")).isEmpty();
 
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         for (int collection = 0; collection < 2; collection++) {
             cluster.advance(Duration.ofHours(25));
-            cluster.awaitQuiet();
+            cluster.awaitIdle();
         }
         assertThat(files(directory(cluster, "disk")))
                 .noneMatch(file -> file.toString().contains("/packs/"));

@@ -176,12 +176,12 @@ class VolumeBackupTest {
         for (HasMetadata lost :
                 List.of(cluster.get(Pod.class, "files"), cluster.get(PersistentVolumeClaim.class, "files"))) {
             cluster.delete(lost);
-            cluster.awaitGone(lost);
+            cluster.awaitDeleted(lost);
         }
         shop.start("files", "", ONCE);
         Pod pod = cluster.get(Pod.class, "files");
         cluster.delete(pod);
-        cluster.awaitGone(pod);
+        cluster.awaitDeleted(pod);
         shop.allow("cluster-admin");
         Restore restore = home.apply("""
                 apiVersion: davit.io/v1
@@ -236,7 +236,7 @@ class VolumeBackupTest {
                 """);
         UncommittedSnapshots.deleteTemporary(api, (_, _) -> true);
 
-        cluster.awaitGone(clone);
+        cluster.awaitDeleted(clone);
         awaitNoLeftovers("files");
         home.delete(run);
         Await.atMost(TIMEOUT).until(() -> cluster.list(Pod.class).isEmpty());
@@ -303,7 +303,7 @@ class VolumeBackupTest {
         shop.awaitEnd(run);
         PersistentVolumeClaim claim = cluster.get(PersistentVolumeClaim.class, "files");
         cluster.delete(claim);
-        cluster.awaitGone(claim);
+        cluster.awaitDeleted(claim);
         shop.allow("cluster-admin");
         Restore restore = home.apply("""
                 apiVersion: davit.io/v1

@@ -119,7 +119,7 @@ class ClusterRestorerTest {
     private void shop(TestCluster cluster, String name) {
         cluster.apply(SHOP.formatted(name));
         cluster.in(name).await(Deployment.class, "web", each -> each.getStatus().getReadyReplicas() == 2);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
     }
 
     @Test
@@ -157,7 +157,7 @@ class ClusterRestorerTest {
     private static void leave(TestCluster cluster, KubernetesClient client, String name) {
         Namespace namespace = client.namespaces().withName(name).get();
         client.resource(namespace).delete();
-        cluster.awaitGone(namespace);
+        cluster.awaitDeleted(namespace);
     }
 
     /** All objects by their paths, without what a cluster sets itself. */
@@ -191,7 +191,7 @@ class ClusterRestorerTest {
         assertThat(status.failed()).as(status.toString()).isZero();
         cluster.in("lost")
                 .await(Deployment.class, "web", each -> each.getStatus().getReadyReplicas() == 2);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(comparable(capture(client, BackupFixtures.namespace("lost"))))
                 .isEqualTo(comparable(run));
         assertThat(cluster.in("lost").list(Pod.class)).hasSize(2);
@@ -240,7 +240,7 @@ class ClusterRestorerTest {
         assertThat(status.skipped()).as(status.toString()).isGreaterThan(5);
         cluster.in("cut")
                 .await(Deployment.class, "web", each -> each.getStatus().getReadyReplicas() == 2);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(comparable(capture(client, BackupFixtures.namespace("cut")))).isEqualTo(comparable(run));
     }
 

@@ -58,7 +58,7 @@ class RestoreSafetyTest {
         namespace = test.getTestMethod().orElseThrow().getName().toLowerCase(Locale.ROOT);
         testCluster.apply("apiVersion: v1\nkind: Namespace\nmetadata: {name: %s}".formatted(namespace));
         cluster = testCluster.in(namespace);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         // An allocated health check port is an internal error, which the client retries.
         client = kubernetes
                 .newClient(
@@ -304,7 +304,7 @@ class RestoreSafetyTest {
         Service before = cluster.get(Service.class, "front");
         InMemoryRun run = backUp();
         cluster.delete(before);
-        cluster.awaitGone(before);
+        cluster.awaitDeleted(before);
         cluster.apply("""
                 apiVersion: v1
                 kind: Service

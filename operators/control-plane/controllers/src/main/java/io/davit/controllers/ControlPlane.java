@@ -287,8 +287,15 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     /** Returns whether all controllers are idle until the next external change. */
-    public boolean isQuiet() {
+    public boolean isIdle() {
         return cluster.isIdle();
+    }
+
+    /** @deprecated use {@link #isIdle} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public boolean isQuiet() {
+        return isIdle();
     }
 
     @Override

@@ -116,7 +116,7 @@ class EtcdRestoreTest {
         EtcdRestore first = cluster.awaitReady(cluster.apply(forced));
 
         cluster.delete(first);
-        cluster.awaitGone(first);
+        cluster.awaitDeleted(first);
         assertThat(cluster.awaitReason(cluster.apply(forced), "AlreadyRestored").getMessage())
                 .contains("completed at " + first.getStatus().completionTime(), "another name");
     }
@@ -130,7 +130,7 @@ class EtcdRestoreTest {
             EtcdRestore restore = cluster.apply(restore("last-year", source + members));
             messages.add(cluster.awaitReason(restore, "NoSnapshot").getMessage());
             cluster.delete(restore);
-            cluster.awaitGone(restore);
+            cluster.awaitDeleted(restore);
         }
 
         assertThat(messages.get(0)).doesNotContain("another name");

@@ -125,7 +125,7 @@ class EtcdSnapshotOperatorTest {
     void aRestartKeepsFinishedWorkAndTheThirdCrashFailsIt(
             TestCluster cluster, KubernetesClient client, @Autowired Operators operators) {
         EtcdSnapshot finished = cluster.awaitReady(cluster.apply(snapshot("finished", etcd.url())));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         String version =
                 cluster.get(EtcdSnapshot.class, "finished").getMetadata().getResourceVersion();
         operators.stop();
@@ -150,7 +150,7 @@ class EtcdSnapshotOperatorTest {
                         .extracting("failure.reason", "restarts")
                         .containsExactly("OperatorRestarted", 3));
         cluster.awaitReady(previous);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(cluster.awaitReady(finished).getMetadata().getResourceVersion())
                 .isEqualTo(version);
     }
@@ -288,8 +288,8 @@ class EtcdSnapshotOperatorTest {
                     spec: {schedule: '0 3 * * *', suspend: true, keepChanges: false, retention: 1, etcd: {endpoints: ['%s']}}
                     """.formatted(etcd.url()));
 
-            cluster.awaitGone(taken.getFirst());
-            cluster.awaitQuiet();
+            cluster.awaitDeleted(taken.getFirst());
+            cluster.awaitIdle();
             assertThat(repository.runs(series))
                     .extracting(run -> run.id().name())
                     .as("the newest one is damaged")

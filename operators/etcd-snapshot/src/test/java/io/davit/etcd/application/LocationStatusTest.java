@@ -40,7 +40,7 @@ class LocationStatusTest {
                 metadata: {name: %s}
                 spec: {directory: {path: '%s'}}
                 """.formatted(name, path));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         cluster.advance(Duration.ofSeconds(6));
         return location;
     }
@@ -74,7 +74,7 @@ class LocationStatusTest {
                 """);
         await().untilAsserted(() -> assertThat(reasons(location)).containsExactly("Theirs", "Theirs"));
         cluster.advance(Duration.ofMinutes(11));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(reasons(location)).containsExactly("Theirs", "Theirs");
 
         // The backup operator is uninstalled, and does not observe the next generation.

@@ -134,7 +134,7 @@ class BrokenOperatorsTest {
         void releasesWhatWasReserved(TestCluster cluster) {
             Order order = order(cluster);
             cluster.delete(order);
-            cluster.awaitGone(order);
+            cluster.awaitDeleted(order);
         }
     }
 
@@ -228,7 +228,7 @@ class BrokenOperatorsTest {
         void reservesAndReleases(TestCluster cluster) {
             Order order = cluster.awaitReady(cluster.apply(ORDER));
             cluster.delete(order);
-            cluster.awaitGone(order);
+            cluster.awaitDeleted(order);
         }
     }
 
@@ -277,7 +277,7 @@ class BrokenOperatorsTest {
         void waitsForThePayment(TestCluster cluster) {
             cluster.apply(ORDER);
             ConfigMap invoice = cluster.await(ConfigMap.class, "tea");
-            cluster.awaitQuiet();
+            cluster.awaitIdle();
             cluster.apply(new ConfigMapBuilder(invoice).addToData("paid", "yes").build());
             cluster.await(Order.class, "tea", it -> it.getStatus() != null);
         }

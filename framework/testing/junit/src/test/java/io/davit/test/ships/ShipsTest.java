@@ -17,10 +17,10 @@ class ShipsTest {
     @Test
     void runsTheApplicationsOperators(TestCluster cluster) {
         Ship ship = cluster.apply(SHIP.replace("NAME", "clipper"));
-        cluster.pretendReady(Job.class, "clipper");
+        cluster.simulateReady(Job.class, "clipper");
         assertThat(cluster.awaitReady(ship).getStatus().log()).isEqualTo("clipper");
         assertThat(cluster.get(ConfigMap.class, "clipper").getData()).containsEntry("cargo", "tea");
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
     }
 
     @Test
@@ -28,7 +28,7 @@ class ShipsTest {
         Ship ship = cluster.apply(SHIP.replace("NAME", "barge"));
         cluster.await(ConfigMap.class, "barge", it -> true);
         cluster.delete(ship);
-        cluster.awaitGone(ship);
+        cluster.awaitDeleted(ship);
         assertThat(harbour.left()).containsExactly("barge");
     }
 }

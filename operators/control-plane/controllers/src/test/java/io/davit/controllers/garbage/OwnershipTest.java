@@ -178,7 +178,7 @@ class OwnershipTest {
                 .untilAsserted(() -> {
                     int before = idlePolls.getAndSet(0);
                     assertThat(liveGraph()).isEqualTo(model.left());
-                    idlePolls.set(controllers.isQuiet() ? before + 1 : 0);
+                    idlePolls.set(controllers.isIdle() ? before + 1 : 0);
                     assertThat(idlePolls)
                             .as("consecutive polls with idle controllers")
                             .hasValue(3);

@@ -74,7 +74,7 @@ class UnresolvableOwnerTest {
         client.resource(owner).waitUntilCondition(Objects::isNull, 30, TimeUnit.SECONDS);
         client.resource(valid).waitUntilCondition(Objects::isNull, 30, TimeUnit.SECONDS);
         long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (!controllers.isQuiet()) {
+        while (!controllers.isIdle()) {
             assertThat(System.nanoTime() - deadline).isNegative();
             Thread.yield();
         }

@@ -208,7 +208,7 @@ class AttachDetachControllerTest {
     }
 
     private void settle() {
-        eventually().during(Duration.ofMillis(200)).until(controllers::isQuiet);
+        eventually().during(Duration.ofMillis(200)).until(controllers::isIdle);
     }
 
     private static ConditionFactory eventually() {

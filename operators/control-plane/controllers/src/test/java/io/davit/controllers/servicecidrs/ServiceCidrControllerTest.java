@@ -51,7 +51,7 @@ class ServiceCidrControllerTest {
         client.resource(extra).delete();
         awaitReady("extra", "False");
         clock.advance(Duration.ofMinutes(1));
-        eventually().until(controllers::isQuiet);
+        eventually().until(controllers::isIdle);
         assertThat(get("extra")).isNotNull();
 
         range("wider", "10.1.0.0/24");

@@ -55,7 +55,7 @@ class VolumeControllersTest {
                 """).create();
         HasMetadata claim = claim("modified");
         status(claim, "{'currentVolumeAttributesClassName': 'silver'}");
-        eventually().during(Duration.ofMillis(200)).until(controllers::isQuiet);
+        eventually().during(Duration.ofMillis(200)).until(controllers::isIdle);
         for (String name : List.of("gold", "silver", "unused")) {
             client.resource(client.resource("""
                     apiVersion: storage.k8s.io/v1

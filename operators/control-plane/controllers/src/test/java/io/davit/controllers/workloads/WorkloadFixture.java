@@ -90,7 +90,7 @@ public final class WorkloadFixture implements AutoCloseable {
     /** Waits until the assertion holds and the controllers are idle. */
     public void eventually(ThrowingRunnable assertion) {
         await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
-            assertThat(controllers != null && controllers.isQuiet()).isTrue();
+            assertThat(controllers != null && controllers.isIdle()).isTrue();
             assertion.run();
         });
     }

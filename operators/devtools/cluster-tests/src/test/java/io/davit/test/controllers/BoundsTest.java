@@ -153,7 +153,7 @@ class BoundsTest {
                         .list()
                         .getItems();
                 old.parallelStream().forEach(pod -> evict(client, pod));
-                old.forEach(cluster::awaitGone);
+                old.forEach(cluster::awaitDeleted);
                 workloadHistory.end();
                 workloadHistory.replay(now -> assertThat(now.available(drain.name()))
                         .as("%s with seed %d at revision %d", drain, SEED, now.revision())

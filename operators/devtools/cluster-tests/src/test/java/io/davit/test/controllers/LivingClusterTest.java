@@ -72,7 +72,7 @@ class LivingClusterTest {
     @Test
     void deploymentsRollOutAndKeepHealthyPods(TestCluster cluster) {
         cluster.apply(web("web:1"));
-        assertThat(cluster.pretendReady(Deployment.class, "web").getStatus().getAvailableReplicas())
+        assertThat(cluster.simulateReady(Deployment.class, "web").getStatus().getAvailableReplicas())
                 .as("nobody has to pretend")
                 .isEqualTo(4);
 
@@ -282,7 +282,7 @@ class LivingClusterTest {
         for (String name : pods) {
             Pod pod = cluster.get(Pod.class, name);
             cluster.delete(pod);
-            cluster.awaitGone(pod);
+            cluster.awaitDeleted(pod);
         }
     }
 
@@ -304,7 +304,7 @@ class LivingClusterTest {
                 .withPropagationPolicy(DeletionPropagation.FOREGROUND)
                 .delete();
 
-        cluster.awaitGone(pod);
+        cluster.awaitDeleted(pod);
         assertThat(cluster.find(PersistentVolumeClaim.class, "sorter-scratch")).isEmpty();
     }
 
@@ -320,17 +320,17 @@ class LivingClusterTest {
                 Pod.class, "cut-off", it -> "Running".equals(it.getStatus().getPhase()));
         injectFault(client, "kubelet");
         try {
-            cluster.awaitQuiet();
+            cluster.awaitIdle();
             cluster.delete(pod);
-            cluster.awaitQuiet();
+            cluster.awaitIdle();
             assertThat(cluster.get(Pod.class, "cut-off").getMetadata().getDeletionTimestamp())
                     .isNotNull();
         } finally {
             injectFault(client, "none");
         }
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         cluster.advance(Duration.ofSeconds(5));
-        cluster.awaitGone(pod);
+        cluster.awaitDeleted(pod);
     }
 
     private static void injectFault(KubernetesClient client, String fault) {
@@ -354,7 +354,7 @@ class LivingClusterTest {
         cluster.await(Pod.class, "hungry", it -> "Running".equals(it.getStatus().getPhase()));
         injectFault(client, "memory");
         try {
-            cluster.awaitQuiet();
+            cluster.awaitIdle();
             cluster.advance(Duration.ofSeconds(10));
             Pod evicted = cluster.await(
                     Pod.class, "hungry", it -> "Failed".equals(it.getStatus().getPhase()));
@@ -368,7 +368,7 @@ class LivingClusterTest {
                     .satisfies(each -> assertThat(each.getReason()).isEqualTo("TerminationByKubelet"));
         } finally {
             injectFault(client, "none");
-            cluster.awaitQuiet();
+            cluster.awaitIdle();
         }
     }
 

@@ -88,7 +88,7 @@ class RolloutsTest {
 
         deployment(cluster, 10, BROKEN);
         cluster.await(Deployment.class, "web", it -> it.getStatus().getUpdatedReplicas() == 5);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(sizes(cluster)).isEqualTo(Map.of("web:1", 8, BROKEN, 5));
         awaitScaling(cluster, 4);
         assertThat(scaling(cluster))
@@ -96,7 +96,7 @@ class RolloutsTest {
 
         deployment(cluster, 15, BROKEN);
         cluster.await(Deployment.class, "web", it -> it.getStatus().getReplicas() == 19);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(sizes(cluster)).as("both have their share").isEqualTo(Map.of("web:1", 12, BROKEN, 7));
 
         cluster.advance(Duration.ofSeconds(601));
@@ -107,7 +107,7 @@ class RolloutsTest {
         assertThat(stuck.getStatus().getAvailableReplicas()).isEqualTo(12);
 
         Deployment undone = cluster.awaitReady(deployment(cluster, 15, "web:1"));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(sizes(cluster)).isEqualTo(Map.of("web:1", 15, BROKEN, 0));
         assertThat(undone.getMetadata().getAnnotations()).containsEntry("deployment.kubernetes.io/revision", "3");
     }
@@ -143,7 +143,7 @@ class RolloutsTest {
                 it -> it.getStatus()
                         .getObservedGeneration()
                         .equals(it.getMetadata().getGeneration()));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(cluster.list(Pod.class))
                 .filteredOn(pod -> pod.getMetadata().getName().startsWith("db-"))
                 .as("nobody replaces the broken pod")
@@ -164,8 +164,8 @@ class RolloutsTest {
                         .getUid()
                         .equals(last.getMetadata().getUid()));
         cluster.advance(Duration.ofSeconds(10));
-        cluster.awaitGone(last);
-        cluster.awaitGone(claim);
+        cluster.awaitDeleted(last);
+        cluster.awaitDeleted(claim);
         assertThat(cluster.list(PersistentVolumeClaim.class)).hasSize(2);
     }
 }

@@ -39,8 +39,8 @@ class TidyClusterTest {
 
         cluster.delete(owner);
 
-        cluster.awaitGone(owned);
-        cluster.awaitQuiet();
+        cluster.awaitDeleted(owned);
+        cluster.awaitIdle();
     }
 
     @Test
@@ -51,7 +51,7 @@ class TidyClusterTest {
 
         cluster.delete(harbour);
 
-        cluster.awaitGone(harbour);
+        cluster.awaitDeleted(harbour);
         assertThat(cluster.in("harbour").list(ConfigMap.class)).isEmpty();
     }
 
@@ -64,7 +64,7 @@ class TidyClusterTest {
                             .<ConfigMap>apply(
                                     "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: cargo-%d}".formatted(i)))
                     .toList();
-            cluster.awaitQuiet();
+            cluster.awaitIdle();
             assertThat(cluster.in("quay").list(ConfigMap.class)).containsAll(cargo);
 
             cluster.delete(quay);

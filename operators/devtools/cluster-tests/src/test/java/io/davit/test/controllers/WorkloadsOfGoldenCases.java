@@ -24,8 +24,9 @@ public final class WorkloadsOfGoldenCases implements TestControllers {
         ControlPlane controllers = ControlPlane.start(administrator, workloads, clock);
         return new Running() {
             @Override
+            @Deprecated
             public boolean isQuiet() {
-                return controllers.isQuiet();
+                return controllers.isIdle();
             }
 
             @Override

@@ -66,8 +66,9 @@ public final class ControlPlaneOfTests implements TestControllers {
     private record Started(ControlPlane controllers) implements Running {
 
         @Override
+        @Deprecated
         public boolean isQuiet() {
-            return controllers.isQuiet();
+            return controllers.isIdle();
         }
 
         @Override

@@ -99,11 +99,11 @@ class MovedTimeTest {
         cluster.await(Job.class, "short", it -> it.getStatus().getCompletionTime() != null);
 
         cluster.advance(Duration.ofMinutes(59));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(cluster.find(Job.class, "short")).isPresent();
 
         cluster.advance(MINUTE);
-        cluster.awaitGone(job);
+        cluster.awaitDeleted(job);
     }
 
     private static String silent(String kind, String name) {
@@ -209,7 +209,7 @@ class MovedTimeTest {
             node.getSpec().getTaints().add(off);
             return node;
         });
-        cluster.awaitGone(web);
+        cluster.awaitDeleted(web);
         cluster.await(
                 Pod.class,
                 "db-0",

@@ -207,7 +207,7 @@ public final class OperatorCluster implements AutoCloseable {
                 && queueDepth() == 0
                 && operators.stream().allMatch(RunningOperator::isIdle)
                 && josdkReconcilers.isIdle()
-                && controllers.stream().allMatch(RunningController::isQuiet);
+                && controllers.stream().allMatch(RunningController::isIdle);
     }
 
     /** Returns, for each watch, the {@code resourceVersion} up to which events have been dispatched. */

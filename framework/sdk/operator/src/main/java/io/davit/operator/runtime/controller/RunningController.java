@@ -88,7 +88,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         return shared;
     }
 
-    public boolean isQuiet() {
+    public boolean isIdle() {
         return loop.isIdle();
     }
 

@@ -67,7 +67,7 @@ class CronJobControllerTest {
                 """.formatted(name, spec)).create();
         cron().subresource("status").patch(MERGE, "{\"status\":{\"lastScheduleTime\":\"" + lastScheduleTime + "\"}}");
         controller = ControlPlane.start(davit.config("admin"), List.of(new CronJobController()), clock);
-        await().atMost(TIMEOUT).until(controller::isQuiet);
+        await().atMost(TIMEOUT).until(controller::isIdle);
     }
 
     private List<String> scheduledTimes() {
@@ -80,7 +80,7 @@ class CronJobControllerTest {
 
     private void awaitJobs(String... times) {
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(scheduledTimes()).containsExactly(times));
-        await().atMost(TIMEOUT).until(controller::isQuiet);
+        await().atMost(TIMEOUT).until(controller::isIdle);
     }
 
     private void awaitEvent(String reason) {
@@ -126,7 +126,7 @@ class CronJobControllerTest {
         await().atMost(TIMEOUT)
                 .until(() -> (later.get().getStatus() == null
                                 || later.get().getStatus().getActive().isEmpty())
-                        && controller.isQuiet());
+                        && controller.isIdle());
         assertThat(scheduledTimes()).isEmpty();
 
         clock.advance(Duration.ofHours(21));
@@ -140,7 +140,7 @@ class CronJobControllerTest {
         awaitJobs("2026-01-01T12:00:30Z");
 
         clock.advance(Duration.ofSeconds(10));
-        await().atMost(TIMEOUT).until(controller::isQuiet);
+        await().atMost(TIMEOUT).until(controller::isIdle);
         clock.advance(Duration.ofSeconds(10));
 
         awaitJobs("2026-01-01T12:00:30Z", "2026-01-01T12:01:00Z");

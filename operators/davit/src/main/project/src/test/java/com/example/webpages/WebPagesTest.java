@@ -15,7 +15,7 @@ class WebPagesTest {
     @Test
     void servesThePage(TestCluster cluster) {
         WebPage page = cluster.apply("/hello.yaml");
-        cluster.pretendReady(Deployment.class, "hello");
+        cluster.simulateReady(Deployment.class, "hello");
 
         assertThat(cluster.awaitReady(page).getStatus().url()).isEqualTo("http://hello");
         assertThat(cluster.get(ConfigMap.class, "hello").getData()).containsEntry("index.html", "<h1>Ahoy</h1>");

@@ -14,7 +14,7 @@ class WebPagesTest {
     @Test
     fun `serves the page`(cluster: TestCluster) {
         val page: WebPage = cluster.apply("/hello.yaml")
-        cluster.pretendReady(Deployment::class.java, "hello")
+        cluster.simulateReady(Deployment::class.java, "hello")
 
         assertThat(cluster.awaitReady(page).status.url).isEqualTo("http://hello")
         assertThat(cluster.get(ConfigMap::class.java, "hello").data).containsEntry("index.html", "<h1>Ahoy</h1>")

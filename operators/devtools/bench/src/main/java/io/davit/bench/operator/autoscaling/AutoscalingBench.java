@@ -58,7 +58,7 @@ public final class AutoscalingBench {
 
     private static void await(ControlPlane operator, StubApiServer api, long decided) throws InterruptedException {
         long startTime = System.nanoTime();
-        while (api.requests("get scale") < decided || !operator.isQuiet()) {
+        while (api.requests("get scale") < decided || !operator.isIdle()) {
             if (System.nanoTime() - startTime > TIMEOUT) {
                 throw new IllegalStateException("only %d of %d decisions were made in two minutes"
                         .formatted(api.requests("get scale"), decided));

@@ -109,7 +109,7 @@ class ProgrammingModelTest {
         cluster.await(ConfigMap.class, "registry", it -> it.getData().equals(all));
 
         cluster.delete(first);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         ConfigMap left = cluster.get(ConfigMap.class, "registry");
         assertThat(left.getData()).isEqualTo(all);
         assertThat(left.getMetadata().getLabels()).isEmpty();
@@ -140,7 +140,7 @@ class ProgrammingModelTest {
         cluster.awaitReady(thing);
 
         cluster.delete(thing);
-        cluster.awaitGone(thing);
+        cluster.awaitDeleted(thing);
         assertThat(ModelOperators.CLEANED).contains("root");
     }
 
@@ -168,7 +168,7 @@ class ProgrammingModelTest {
         assertThat(cluster.awaitReason(thing, "Progressing").getMessage()).contains("has not reported a status");
         assertThat(cluster.find(ConfigMap.class, "statusless")).isEmpty();
 
-        cluster.pretendReady(Server.class, "statusless");
+        cluster.simulateReady(Server.class, "statusless");
         cluster.awaitReady(thing);
     }
 
@@ -187,12 +187,12 @@ class ProgrammingModelTest {
     @Test
     void runsAJobOncePerPodTemplate(TestCluster cluster) {
         Thing thing = cluster.apply(Thing.of("once", "db:1"));
-        Job first = cluster.pretendReady(Job.class, "once");
+        Job first = cluster.simulateReady(Job.class, "once");
         cluster.awaitReady(thing);
 
         cluster.apply(Thing.of("once", "db:slow"));
         cluster.await(Job.class, "once", it -> !uid(it).equals(uid(first)) && hasStarted(it));
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(value(cluster, "once")).isEqualTo("db:1");
 
         cluster.awaitReady(cluster.apply(Thing.of("once", "db:2")));
@@ -207,11 +207,11 @@ class ProgrammingModelTest {
 
         cluster.delete(thing);
         cluster.await(ConfigMap.class, "ordered", HasMetadata::isMarkedForDeletion);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(cluster.get(Secret.class, "ordered").isMarkedForDeletion()).isFalse();
 
         patch(client, user, "{'metadata':{'finalizers':null}}");
-        cluster.awaitGone(thing);
+        cluster.awaitDeleted(thing);
         assertThat(cluster.find(Secret.class, "ordered")).isEmpty();
         assertThat(ModelOperators.CLEANED).containsOnlyOnce("ordered");
     }
@@ -223,7 +223,7 @@ class ProgrammingModelTest {
         String before = checksum(cluster.get(Deployment.class, "restart"));
 
         patch(client, password, "{'metadata':{'labels':{'a':'b'}}}");
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(checksum(cluster.get(Deployment.class, "restart"))).isEqualTo(before);
 
         cluster.apply(SECRET.formatted("password", "b"));

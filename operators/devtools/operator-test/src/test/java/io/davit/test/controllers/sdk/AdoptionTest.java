@@ -121,7 +121,7 @@ class AdoptionTest {
     void takesOverFromAReconcilerWithoutRestartingPods(TestCluster cluster, KubernetesClient client) {
         Ferry ferry = ferry(cluster, "anna", "reconciler", 0);
         cluster.await(Ferry.class, "anna", it -> it.getStatus() != null);
-        cluster.pretendReady(Deployment.class, "anna");
+        cluster.simulateReady(Deployment.class, "anna");
         List<String> pods = pods(cluster, ferry);
         Deployment before = cluster.get(Deployment.class, "anna");
         patch(client, before, "kubectl-annotate", "{'metadata':{'annotations':{'team':'blue'}}}");
@@ -130,9 +130,9 @@ class AdoptionTest {
         handOver(client, ferry);
 
         Ferry adopted = cluster.awaitReady(ferry);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         assertThat(adopted.getStatus()).isEqualTo(new Ferry.Status("north", null, null));
-        Deployment after = cluster.pretendReady(Deployment.class, "anna");
+        Deployment after = cluster.simulateReady(Deployment.class, "anna");
         assertThat(after.getSpec().getTemplate()).isEqualTo(before.getSpec().getTemplate());
         assertThat(after.getSpec().getRevisionHistoryLimit()).isEqualTo(10);
         assertThat(after.getMetadata().getAnnotations()).containsEntry("team", "blue");
@@ -146,8 +146,8 @@ class AdoptionTest {
 
         assertThat(adopted.getFinalizers()).containsExactly("example.com/moor");
         cluster.delete(ferry);
-        cluster.awaitGone(ferry);
-        cluster.awaitGone(timetable);
+        cluster.awaitDeleted(ferry);
+        cluster.awaitDeleted(timetable);
     }
 
     @Test

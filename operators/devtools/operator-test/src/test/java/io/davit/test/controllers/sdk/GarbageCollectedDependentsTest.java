@@ -58,9 +58,9 @@ class GarbageCollectedDependentsTest {
 
         cluster.delete(fleet);
 
-        cluster.awaitGone(fleet);
-        maps.forEach(cluster::awaitGone);
-        cluster.awaitGone(lock);
+        cluster.awaitDeleted(fleet);
+        maps.forEach(cluster::awaitDeleted);
+        cluster.awaitDeleted(lock);
     }
 
     @Test
@@ -69,8 +69,8 @@ class GarbageCollectedDependentsTest {
 
         client.resource(fleet).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
 
-        cluster.awaitGone(fleet);
-        cluster.awaitQuiet();
+        cluster.awaitDeleted(fleet);
+        cluster.awaitIdle();
         assertThat(mapsOf(cluster, "south"))
                 .hasSize(SHIPS + 1)
                 .allSatisfy(map ->
@@ -87,8 +87,8 @@ class GarbageCollectedDependentsTest {
 
         cluster.delete(dock);
 
-        cluster.awaitGone(dock);
-        cluster.awaitGone(gate);
+        cluster.awaitDeleted(dock);
+        cluster.awaitDeleted(gate);
         assertThat(docks.closed()).containsEntry("dry", true);
     }
 
@@ -101,7 +101,7 @@ class GarbageCollectedDependentsTest {
                 .withPropagationPolicy(DeletionPropagation.FOREGROUND)
                 .delete();
 
-        cluster.awaitGone(dock);
+        cluster.awaitDeleted(dock);
         assertThat(client.resource(gate).get()).isNull();
         assertThat(docks.closed()).containsKey("wet");
     }
