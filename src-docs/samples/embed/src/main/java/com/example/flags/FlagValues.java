@@ -10,9 +10,9 @@ import org.springframework.stereotype.Component;
 class FlagValues implements AdmissionStep {
 
     @Override
-    public boolean concerns(AdmissionRequest request) {
-        return AdmissionStep.super.concerns(request)
-                && request.isAbout("", "configmaps")
+    public boolean handles(AdmissionRequest request) {
+        return AdmissionStep.super.handles(request)
+                && request.matchesResource("", "configmaps")
                 && Meta.of(request.object()).name().equals("flags");
     }
 

@@ -43,7 +43,7 @@ public record Attributes(
         Deadline deadline) {
 
     /** Returns whether the request targets the given built-in resource, and not a subresource of it. */
-    public boolean isAbout(String group, String resource) {
+    public boolean matchesResource(String group, String resource) {
         return target.subresource().isEmpty()
                 && target.groupResource().resource().equals(resource)
                 && target.groupResource().group().equals(group);

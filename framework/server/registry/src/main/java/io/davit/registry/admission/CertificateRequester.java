@@ -22,7 +22,7 @@ public final class CertificateRequester implements AdmissionPlugin {
         ObjectNode request = attributes.object();
         if (attributes.operation() != Operation.CREATE
                 || request == null
-                || !attributes.isAbout("certificates.k8s.io", "certificatesigningrequests")) {
+                || !attributes.matchesResource("certificates.k8s.io", "certificatesigningrequests")) {
             return;
         }
         ObjectNode spec = request.get("spec") instanceof ObjectNode existing ? existing : request.putObject("spec");

@@ -23,7 +23,7 @@ public final class CertificateSubjectRestriction implements AdmissionPlugin {
         ObjectNode request = attributes.object();
         if (attributes.operation() != Operation.CREATE
                 || request == null
-                || !attributes.isAbout("certificates.k8s.io", "certificatesigningrequests")
+                || !attributes.matchesResource("certificates.k8s.io", "certificatesigningrequests")
                 || !request.path("spec").path("signerName").asString("").equals(CLIENT_SIGNER)) {
             return;
         }

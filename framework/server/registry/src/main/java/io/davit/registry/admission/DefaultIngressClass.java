@@ -33,7 +33,7 @@ public final class DefaultIngressClass implements AdmissionPlugin {
         ObjectNode ingress = attributes.object();
         if (attributes.operation() != Operation.CREATE
                 || ingress == null
-                || !attributes.isAbout("networking.k8s.io", "ingresses")
+                || !attributes.matchesResource("networking.k8s.io", "ingresses")
                 || Meta.of(ingress).annotations().containsKey(OLD_NAME)
                 || !(ingress.get("spec") instanceof ObjectNode spec)
                 || spec.has("ingressClassName")) {

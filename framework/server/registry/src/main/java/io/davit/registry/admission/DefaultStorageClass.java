@@ -32,7 +32,7 @@ public final class DefaultStorageClass implements AdmissionPlugin {
         ObjectNode claim = attributes.object();
         if (attributes.operation() != Operation.CREATE
                 || claim == null
-                || !attributes.isAbout("", "persistentvolumeclaims")
+                || !attributes.matchesResource("", "persistentvolumeclaims")
                 || Meta.of(claim).annotations().containsKey(OLD_NAME)
                 || !(claim.get("spec") instanceof ObjectNode spec)
                 || spec.has("storageClassName")) {

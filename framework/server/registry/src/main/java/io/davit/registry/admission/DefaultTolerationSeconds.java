@@ -25,7 +25,7 @@ public final class DefaultTolerationSeconds implements AdmissionPlugin {
     @Override
     public void admit(Attributes attributes) {
         ObjectNode pod = attributes.object();
-        if (pod == null || !attributes.isAbout("", "pods") || !(pod.get("spec") instanceof ObjectNode spec)) {
+        if (pod == null || !attributes.matchesResource("", "pods") || !(pod.get("spec") instanceof ObjectNode spec)) {
             return;
         }
         for (String taint : TAINTS) {

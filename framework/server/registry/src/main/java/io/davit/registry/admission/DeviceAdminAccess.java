@@ -49,9 +49,9 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
         if (attributes.operation() != Operation.CREATE || object == null) {
             return;
         }
-        if (attributes.isAbout(GROUP, "resourceclaims")) {
+        if (attributes.matchesResource(GROUP, "resourceclaims")) {
             check(attributes, "ResourceClaim", object, object.path("spec"));
-        } else if (attributes.isAbout(GROUP, "resourceclaimtemplates")) {
+        } else if (attributes.matchesResource(GROUP, "resourceclaimtemplates")) {
             check(
                     attributes,
                     "ResourceClaimTemplate",

@@ -43,7 +43,7 @@ public final class LimitRanger implements AdmissionPlugin {
     @Override
     public void admit(Attributes attributes) {
         ObjectNode pod = attributes.object();
-        if (pod == null || attributes.operation() != Operation.CREATE || !attributes.isAbout("", "pods")) {
+        if (pod == null || attributes.operation() != Operation.CREATE || !attributes.matchesResource("", "pods")) {
             return;
         }
         for (ObjectNode range : ranges(attributes)) {
@@ -73,14 +73,14 @@ public final class LimitRanger implements AdmissionPlugin {
     }
 
     private static boolean appliesTo(Attributes attributes) {
-        if (attributes.isAbout("", "persistentvolumeclaims")) {
+        if (attributes.matchesResource("", "persistentvolumeclaims")) {
             // Otherwise a PVC that violates newer limits could never have its finalizer removed.
             ObjectNode old = attributes.old();
             return old == null || !old.path("metadata").has("deletionTimestamp");
         }
         boolean resize = attributes.target().groupResource().equals(PODS)
                 && attributes.target().subresource().equals("resize");
-        return resize || attributes.operation() == Operation.CREATE && attributes.isAbout("", "pods");
+        return resize || attributes.operation() == Operation.CREATE && attributes.matchesResource("", "pods");
     }
 
     private List<ObjectNode> ranges(Attributes attributes) {

@@ -49,7 +49,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
 
     @Override
     public void admit(Attributes attributes) {
-        if (attributes.operation() == Operation.DELETE && attributes.isAbout("", "namespaces")) {
+        if (attributes.operation() == Operation.DELETE && attributes.matchesResource("", "namespaces")) {
             rejectImmortal(attributes);
             return;
         }

@@ -31,7 +31,7 @@ public final class PersistentVolumeClaimResize implements AdmissionPlugin {
         if (attributes.operation() != Operation.UPDATE
                 || claim == null
                 || old == null
-                || !attributes.isAbout("", "persistentvolumeclaims")
+                || !attributes.matchesResource("", "persistentvolumeclaims")
                 || !grows(old, claim)) {
             return;
         }

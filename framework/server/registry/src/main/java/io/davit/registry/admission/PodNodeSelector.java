@@ -90,7 +90,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
     }
 
     private static @Nullable ObjectNode newPod(Attributes attributes) {
-        return attributes.operation() == Operation.CREATE && attributes.isAbout("", "pods")
+        return attributes.operation() == Operation.CREATE && attributes.matchesResource("", "pods")
                 ? attributes.object()
                 : null;
     }

@@ -61,7 +61,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
     @Override
     public void admit(Attributes attributes) {
         ObjectNode pod = attributes.object();
-        if (pod == null || !attributes.isAbout("", "pods") || !(pod.get("spec") instanceof ObjectNode spec)) {
+        if (pod == null || !attributes.matchesResource("", "pods") || !(pod.get("spec") instanceof ObjectNode spec)) {
             return;
         }
         JsonNode tolerations = spec.path(TOLERATIONS);
@@ -81,7 +81,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
     @Override
     public void validate(Attributes attributes) {
         ObjectNode pod = attributes.object();
-        if (pod == null || !attributes.isAbout("", "pods")) {
+        if (pod == null || !attributes.matchesResource("", "pods")) {
             return;
         }
         ArrayNode namespaceTolerations = ofNamespace(attributes, ALLOWED);

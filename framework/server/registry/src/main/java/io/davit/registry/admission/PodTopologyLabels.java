@@ -50,7 +50,7 @@ public final class PodTopologyLabels implements AdmissionPlugin {
 
     /** Returns the node of a new pod or a Binding; empty for any other request. */
     private static String node(Attributes attributes, ObjectNode object) {
-        if (attributes.isAbout("", "pods")) {
+        if (attributes.matchesResource("", "pods")) {
             return object.path("spec").path("nodeName").asString("");
         }
         return attributes.kind().kind().equals("Binding")

@@ -37,13 +37,13 @@ public final class Priority implements AdmissionPlugin {
     public void admit(Attributes attributes) {
         ObjectNode pod = attributes.object();
         if (attributes.operation() == Operation.CREATE
-                && attributes.isAbout("", "pods")
+                && attributes.matchesResource("", "pods")
                 && pod != null
                 && pod.get("spec") instanceof ObjectNode spec) {
             prioritize(attributes, spec);
         }
         if (attributes.operation() == Operation.UPDATE
-                && attributes.isAbout("", "pods")
+                && attributes.matchesResource("", "pods")
                 && pod != null
                 && pod.get("spec") instanceof ObjectNode spec
                 && attributes.old() instanceof ObjectNode old) {
@@ -62,13 +62,13 @@ public final class Priority implements AdmissionPlugin {
     @Override
     public void validate(Attributes attributes) {
         if (attributes.operation() == Operation.DELETE
-                && attributes.isAbout("scheduling.k8s.io", "priorityclasses")
+                && attributes.matchesResource("scheduling.k8s.io", "priorityclasses")
                 && SYSTEM.contains(attributes.name())) {
             throw reject(attributes, "this is a system priority class and cannot be deleted");
         }
         ObjectNode object = attributes.object();
         if (object == null
-                || !attributes.isAbout("scheduling.k8s.io", "priorityclasses")
+                || !attributes.matchesResource("scheduling.k8s.io", "priorityclasses")
                 || !object.path("globalDefault").asBoolean(false)) {
             return;
         }

@@ -68,7 +68,7 @@ public final class RuntimeClass implements AdmissionPlugin {
         ObjectNode pod = attributes.object();
         return attributes.operation() == Operation.CREATE
                         && pod != null
-                        && attributes.isAbout("", "pods")
+                        && attributes.matchesResource("", "pods")
                         && pod.get("spec") instanceof ObjectNode spec
                 ? spec
                 : null;

@@ -95,7 +95,7 @@ public final class ServiceAccount implements AdmissionPlugin {
     }
 
     private static boolean appliesTo(Attributes attributes) {
-        return attributes.operation() == Operation.CREATE && attributes.isAbout("", "pods");
+        return attributes.operation() == Operation.CREATE && attributes.matchesResource("", "pods");
     }
 
     private static boolean isMirror(ObjectNode pod) {

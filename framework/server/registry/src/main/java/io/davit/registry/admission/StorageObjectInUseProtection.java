@@ -25,11 +25,11 @@ public final class StorageObjectInUseProtection implements AdmissionPlugin {
         if (attributes.operation() != Operation.CREATE || object == null) {
             return;
         }
-        if (attributes.isAbout("", "persistentvolumeclaims")) {
+        if (attributes.matchesResource("", "persistentvolumeclaims")) {
             protect(object, "kubernetes.io/pvc-protection");
-        } else if (attributes.isAbout("", "persistentvolumes")) {
+        } else if (attributes.matchesResource("", "persistentvolumes")) {
             protect(object, "kubernetes.io/pv-protection");
-        } else if (attributes.isAbout("storage.k8s.io", "volumeattributesclasses")) {
+        } else if (attributes.matchesResource("storage.k8s.io", "volumeattributesclasses")) {
             protect(object, "kubernetes.io/vac-protection");
         }
     }

@@ -23,7 +23,7 @@ public final class TaintNodesByCondition implements AdmissionPlugin {
     @Override
     public void admit(Attributes attributes) {
         ObjectNode node = attributes.object();
-        if (attributes.operation() != Operation.CREATE || node == null || !attributes.isAbout("", "nodes")) {
+        if (attributes.operation() != Operation.CREATE || node == null || !attributes.matchesResource("", "nodes")) {
             return;
         }
         ObjectNode spec = node.get("spec") instanceof ObjectNode existing ? existing : node.putObject("spec");

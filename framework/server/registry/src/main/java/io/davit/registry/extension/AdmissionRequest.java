@@ -34,11 +34,18 @@ public final class AdmissionRequest {
     }
 
     /**
-     * Returns whether the request targets a resource, in any version: {@code isAbout("apps", "deployments")}, {@code
-     * isAbout("", "pods")}.
+     * Returns whether the request targets a resource, in any version: {@code matchesResource("apps", "deployments")},
+     * {@code matchesResource("", "pods")}.
      */
-    public boolean isAbout(String group, String resource) {
+    public boolean matchesResource(String group, String resource) {
         return resource().group().equals(group) && resource().resource().equals(resource);
+    }
+
+    /** @deprecated use {@link #matchesResource} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public boolean isAbout(String group, String resource) {
+        return matchesResource(group, resource);
     }
 
     /** Returns the subresource, such as {@code scale}; empty for the main resource. */

@@ -10,7 +10,7 @@ import io.davit.registry.admission.Operation;
  *
  *     @Override
  *     public void validate(AdmissionRequest request) {
- *         if (request.isAbout("apps", "deployments")
+ *         if (request.matchesResource("apps", "deployments")
  *                 && !Meta.of(request.object()).labels().containsKey("team")) {
  *             throw request.forbidden("the team label is required");
  *         }
@@ -37,19 +37,26 @@ public interface AdmissionStep {
      * Returns whether the step handles a request. By default it handles creates and updates, but not deletes or
      * subresources such as {@code status} and {@code scale}.
      */
+    default boolean handles(AdmissionRequest request) {
+        return concerns(request);
+    }
+
+    /** @deprecated use {@link #handles} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     default boolean concerns(AdmissionRequest request) {
         return request.subresource().isEmpty()
                 && (request.operation() == Operation.CREATE || request.operation() == Operation.UPDATE);
     }
 
     /**
-     * Mutates the object in place, or {@linkplain AdmissionRequest#refusal rejects} it. The object is validated
+     * Mutates the object in place, or {@linkplain AdmissionRequest#forbidden rejects} it. The object is validated
      * afterwards.
      */
     default void mutate(AdmissionRequest request) {}
 
     /**
-     * Validates the final object, and may {@linkplain AdmissionRequest#refusal reject} it. Changes to the object are
+     * Validates the final object, and may {@linkplain AdmissionRequest#forbidden reject} it. Changes to the object are
      * discarded.
      */
     default void validate(AdmissionRequest request) {}
