@@ -2,8 +2,8 @@ package org.example.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.network.ConnectionTrace;
 import io.davit.network.Connections;
-import io.davit.network.Way;
 import io.davit.network.state.NetworkState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -48,7 +48,7 @@ class ConnectionTest {
 
         NetworkState network = new NetworkState();
         objects.forEach(network::put);
-        Way way = new Connections(network).way("web-0", "db:5432", "shop", "TCP");
-        assertThat(way.reach()).as(way.toString()).isEqualTo(Way.Reach.YES);
+        ConnectionTrace trace = new Connections(network).trace("web-0", "db:5432", "shop", "TCP");
+        assertThat(trace.reachability()).as(trace.toString()).isEqualTo(ConnectionTrace.Reachability.YES);
     }
 }

@@ -95,7 +95,7 @@ public record ConsoleExplanations(
             case "davit-autoscaler" -> davitAutoscaler(name(query, "namespace"), name(query, "name"));
             case "connection" ->
                 Optional.of(Connections.read(cluster)
-                        .way(query.first("from"), query.first("to"), name(query, "namespace"), query.first("protocol"))
+                        .trace(query.first("from"), query.first("to"), name(query, "namespace"), query.first("protocol"))
                         .toString());
             default -> throw Statuses.noSuchPath();
         };

@@ -7,8 +7,8 @@ import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.NamespaceOption;
 import io.davit.controllers.diagnosis.Diagnosis;
+import io.davit.network.ConnectionTrace;
 import io.davit.network.Connections;
-import io.davit.network.Way;
 import io.davit.network.service.RuleFormat;
 import io.davit.operator.runtime.api.ObjectSource;
 import io.davit.scheduler.Scheduler;
@@ -175,10 +175,10 @@ public final class ExplainCommand implements Runnable {
         PrintWriter out = spec.commandLine().getOut();
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             Connections connections = Connections.read(ObjectSource.of(api::download));
-            Way way = connections.way(from, to, namespace.or(clientConfig), protocol == null ? "TCP" : protocol);
-            out.print(way);
+            ConnectionTrace trace = connections.trace(from, to, namespace.or(clientConfig), protocol == null ? "TCP" : protocol);
+            out.print(trace);
             if (rules != null) {
-                out.print(connections.rules(way, rules));
+                out.print(connections.rules(trace, rules));
             }
             out.flush();
         }

@@ -1,9 +1,9 @@
 package io.davit.loadbalancer;
 
+import io.davit.network.ConnectionTrace;
 import io.davit.network.Connections;
 import io.davit.network.EndpointSelector;
 import io.davit.network.Step;
-import io.davit.network.Way;
 import io.davit.network.state.IpAddresses;
 import io.davit.network.state.NetworkInformers;
 import io.davit.network.state.NetworkState;
@@ -38,7 +38,7 @@ final class ExternalTrafficRouter {
         accept(
                 client,
                 from -> new Connections(live.state())
-                        .way(from, address.getHostString() + ":" + address.getPort(), "", TCP));
+                        .trace(from, address.getHostString() + ":" + address.getPort(), "", TCP));
     }
 
     /** Handles a connection to a node port. All nodes share one address here, so a node with an endpoint is chosen. */
@@ -48,10 +48,10 @@ final class ExternalTrafficRouter {
             List<String> nodes = network.nodes().stream()
                     .flatMap(node -> IpAddresses.of(node).stream().limit(1))
                     .toList();
-            Way last = null;
+            ConnectionTrace last = null;
             for (String node : nodes) {
-                last = new Connections(network).way(from, node + ":" + port, "", TCP);
-                if (last.reach() != Way.Reach.NO) {
+                last = new Connections(network).trace(from, node + ":" + port, "", TCP);
+                if (last.reachability() != ConnectionTrace.Reachability.NO) {
                     return last;
                 }
             }
@@ -63,26 +63,26 @@ final class ExternalTrafficRouter {
     }
 
     private interface Search {
-        Way from(String client) throws IOException;
+        ConnectionTrace from(String client) throws IOException;
     }
 
     private void accept(SocketChannel client, Search search) {
         try {
             String from =
                     ((InetSocketAddress) client.getRemoteAddress()).getAddress().getHostAddress();
-            Way way = search.from(from);
-            Optional<Way.Branch> branch = endpointSelector.next(way, cluster.now());
-            Optional<Way.Place> place = branch.flatMap(Way.Branch::reached);
-            if (place.isPresent()) {
-                pods.join(client, place.get());
+            ConnectionTrace trace = search.from(from);
+            Optional<ConnectionTrace.Branch> branch = endpointSelector.next(trace, cluster.now());
+            Optional<ConnectionTrace.PodPort> podPort = branch.flatMap(ConnectionTrace.Branch::reachedPort);
+            if (podPort.isPresent()) {
+                pods.join(client, podPort.get());
                 return;
             }
             LOG.info(
                     "rejected a connection from={} to={} because={}",
                     from,
-                    way.to(),
-                    branch.flatMap(Way.Branch::end)
-                            .or(way::decisive)
+                    trace.to(),
+                    branch.flatMap(ConnectionTrace.Branch::failedStep)
+                            .or(trace::decisiveStep)
                             .map(Step::because)
                             .orElse("the endpoint is not a pod"));
         } catch (IOException | RuntimeException e) {

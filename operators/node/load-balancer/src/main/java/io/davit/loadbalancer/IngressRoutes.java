@@ -2,10 +2,10 @@ package io.davit.loadbalancer;
 
 import io.davit.loadbalancer.http.HttpRouter;
 import io.davit.model.name.Simulation;
+import io.davit.network.ConnectionTrace;
 import io.davit.network.Connections;
 import io.davit.network.EndpointSelector;
 import io.davit.network.Step;
-import io.davit.network.Way;
 import io.davit.network.ingress.IngressCertificate;
 import io.davit.network.ingress.IngressMatcher;
 import io.davit.network.ingress.IngressRoute;
@@ -47,18 +47,18 @@ final class IngressRoutes implements HttpRouter {
 
     /** Resolves a pod's port to the address to connect to. */
     interface Tunnels {
-        InetSocketAddress localAddress(Way.Place place) throws IOException;
+        InetSocketAddress localAddress(ConnectionTrace.PodPort podPort) throws IOException;
     }
 
     /** Returns a resolver that connects directly to the pod IP. Simulated pods may be left from an earlier start. */
     static Tunnels direct(NetworkInformers live) {
-        return place -> live.state().pod(place.podKey()).stream()
+        return podPort -> live.state().pod(podPort.podKey()).stream()
                 .filter(pod -> pod.getStatus().getContainerStatuses().stream()
                         .noneMatch(container -> Simulation.isSimulated(container.getContainerID())))
                 .flatMap(pod -> IpAddresses.of(pod).stream())
                 .findFirst()
-                .map(address -> new InetSocketAddress(InetAddress.ofLiteral(address), place.port()))
-                .orElseThrow(() -> new IOException("pod " + place.podKey() + " is simulated or has no address"));
+                .map(address -> new InetSocketAddress(InetAddress.ofLiteral(address), podPort.port()))
+                .orElseThrow(() -> new IOException("pod " + podPort.podKey() + " is simulated or has no address"));
     }
 
     @Override
@@ -69,13 +69,13 @@ final class IngressRoutes implements HttpRouter {
         if (!(route instanceof IngressRoute.ToService service)) {
             return new Rejection(route instanceof IngressRoute.NoMatch ? 404 : 503, route.toString());
         }
-        Way way = new Connections(network).way(client, request, matcher);
-        Optional<Way.Branch> branch = endpointSelector.next(way, cluster.now());
-        Optional<Way.Place> place = branch.flatMap(Way.Branch::reached);
-        if (place.isPresent()) {
-            return new Backend(pods.localAddress(place.get()), service.path());
+        ConnectionTrace trace = new Connections(network).trace(client, request, matcher);
+        Optional<ConnectionTrace.Branch> branch = endpointSelector.next(trace, cluster.now());
+        Optional<ConnectionTrace.PodPort> podPort = branch.flatMap(ConnectionTrace.Branch::reachedPort);
+        if (podPort.isPresent()) {
+            return new Backend(pods.localAddress(podPort.get()), service.path());
         }
-        Optional<Step> end = branch.flatMap(Way.Branch::end).or(way::decisive);
+        Optional<Step> end = branch.flatMap(ConnectionTrace.Branch::failedStep).or(trace::decisiveStep);
         boolean dropped = end.filter(step -> step.result() == Step.Result.DROPS).isPresent();
         return new Rejection(
                 dropped ? 504 : 503,

@@ -1,6 +1,6 @@
 package io.davit.loadbalancer;
 
-import io.davit.network.Way.Place;
+import io.davit.network.ConnectionTrace.PodPort;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.PortForward;
 import java.io.IOException;
@@ -36,7 +36,7 @@ final class PodConnector {
     }
 
     /** Relays a connection to a pod's port until either side closes. */
-    void join(SocketChannel from, Place to) {
+    void join(SocketChannel from, PodPort to) {
         if (!free.tryAcquire()) {
             LOG.warn(
                     "Rejected a connection to pod {}: the limit of {} open connections is reached",
@@ -97,7 +97,7 @@ final class PodConnector {
     }
 
     /** Returns a loopback address that forwards one connection to a pod's port. */
-    InetSocketAddress tunnel(Place to) throws IOException {
+    InetSocketAddress tunnel(PodPort to) throws IOException {
         ServerSocketChannel listener = ServerSocketChannel.open();
         listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
         listener.socket().setSoTimeout(TIMEOUT);

@@ -3,8 +3,8 @@ package io.davit.network;
 import static java.util.stream.Collectors.joining;
 
 import io.davit.model.name.Ip;
+import io.davit.network.ConnectionTrace.Branch;
 import io.davit.network.Step.Result;
-import io.davit.network.Way.Branch;
 import io.davit.network.dns.ClusterDnsZone;
 import io.davit.network.dns.DnsResponse.Outcome;
 import io.davit.network.dns.PodResolver;
@@ -49,7 +49,7 @@ final class ConnectionTracer {
     private final EndpointCheck endpointCheck;
     private final ClusterDnsZone names;
     private final List<Step> steps = new ArrayList<>();
-    private Optional<Way.Entry> entry = Optional.empty();
+    private Optional<ConnectionTrace.Entry> entry = Optional.empty();
 
     ConnectionTracer(
             NetworkState network,
@@ -71,15 +71,15 @@ final class ConnectionTracer {
      *
      * @param to the destination, as the user wrote it
      */
-    Way find(String to) {
+    ConnectionTrace find(String to) {
         List<Branch> branches = branches();
-        return new Way(connectionSource.toString(), to, steps, branches, entry);
+        return new ConnectionTrace(connectionSource.toString(), to, steps, branches, entry);
     }
 
     /** Traces a request whose destination is known to be an Ingress host. */
-    Way findRequest(IngressMatcher matcher) {
+    ConnectionTrace findRequest(IngressMatcher matcher) {
         List<Branch> branches = throughIngress(matcher);
-        return new Way(connectionSource.toString(), target.host() + target.path(), steps, branches, entry);
+        return new ConnectionTrace(connectionSource.toString(), target.host() + target.path(), steps, branches, entry);
     }
 
     private List<Branch> branches() {
@@ -143,7 +143,7 @@ final class ConnectionTracer {
             pass(Step.DNS, "%s is an alias for %s".formatted(found.name(), found.target()));
             return toOutside(null);
         }
-        pass(Step.DNS, "%s resolves to %s".formatted(found.name(), Way.abbreviate(found.addresses())));
+        pass(Step.DNS, "%s resolves to %s".formatted(found.name(), ConnectionTrace.abbreviate(found.addresses())));
         Service service =
                 ClusterDnsZone.owner(found.name()).flatMap(network::service).orElse(null);
         if (service != null && IpAddresses.ofCluster(service).containsAll(found.addresses())) {
@@ -171,7 +171,7 @@ final class ConnectionTracer {
             return Optional.empty();
         }
         return dnsCheck.at(connectionSource.peer(), servers.getFirst())
-                .end()
+                .failedStep()
                 .map(step ->
                         "queries for %s do not reach the cluster DNS: %s".formatted(target.host(), step.because()));
     }
@@ -415,7 +415,7 @@ final class ConnectionTracer {
 
     private List<Branch> deliver(Frontend frontend, EntryPoint entryPoint, Viewpoint at) {
         List<ServiceEndpoint> all = ServiceEndpoint.of(frontend, network.slicesOf(frontend.key()));
-        entry = Optional.of(new Way.Entry(at, frontend));
+        entry = Optional.of(new ConnectionTrace.Entry(at, frontend));
         pass(
                 "Service",
                 "port %d/%s of %s, through its %s%s"
@@ -445,7 +445,7 @@ final class ConnectionTracer {
     private String choice(Frontend frontend, ProxyDecision.Sent sent, int all) {
         List<String> parts = new ArrayList<>();
         parts.add(
-                Way.abbreviate(sent.to().stream().map(ServiceEndpoint::toString).toList())
+                ConnectionTrace.abbreviate(sent.to().stream().map(ServiceEndpoint::toString).toList())
                         + (sent.to().size() < all
                                 ? " (%d of %d endpoints)".formatted(sent.to().size(), all)
                                 : ""));

@@ -20,8 +20,8 @@ import java.util.function.Function;
  * <pre>{@code
  * NetworkState network = new NetworkState();
  * objects.forEach(network::put);
- * Way way = new Connections(network).way("web-0", "db:5432", "shop", "TCP");
- * assertThat(way.reach()).as(way.toString()).isEqualTo(Way.Reach.YES);
+ * ConnectionTrace trace = new Connections(network).trace("web-0", "db:5432", "shop", "TCP");
+ * assertThat(trace.reachability()).as(trace.toString()).isEqualTo(ConnectionTrace.Reachability.YES);
  * }</pre>
  */
 public final class Connections {
@@ -57,17 +57,17 @@ public final class Connections {
      * @param protocol {@code TCP}, {@code UDP} or {@code SCTP}
      * @throws ConnectionException if the source or destination does not exist
      */
-    public Way way(String from, String to, String namespace, String protocol) {
+    public ConnectionTrace trace(String from, String to, String namespace, String protocol) {
         String normalized = protocol.toUpperCase(Locale.ROOT);
         if (!PROTOCOLS.contains(normalized)) {
             throw new ConnectionException("the protocol must be TCP, UDP or SCTP, not " + protocol);
         }
-        return way(ConnectionSource.find(from, namespace, network), to, normalized);
+        return trace(ConnectionSource.find(from, namespace, network), to, normalized);
     }
 
     /** Traces a TCP connection from a pod. */
-    public Way way(Pod from, String to) {
-        return way(ConnectionSource.of(from), to, "TCP");
+    public ConnectionTrace trace(Pod from, String to) {
+        return trace(ConnectionSource.of(from), to, "TCP");
     }
 
     /**
@@ -75,25 +75,25 @@ public final class Connections {
      *
      * @param client the client's IP address
      */
-    public Way way(String client, Request request) {
-        return way(client, request, new IngressMatcher(network));
+    public ConnectionTrace trace(String client, Request request) {
+        return trace(client, request, new IngressMatcher(network));
     }
 
     /** Traces an HTTP request through the Ingresses of a matcher. */
-    public Way way(String client, Request request, IngressMatcher matcher) {
+    public ConnectionTrace trace(String client, Request request, IngressMatcher matcher) {
         ConnectionTarget target = new ConnectionTarget(
                 request.secure() ? "https" : "http", request.host(), request.secure() ? "443" : "80", request.path());
         return new ConnectionTracer(network, secrets, ConnectionSource.find(client, "", network), target, "TCP")
                 .findRequest(matcher);
     }
 
-    private Way way(ConnectionSource client, String to, String protocol) {
+    private ConnectionTrace trace(ConnectionSource client, String to, String protocol) {
         return new ConnectionTracer(network, secrets, client, ConnectionTarget.parse(to), protocol).find(to);
     }
 
     /** Returns the kube-proxy rules for the connection's Service on its first node, for comparison with a real node. */
-    public String rules(Way way, RuleFormat format) {
-        return way.entry()
+    public String rules(ConnectionTrace trace, RuleFormat format) {
+        return trace.entry()
                 .map(entry -> "%nRules of %s for Service %s in %s mode:%n%s"
                         .formatted(
                                 entry.node().node().isEmpty()
@@ -103,5 +103,35 @@ public final class Connections {
                                 format,
                                 new NodeRules(network, entry.node()).text(entry.serviceKey(), format)))
                 .orElse("\nNo node has rules for this connection.\n");
+    }
+
+    /** @deprecated use {@link #trace(String, String, String, String)} */
+    @Deprecated
+    public Way way(String from, String to, String namespace, String protocol) {
+        return Way.of(trace(from, to, namespace, protocol));
+    }
+
+    /** @deprecated use {@link #trace(Pod, String)} */
+    @Deprecated
+    public Way way(Pod from, String to) {
+        return Way.of(trace(from, to));
+    }
+
+    /** @deprecated use {@link #trace(String, Request)} */
+    @Deprecated
+    public Way way(String client, Request request) {
+        return Way.of(trace(client, request));
+    }
+
+    /** @deprecated use {@link #trace(String, Request, IngressMatcher)} */
+    @Deprecated
+    public Way way(String client, Request request, IngressMatcher matcher) {
+        return Way.of(trace(client, request, matcher));
+    }
+
+    /** @deprecated use {@link #rules(ConnectionTrace, RuleFormat)} */
+    @Deprecated
+    public String rules(Way way, RuleFormat format) {
+        return rules(way.toTrace(), format);
     }
 }

@@ -32,7 +32,7 @@ final class EndpointCheck {
         this.protocol = protocol;
     }
 
-    Way.Branch at(Peer from, ServiceEndpoint endpoint) {
+    ConnectionTrace.Branch at(Peer from, ServiceEndpoint endpoint) {
         Optional<Pod> pod =
                 Optional.ofNullable(endpoint.pod()).flatMap(network::pod).or(() -> network.podAt(endpoint.address()));
         return pod.map(found -> at(from, found, endpoint.port(), endpoint.toString()))
@@ -40,25 +40,25 @@ final class EndpointCheck {
     }
 
     /** Checks a connection to an endpoint that is not a pod. */
-    private Way.Branch at(Peer from, ServiceEndpoint endpoint, String name) {
+    private ConnectionTrace.Branch at(Peer from, ServiceEndpoint endpoint, String name) {
         Peer to = network.nodeAt(endpoint.address())
                 .map(Peer::of)
                 .orElseGet(() -> new Peer.Outside(Ip.lenient(endpoint.address())));
-        return new Way.Branch(
+        return new ConnectionTrace.Branch(
                 name,
                 Optional.empty(),
                 List.of(egress(from, to, new DestinationPort(endpoint.port(), protocol, List.of()))));
     }
 
-    Way.Branch at(Peer from, Pod pod, int number, String address) {
+    ConnectionTrace.Branch at(Peer from, Pod pod, int number, String address) {
         DestinationPort port = DestinationPort.of(number, protocol, pod);
         Peer to = Peer.of(pod);
         List<Step> steps = new ArrayList<>();
         steps.add(egress(from, to, port));
         steps.add(step("Ingress policy", evaluator.ingress(from, to, port)));
         steps.add(checkListening(pod, number));
-        return new Way.Branch(
-                address + " (" + Key.of(pod) + ")", Optional.of(new Way.Place(Key.of(pod), number)), steps);
+        return new ConnectionTrace.Branch(
+                address + " (" + Key.of(pod) + ")", Optional.of(new ConnectionTrace.PodPort(Key.of(pod), number)), steps);
     }
 
     Step egress(Peer from, Peer to, DestinationPort port) {

@@ -31,25 +31,25 @@ public final class EndpointSelector {
 
     /**
      * Returns the selected branch, or empty if the connection fails before an endpoint or leaves the cluster. It may
-     * still fail at the endpoint: see {@link Way.Branch#end}.
+     * still fail at the endpoint: see {@link ConnectionTrace.Branch#failedStep}.
      */
-    public Optional<Way.Branch> next(Way way, Instant now) {
-        List<Way.Branch> branches = way.branches();
+    public Optional<ConnectionTrace.Branch> next(ConnectionTrace trace, Instant now) {
+        List<ConnectionTrace.Branch> branches = trace.branches();
         if (branches.isEmpty()) {
             return Optional.empty();
         }
-        Way.Branch any = branches.get(ThreadLocalRandom.current().nextInt(branches.size()));
-        return Optional.of(way.entry()
-                .map(Way.Entry::frontend)
+        ConnectionTrace.Branch any = branches.get(ThreadLocalRandom.current().nextInt(branches.size()));
+        return Optional.of(trace.entry()
+                .map(ConnectionTrace.Entry::frontend)
                 .filter(frontend -> frontend.affinity() > 0)
-                .map(frontend -> withSessionAffinity(way, frontend, any, now))
+                .map(frontend -> withSessionAffinity(trace, frontend, any, now))
                 .orElse(any));
     }
 
-    private synchronized Way.Branch withSessionAffinity(Way way, Frontend frontend, Way.Branch any, Instant now) {
-        Client client = new Client(way.from(), frontend.name());
+    private synchronized ConnectionTrace.Branch withSessionAffinity(ConnectionTrace trace, Frontend frontend, ConnectionTrace.Branch any, Instant now) {
+        Client client = new Client(trace.from(), frontend.name());
         Affinity before = affinities.get(client);
-        Way.Branch selected = way.branches().stream()
+        ConnectionTrace.Branch selected = trace.branches().stream()
                 .filter(each -> before != null
                         && each.endpoint().equals(before.endpoint())
                         && before.lastUsed().plusSeconds(frontend.affinity()).isAfter(now))

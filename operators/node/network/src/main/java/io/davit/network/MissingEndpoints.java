@@ -45,7 +45,7 @@ final class MissingEndpoints {
             return "no pod of Service %s is ready: %s"
                     .formatted(
                             key,
-                            Way.abbreviate(selected.stream()
+                            ConnectionTrace.abbreviate(selected.stream()
                                     .map(MissingEndpoints::state)
                                     .toList()));
         }

@@ -1,31 +1,17 @@
 package io.davit.network;
 
-import static java.util.stream.Collectors.joining;
-
-import io.davit.model.text.TextTable;
-import io.davit.network.Step.Result;
 import io.davit.network.service.Frontend;
 import io.davit.network.service.Viewpoint;
 import io.davit.operator.cache.Key;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/**
- * The trace of a connection.
- *
- * @param steps the steps before an endpoint is selected
- * @param branches the remaining steps, for each possible endpoint
- * @param entry the node whose proxy rules apply; empty if the destination is not a Service
- */
+/** @deprecated use {@link ConnectionTrace} */
+@Deprecated
 public record Way(String from, String to, List<Step> steps, List<Branch> branches, Optional<Entry> entry) {
 
-    private static final int MAX_LISTED = 3;
-
-    /** The node and Service port at which a connection enters. */
+    /** @deprecated use {@link ConnectionTrace.Entry} */
+    @Deprecated
     public record Entry(Viewpoint node, Frontend frontend) {
 
         public Key serviceKey() {
@@ -41,7 +27,8 @@ public record Way(String from, String to, List<Step> steps, List<Branch> branche
         }
     }
 
-    /** A port of a pod. */
+    /** @deprecated use {@link ConnectionTrace.PodPort} */
+    @Deprecated
     public record Place(Key podKey, int port) {
 
         /** @deprecated use {@link #Place(Key, int)} */
@@ -59,10 +46,8 @@ public record Way(String from, String to, List<Step> steps, List<Branch> branche
         }
     }
 
-    /**
-     * @param endpoint the endpoint's address, and its pod if it has one
-     * @param place empty if the endpoint is not a pod
-     */
+    /** @deprecated use {@link ConnectionTrace.Branch} */
+    @Deprecated
     public record Branch(String endpoint, Optional<Place> place, List<Step> steps) {
 
         /** Returns the step at which the connection fails, or empty if it succeeds. */
@@ -76,7 +61,8 @@ public record Way(String from, String to, List<Step> steps, List<Branch> branche
         }
     }
 
-    /** Whether the destination is reachable. */
+    /** @deprecated use {@link ConnectionTrace.Reachability} */
+    @Deprecated
     public enum Reach {
         YES,
         /** Only some of the endpoints are reachable. */
@@ -86,83 +72,45 @@ public record Way(String from, String to, List<Step> steps, List<Branch> branche
     }
 
     public Reach reach() {
-        Result common = worst(steps);
-        if (common.isEnd()) {
-            return Reach.NO;
-        }
-        List<Result> ends =
-                branches.stream().map(each -> worst(each.steps())).distinct().toList();
-        if (!ends.isEmpty() && ends.stream().allMatch(Result::isEnd)) {
-            return Reach.NO;
-        }
-        if (ends.stream().anyMatch(Result::isEnd) && ends.contains(Result.PASSES)) {
-            return Reach.SOMETIMES;
-        }
-        return common == Result.UNSURE || ends.contains(Result.UNSURE) ? Reach.UNSURE : Reach.YES;
-    }
-
-    private static Result worst(List<Step> steps) {
-        return steps.stream().map(Step::result).max(Result::compareTo).orElse(Result.PASSES);
+        return Reach.valueOf(toTrace().reachability().name());
     }
 
     /** Returns the step at which the connection fails or becomes undetermined, if any. */
     public Optional<Step> decisive() {
-        List<Step> all = Stream.concat(steps.stream(), branches.stream().flatMap(each -> each.steps().stream()))
-                .toList();
-        Result worst = worst(all);
-        return worst == Result.PASSES
-                ? Optional.empty()
-                : all.stream()
-                        .filter(each -> worst.isEnd() ? each.result().isEnd() : each.result() == worst)
-                        .findFirst();
+        return toTrace().decisiveStep();
     }
 
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder(summary()).append("\n\n");
-        Map<List<Step>, List<String>> groups = new LinkedHashMap<>();
-        branches.forEach(each ->
-                groups.computeIfAbsent(each.steps(), any -> new ArrayList<>()).add(each.endpoint()));
-        if (groups.size() <= 1) {
-            List<Step> all = new ArrayList<>(steps);
-            groups.keySet().forEach(all::addAll);
-            return text.append(table(all)).toString();
-        }
-        text.append(table(steps));
-        groups.forEach((more, endpoints) ->
-                text.append("\nAt ").append(abbreviate(endpoints)).append(":\n").append(table(more)));
-        return text.toString();
+        return toTrace().toString();
     }
 
-    private String summary() {
-        String reason = decisive().map(step -> ": " + step.because()).orElse("");
-        return switch (reach()) {
-            case YES -> "%s reaches %s.".formatted(from, to);
-            case SOMETIMES ->
-                "%s reaches %s only at %d of %d endpoints%s."
-                        .formatted(
-                                from,
-                                to,
-                                branches.stream()
-                                        .filter(each -> each.end().isEmpty())
-                                        .count(),
-                                branches.size(),
-                                reason);
-            case UNSURE -> "%s may not reach %s%s.".formatted(from, to, reason);
-            case NO -> "%s doesn't reach %s%s.".formatted(from, to, reason);
-        };
+    static Way of(ConnectionTrace trace) {
+        return new Way(
+                trace.from(),
+                trace.to(),
+                trace.steps(),
+                trace.branches().stream().map(Way::fromTraceBranch).toList(),
+                trace.entry().map(each -> new Entry(each.node(), each.frontend())));
     }
 
-    /** Lists the first few items and the number of the rest. */
-    static String abbreviate(List<String> all) {
-        return all.stream().limit(MAX_LISTED).collect(joining(", "))
-                + (all.size() > MAX_LISTED ? " and " + (all.size() - MAX_LISTED) + " more" : "");
+    ConnectionTrace toTrace() {
+        return new ConnectionTrace(
+                from,
+                to,
+                steps,
+                branches.stream().map(Way::toTraceBranch).toList(),
+                entry.map(each -> new ConnectionTrace.Entry(each.node(), each.frontend())));
     }
 
-    private static String table(List<Step> steps) {
-        TextTable table = new TextTable();
-        table.add(List.of("STEP", "RESULT", "BECAUSE"));
-        steps.forEach(step -> table.add(List.of(step.name(), step.result().toString(), step.because())));
-        return table.toString();
+    private static Branch fromTraceBranch(ConnectionTrace.Branch branch) {
+        Optional<Place> place = branch.podPort().map(each -> new Place(each.podKey(), each.port()));
+        return new Branch(branch.endpoint(), place, branch.steps());
+    }
+
+    private static ConnectionTrace.Branch toTraceBranch(Branch branch) {
+        Optional<ConnectionTrace.PodPort> podPort =
+                branch.place().map(each -> new ConnectionTrace.PodPort(each.podKey(), each.port()));
+        return new ConnectionTrace.Branch(branch.endpoint(), podPort, branch.steps());
     }
 }

@@ -3,7 +3,7 @@ package io.davit.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.network.Way.Reach;
+import io.davit.network.ConnectionTrace.Reachability;
 import io.davit.network.state.NetworkState;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +25,7 @@ class ConnectionsTest {
 
     private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w+)\n(.*?)```");
 
-    record Case(String rule, NetworkState network, String from, String to, Reach reach, String reason) {
+    record Case(String rule, NetworkState network, String from, String to, Reachability reachability, String reason) {
 
         @Override
         public String toString() {
@@ -67,7 +67,7 @@ class ConnectionsTest {
                                 network,
                                 cells[1],
                                 cells[2],
-                                Reach.valueOf(cells[3].toUpperCase(Locale.ROOT)),
+                                Reachability.valueOf(cells[3].toUpperCase(Locale.ROOT)),
                                 cells[4]));
                     });
         }
@@ -78,15 +78,29 @@ class ConnectionsTest {
     @MethodSource("cases")
     void tracesConnectionsAsDocumented(Case each) {
         String[] to = each.to().split("/(?=UDP$)");
-        Way way = new Connections(each.network()).way(each.from(), to[0], "shop", to.length > 1 ? to[1] : "TCP");
+        ConnectionTrace trace = new Connections(each.network()).trace(each.from(), to[0], "shop", to.length > 1 ? to[1] : "TCP");
 
-        assertThat(way.reach()).as(way.toString()).isEqualTo(each.reach());
+        assertThat(trace.reachability()).as(trace.toString()).isEqualTo(each.reachability());
         assertThat(
-                        way.reach() == Reach.YES
-                                ? way.toString()
-                                : way.decisive().orElseThrow().because())
-                .as(way.toString())
+                        trace.reachability() == Reachability.YES
+                                ? trace.toString()
+                                : trace.decisiveStep().orElseThrow().because())
+                .as(trace.toString())
                 .contains(each.reason());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("cases")
+    @SuppressWarnings("deprecation")
+    void theDeprecatedApiReturnsTheSameTrace(Case each) {
+        String[] to = each.to().split("/(?=UDP$)");
+        String protocol = to.length > 1 ? to[1] : "TCP";
+        Connections connections = new Connections(each.network());
+
+        Way way = connections.way(each.from(), to[0], "shop", protocol);
+
+        assertThat(way.reach().name()).isEqualTo(each.reachability().name());
+        assertThat(way).hasToString(connections.trace(each.from(), to[0], "shop", protocol).toString());
     }
 
     @Test
@@ -94,15 +108,15 @@ class ConnectionsTest {
         Connections connections = new Connections(
                 scene(new NetworkFixture(), page().split("(?m)^## ")[1]).network());
 
-        assertThatThrownBy(() -> connections.way("nobody", "db:5432", "shop", "TCP"))
+        assertThatThrownBy(() -> connections.trace("nobody", "db:5432", "shop", "TCP"))
                 .hasMessageContaining("there is no pod \"nobody\" in the namespace shop");
-        assertThatThrownBy(() -> connections.way("web", "api", "shop", "TCP"))
+        assertThatThrownBy(() -> connections.trace("web", "api", "shop", "TCP"))
                 .hasMessage("specify a port of Service shop/api: 80/TCP (http), 9090/TCP (metrics)");
-        assertThatThrownBy(() -> connections.way("web", "db:70000", "shop", "TCP"))
+        assertThatThrownBy(() -> connections.trace("web", "db:70000", "shop", "TCP"))
                 .hasMessage("the port must be between 1 and 65535, not 70000");
-        assertThatThrownBy(() -> connections.way("web", "ftp://db", "shop", "TCP"))
+        assertThatThrownBy(() -> connections.trace("web", "ftp://db", "shop", "TCP"))
                 .hasMessageStartingWith("cannot read \"ftp://db\": expected a target such as db:5432");
-        assertThatThrownBy(() -> connections.way("web", "db:5432", "shop", "ICMP"))
+        assertThatThrownBy(() -> connections.trace("web", "db:5432", "shop", "ICMP"))
                 .hasMessage("the protocol must be TCP, UDP or SCTP, not ICMP");
     }
 
@@ -117,7 +131,7 @@ class ConnectionsTest {
                 """);
 
         assertThat(new Connections(networkFixture.network())
-                        .way("web", "db:5432", "shop", "TCP")
+                        .trace("web", "db:5432", "shop", "TCP")
                         .toString())
                 .isEqualTo("""
                 shop/web doesn't reach db:5432: NetworkPolicy shop/closed isolates the pod for ingress, and no rule allows it.

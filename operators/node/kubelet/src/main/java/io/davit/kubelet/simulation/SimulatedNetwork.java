@@ -4,10 +4,10 @@ import io.davit.kubelet.access.ClusterView;
 import io.davit.kubelet.simulation.shell.ShellEnvironment;
 import io.davit.model.name.Ip;
 import io.davit.network.ConnectionException;
+import io.davit.network.ConnectionTrace;
 import io.davit.network.Connections;
 import io.davit.network.EndpointSelector;
 import io.davit.network.Step;
-import io.davit.network.Way;
 import io.davit.network.dns.ClusterDnsZone;
 import io.davit.network.dns.PodResolver;
 import io.davit.network.state.IpAddresses;
@@ -69,26 +69,26 @@ final class SimulatedNetwork implements ShellEnvironment {
         if (address.equals(LOCAL) || IpAddresses.of(pod).contains(address)) {
             return connect(pod, host, port, path);
         }
-        Way way = trace(host, port);
-        Optional<Way.Branch> branch = endpointSelector.next(way, now());
-        Optional<Step> end = branch.isPresent() ? branch.get().end() : way.decisive();
+        ConnectionTrace trace = trace(host, port);
+        Optional<ConnectionTrace.Branch> branch = endpointSelector.next(trace, now());
+        Optional<Step> end = branch.isPresent() ? branch.get().failedStep() : trace.decisiveStep();
         if (isHostName && end.filter(step -> step.name().equals(Step.DNS)).isPresent()) {
             throw unknown(host);
         }
         if (end.isPresent() && end.get().result() == Step.Result.DROPS) {
             throw failed(host, "Connection timed out");
         }
-        Way.Place place = branch.flatMap(Way.Branch::reached)
+        ConnectionTrace.PodPort podPort = branch.flatMap(ConnectionTrace.Branch::reachedPort)
                 .orElseThrow(() -> failed(host, end.isPresent() ? "Connection refused" : "No route to host"));
-        Pod existing = cluster.network().pod(place.podKey()).orElseThrow(() -> failed(host, "Connection refused"));
-        return connect(existing, host, place.port(), path);
+        Pod existing = cluster.network().pod(podPort.podKey()).orElseThrow(() -> failed(host, "Connection refused"));
+        return connect(existing, host, podPort.port(), path);
     }
 
-    private Way trace(String host, int port) throws ConnectException {
+    private ConnectionTrace trace(String host, int port) throws ConnectException {
         Pod existing = cluster.network().pod(Key.of(pod)).orElse(pod);
         try {
             return new Connections(cluster.network())
-                    .way(existing, (host.contains(":") ? "[" + host + "]" : host) + ":" + port);
+                    .trace(existing, (host.contains(":") ? "[" + host + "]" : host) + ":" + port);
         } catch (ConnectionException e) {
             throw failed(host, "Connection refused");
         }
