@@ -1,6 +1,6 @@
 package io.davit.etcd;
 
-import io.davit.etcd.copy.EmbeddedStoreSource;
+import io.davit.etcd.repository.EmbeddedStoreSource;
 import io.davit.locations.command.DataMover;
 import io.davit.locations.location.DefaultLocation;
 import io.davit.locations.location.LocationResolver;

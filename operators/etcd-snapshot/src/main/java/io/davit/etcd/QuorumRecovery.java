@@ -1,14 +1,14 @@
 package io.davit.etcd;
 
 import io.davit.crds.etcd.EtcdRestore;
-import io.davit.etcd.copy.EtcdSnapshotRepository;
-import io.davit.etcd.copy.RecoveryPoint;
-import io.davit.etcd.copy.RecoveryPoints;
-import io.davit.etcd.copy.RecoveryTarget;
-import io.davit.etcd.copy.SnapshotSeries;
 import io.davit.etcd.datadir.DataDirectoryWriter;
 import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.repository.EtcdSnapshotRepository;
+import io.davit.etcd.repository.RecoveryPoint;
+import io.davit.etcd.repository.RecoveryPoints;
+import io.davit.etcd.repository.RecoveryTarget;
+import io.davit.etcd.repository.SnapshotSeries;
 import io.davit.locations.command.DataMover;
 import io.davit.locations.location.LocationResolver;
 import io.davit.repository.Repository;

@@ -2,9 +2,9 @@ package io.davit.etcd;
 
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
-import io.davit.etcd.copy.EtcdSnapshotRepository;
-import io.davit.etcd.copy.SnapshotMetadata;
-import io.davit.etcd.copy.SnapshotSeries;
+import io.davit.etcd.repository.EtcdSnapshotRepository;
+import io.davit.etcd.repository.SnapshotMetadata;
+import io.davit.etcd.repository.SnapshotSeries;
 import io.davit.locations.location.LocationResolver;
 import io.davit.locations.retention.RetentionPolicy;
 import io.davit.locations.retention.RunOwnership;

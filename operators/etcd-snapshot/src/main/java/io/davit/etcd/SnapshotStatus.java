@@ -4,7 +4,7 @@ import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshot.Status;
-import io.davit.etcd.copy.SnapshotMetadata;
+import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.operator.TaskState;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.Verification;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.await.Await;
 import io.davit.crds.etcd.EtcdRestore;
-import io.davit.etcd.copy.EtcdSnapshotRepository;
-import io.davit.etcd.copy.SnapshotSeries;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.MemberClient;
+import io.davit.etcd.repository.EtcdSnapshotRepository;
+import io.davit.etcd.repository.SnapshotSeries;
 import io.davit.locations.command.DataMover;
 import io.davit.locations.command.ExecPods;
 import io.davit.locations.command.HelperPod;

@@ -3,6 +3,7 @@ package io.davit.builtin;
 import static java.util.Comparator.comparing;
 
 import io.davit.builtin.admission.AdmissionKinds;
+import io.davit.builtin.apiextensions.CrdKinds;
 import io.davit.builtin.apiservices.ApiServiceKinds;
 import io.davit.builtin.autoscaling.AutoscalingKinds;
 import io.davit.builtin.batch.BatchKinds;
@@ -10,7 +11,6 @@ import io.davit.builtin.certificates.CertificateKinds;
 import io.davit.builtin.components.ComponentKinds;
 import io.davit.builtin.config.ConfigKinds;
 import io.davit.builtin.coordination.CoordinationKinds;
-import io.davit.builtin.definitions.CrdKinds;
 import io.davit.builtin.devices.DeviceKinds;
 import io.davit.builtin.discovery.DiscoveryKinds;
 import io.davit.builtin.events.EventKinds;

@@ -15,7 +15,7 @@ import io.davit.controllers.endpoints.EndpointSliceController;
 import io.davit.controllers.endpoints.EndpointSliceMirroringController;
 import io.davit.controllers.endpoints.EndpointsController;
 import io.davit.controllers.flowcontrol.FlowSchemaStatusController;
-import io.davit.controllers.garbage.GarbageCollector;
+import io.davit.controllers.garbagecollector.GarbageCollector;
 import io.davit.controllers.jobs.TtlAfterFinishedController;
 import io.davit.controllers.namespaces.NamespaceController;
 import io.davit.controllers.nodes.AttachDetachController;

@@ -1,11 +1,11 @@
 package io.davit.app.etcd;
 
 import io.davit.app.cli.CommandException;
-import io.davit.etcd.copy.RecoveryPoint;
-import io.davit.etcd.copy.RecoveryPoints;
-import io.davit.etcd.copy.RecoveryTarget;
-import io.davit.etcd.copy.SnapshotMetadata;
-import io.davit.etcd.copy.SnapshotSeries;
+import io.davit.etcd.repository.RecoveryPoint;
+import io.davit.etcd.repository.RecoveryPoints;
+import io.davit.etcd.repository.RecoveryTarget;
+import io.davit.etcd.repository.SnapshotMetadata;
+import io.davit.etcd.repository.SnapshotSeries;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.run.Run;

@@ -1,9 +1,9 @@
 package io.davit.app.server;
 
-import io.davit.etcd.copy.EmbeddedStoreSource;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcd.member.KeyValueHash;
+import io.davit.etcd.repository.EmbeddedStoreSource;
 import io.davit.storage.Archive;
 import io.davit.storage.Entry;
 import io.davit.storage.Page;

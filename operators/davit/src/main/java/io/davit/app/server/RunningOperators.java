@@ -6,7 +6,7 @@ import io.davit.backup.BackupOperators;
 import io.davit.backup.OrphanedPodCleaner;
 import io.davit.crds.Manifests;
 import io.davit.etcd.EtcdOperators;
-import io.davit.etcd.copy.EmbeddedStoreSource;
+import io.davit.etcd.repository.EmbeddedStoreSource;
 import io.davit.locations.location.DefaultLocation;
 import io.davit.operator.Events;
 import io.davit.operator.client.ClusterClient;

@@ -3,11 +3,11 @@ package io.davit.etcd.change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.etcd.copy.EtcdSnapshotRepository;
-import io.davit.etcd.copy.SnapshotMetadata;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcd.member.MemberClient;
+import io.davit.etcd.repository.EtcdSnapshotRepository;
+import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;

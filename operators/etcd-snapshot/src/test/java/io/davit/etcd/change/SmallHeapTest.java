@@ -2,9 +2,9 @@ package io.davit.etcd.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.etcd.copy.EtcdSnapshotRepository;
-import io.davit.etcd.copy.SnapshotMetadata;
 import io.davit.etcd.member.MemberClient;
+import io.davit.etcd.repository.EtcdSnapshotRepository;
+import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;

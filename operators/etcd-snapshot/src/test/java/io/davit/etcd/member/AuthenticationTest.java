@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.etcd.change.ChangeRecorder;
-import io.davit.etcd.copy.EtcdSnapshotRepository;
 import io.davit.etcd.maintenance.MaintenanceTask;
 import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.etcd.repository.EtcdSnapshotRepository;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;

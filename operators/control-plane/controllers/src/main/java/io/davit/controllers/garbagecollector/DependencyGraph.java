@@ -1,0 +1,148 @@
+package io.davit.controllers.garbagecollector;
+
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The graph of owners and dependents, built from watch events. Each update returns the objects to enqueue.
+ *
+ * <p>Recently deleted objects are remembered as absent, because their kind may have been deleted too.
+ */
+final class DependencyGraph {
+
+    private static final int CACHE_SIZE = 10_000;
+
+    private final Map<String, GraphNode> items = new HashMap<>();
+    private final Map<String, Set<String>> dependents = new HashMap<>();
+    private final Set<Identity> absent = latest();
+    private final Set<String> orphaning = latest();
+    private final Set<String> unblocked = latest();
+
+    /** The UID alone is not enough: an unresolvable reference must not count as a reference to a deleted owner. */
+    private record Identity(
+            String apiVersion, String kind, @Nullable String namespace, String uid) {}
+
+    private static <T> Set<T> latest() {
+        return Collections.newSetFromMap(new LinkedHashMap<>() {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<T, Boolean> eldest) {
+                return size() > CACHE_SIZE;
+            }
+        });
+    }
+
+    /** Records the current state of an object. */
+    synchronized Collection<String> observe(GraphNode graphNode) {
+        GraphNode before =
+                graphNode.isRelevant() ? items.put(graphNode.uid(), graphNode) : items.remove(graphNode.uid());
+        Set<String> affected = new LinkedHashSet<>();
+        boolean sameOwners = before != null && before.owners().equals(graphNode.owners());
+        if (!sameOwners) {
+            if (before != null) {
+                unlink(before, affected); // It may no longer block its owners.
+            }
+            graphNode.owners().forEach(owner -> link(owner.getUid(), graphNode.uid()));
+        }
+        boolean differs = before == null || graphNode.differs(before);
+        if (!sameOwners || differs) {
+            affected.add(graphNode.uid());
+        }
+        if (differs && graphNode.isDeleting()) {
+            affected.addAll(dependentsOf(graphNode.uid()));
+        }
+        return retainKnown(affected);
+    }
+
+    /** Records the deletion of an object. */
+    synchronized Collection<String> remove(GraphNode graphNode) {
+        String uid = graphNode.uid();
+        GraphNode before = items.remove(uid);
+        Set<String> affected = new LinkedHashSet<>(dependentsOf(uid));
+        // Even without dependents, because one may be observed after its owner's deletion.
+        absent.add(new Identity(
+                graphNode.resource().apiVersion(), graphNode.resource().kind(), graphNode.namespace(), uid));
+        if (before != null) {
+            unlink(before, affected);
+        }
+        return retainKnown(affected);
+    }
+
+    private Collection<String> retainKnown(Set<String> uids) {
+        uids.removeIf(uid -> !items.containsKey(uid));
+        return uids;
+    }
+
+    synchronized Optional<GraphNode> get(String uid) {
+        return Optional.ofNullable(items.get(uid));
+    }
+
+    synchronized List<GraphNode> dependents(String uid) {
+        List<GraphNode> nodes = new ArrayList<>();
+        for (String dependent : dependentsOf(uid)) {
+            @Nullable GraphNode graphNode = items.get(dependent);
+            if (graphNode != null) {
+                nodes.add(graphNode);
+            }
+        }
+        return nodes;
+    }
+
+    /** Returns whether a dependent blocks the owner's deletion. */
+    synchronized boolean isBlocked(String owner) {
+        return dependentsOf(owner).stream().anyMatch(uid -> {
+            GraphNode dependent = items.get(uid);
+            return dependent != null && dependent.blocks(owner);
+        });
+    }
+
+    /** Returns true only the first time that it is called for an unblocked owner. */
+    synchronized boolean isFirstVisit(String owner) {
+        return unblocked.add(owner);
+    }
+
+    /** Returns whether the owner's deletion was observed, either at cluster scope or in the dependent's namespace. */
+    synchronized boolean isAbsent(OwnerReference owner, @Nullable String namespace) {
+        return absent.contains(new Identity(owner.getApiVersion(), owner.getKind(), null, owner.getUid()))
+                || absent.contains(new Identity(owner.getApiVersion(), owner.getKind(), namespace, owner.getUid()));
+    }
+
+    /** Records that an owner orphans its dependents, including those that are observed after its deletion. */
+    synchronized void orphans(String owner) {
+        orphaning.add(owner);
+    }
+
+    synchronized boolean hasOrphaned(String owner) {
+        return orphaning.contains(owner);
+    }
+
+    private Set<String> dependentsOf(String uid) {
+        return dependents.getOrDefault(uid, Set.of());
+    }
+
+    private void link(String owner, String dependent) {
+        dependents.computeIfAbsent(owner, any -> new HashSet<>()).add(dependent);
+    }
+
+    private void unlink(GraphNode dependent, Set<String> owners) {
+        for (OwnerReference owner : dependent.owners()) {
+            dependents.computeIfPresent(owner.getUid(), (any, linked) -> {
+                linked.remove(dependent.uid());
+                return linked.isEmpty() ? null : linked;
+            });
+            owners.add(owner.getUid());
+        }
+    }
+}

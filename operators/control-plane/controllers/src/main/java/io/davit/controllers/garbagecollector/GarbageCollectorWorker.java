@@ -1,0 +1,245 @@
+package io.davit.controllers.garbagecollector;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.controllers.garbagecollector.OwnerResolver.UnknownKindException;
+import io.davit.controllers.resources.MetadataClient;
+import io.davit.controllers.resources.MetadataInformers;
+import io.davit.model.concurrent.Concurrently;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Result;
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Preconditions;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Processes individual objects: deletes each, waits for its dependents, or orphans them. */
+final class GarbageCollectorWorker {
+
+    private static final Duration UNKNOWN_KIND_RETRY = Duration.ofSeconds(30);
+
+    /**
+     * How long the objects in a terminating namespace are left to the namespace controller before they are processed
+     * individually.
+     */
+    private static final Duration NAMESPACE_DELETION_GRACE = Duration.ofSeconds(10);
+
+    private static final Duration LATE_EVENT_DELAY = Duration.ofMillis(100);
+
+    /** The number of dependents that are orphaned concurrently. */
+    private static final int CONCURRENCY = 8;
+
+    private final Cluster cluster;
+    private final DependencyGraph graph;
+    private final MetadataInformers.Started started;
+    private final MetadataClient metadata;
+    private final OwnerResolver owners;
+
+    GarbageCollectorWorker(Cluster cluster, DependencyGraph graph, MetadataInformers.Started started) {
+        this.cluster = cluster;
+        this.graph = graph;
+        this.started = started;
+        this.metadata = new MetadataClient(cluster.api());
+        this.owners = new OwnerResolver(graph, started, metadata);
+    }
+
+    /** Returns the queue key of an object. */
+    static Key keyOf(String uid) {
+        return new Key("uid", uid);
+    }
+
+    Result process(GraphNode graphNode) {
+        try {
+            if (graphNode.orphansDependents()) {
+                orphan(graphNode);
+            } else if (graphNode.waitsForDependents()) {
+                return release(graphNode);
+            } else if (!graphNode.isDeleting() && !graphNode.owners().isEmpty()) {
+                Duration rest = namespaceDeletionDelay(graphNode);
+                if (rest.isPositive()) {
+                    return Result.requeueAfter(rest);
+                }
+                change(graphNode, this::collect);
+            }
+            return Result.done();
+        } catch (UnknownKindException e) {
+            return Result.requeueAfter(UNKNOWN_KIND_RETRY);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == 404) {
+                return Result.done();
+            }
+            if (e.getCode() == 409) {
+                return Result.requeueAfter(Duration.ofMillis(50)); // The object has changed, so retry.
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Returns how long to leave an object to the deletion of its namespace. After that, the namespace may be waiting
+     * for this object.
+     */
+    private Duration namespaceDeletionDelay(GraphNode graphNode) {
+        return started.terminatingSince(graphNode.namespace())
+                .map(end -> Duration.between(cluster.now(), end.plus(NAMESPACE_DELETION_GRACE)))
+                .filter(rest -> rest.compareTo(NAMESPACE_DELETION_GRACE) <= 0) // or the server's clock differs
+                .orElse(Duration.ZERO);
+    }
+
+    /**
+     * Applies a step to the cached state of an object or, if that is stale, to its current state.
+     *
+     * @param step its requests must fail if the object differs from the state passed to it
+     */
+    private void change(GraphNode cached, Consumer<GraphNode> step) {
+        try {
+            step.accept(cached);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != 409 && e.getCode() != 404) {
+                throw e;
+            }
+            metadata.get(cached.resource(), cached.namespace(), cached.name())
+                    .filter(existing -> existing.getUid().equals(cached.uid()))
+                    .map(existing -> new GraphNode(cached.resource(), existing))
+                    .ifPresent(step);
+        }
+    }
+
+    /**
+     * Removes an owner's finalizer once no dependent blocks it. Checks twice, because a new dependent may be observed
+     * after its owner's deletion.
+     */
+    private Result release(GraphNode owner) {
+        if (graph.isBlocked(owner.uid())) {
+            return Result.done();
+        }
+        if (graph.isFirstVisit(owner.uid())) {
+            return Result.requeueAfter(LATE_EVENT_DELAY);
+        }
+        change(owner, existing -> removeFinalizer(existing, GraphNode.FOREGROUND));
+        return Result.done();
+    }
+
+    private void orphan(GraphNode owner) {
+        graph.orphans(owner.uid());
+        Concurrently.map(graph.dependents(owner.uid()), CONCURRENCY, dependent -> part(dependent, owner.uid()));
+        change(owner, existing -> removeFinalizer(existing, GraphNode.ORPHAN));
+    }
+
+    private GraphNode part(GraphNode dependent, String owner) {
+        change(
+                dependent,
+                existing ->
+                        keepOwners(existing, reference -> !reference.getUid().equals(owner)));
+        return dependent;
+    }
+
+    private void collect(GraphNode graphNode) {
+        if (graphNode.isDeleting() || graphNode.owners().isEmpty()) {
+            return;
+        }
+        if (graphNode.owners().stream().anyMatch(owner -> graph.hasOrphaned(owner.getUid()))) {
+            keepOwners(graphNode, owner -> !graph.hasOrphaned(owner.getUid()));
+            return;
+        }
+        Map<OwnerReference, OwnerState> ownerStates = owners.of(graphNode);
+        ownerStates.forEach((owner, ownerState) -> {
+            if (ownerState == OwnerState.ELSEWHERE || ownerState == OwnerState.SOMEWHERE) {
+                warnOfForeignOwner(graphNode, owner);
+            }
+        });
+        if (ownerStates.containsValue(OwnerState.SOMEWHERE)) {
+            return;
+        }
+        if (ownerStates.values().stream().anyMatch(OwnerState::isPresent)) {
+            if (!ownerStates.values().stream().allMatch(OwnerState::isPresent)) {
+                keepOwners(
+                        graphNode,
+                        owner -> ownerStates
+                                .getOrDefault(owner, OwnerState.PRESENT)
+                                .isPresent());
+            }
+            return;
+        }
+        List<GraphNode> dependents = graph.dependents(graphNode.uid());
+        if (ownerStates.containsValue(OwnerState.WAITING) && !dependents.isEmpty()) {
+            GraphNode last =
+                    dependents.stream().anyMatch(GraphNode::waitsForDependents) ? unblockOwners(graphNode) : graphNode;
+            delete(last, "Foreground");
+        } else {
+            delete(graphNode, "Background");
+        }
+    }
+
+    private void warnOfForeignOwner(GraphNode graphNode, OwnerReference owner) {
+        GenericKubernetesResource dependent = new GenericKubernetesResource();
+        dependent.setApiVersion(graphNode.resource().apiVersion());
+        dependent.setKind(graphNode.resource().kind());
+        dependent.setMetadata(graphNode.meta());
+        String namespace = Objects.requireNonNullElse(graphNode.namespace(), "");
+        cluster.events()
+                .from(GarbageCollector.NAME)
+                .warning(
+                        dependent,
+                        "OwnerRefInvalidNamespace",
+                        "ownerRef [%s/%s, namespace: %s, name: %s, uid: %s] does not exist in namespace \"%s\""
+                                .formatted(
+                                        owner.getApiVersion(),
+                                        owner.getKind(),
+                                        namespace,
+                                        owner.getName(),
+                                        owner.getUid(),
+                                        namespace));
+    }
+
+    /** Deletes the object only if it is unchanged, because it may have been adopted. */
+    private void delete(GraphNode graphNode, String policy) {
+        DeleteOptions options = new DeleteOptions();
+        options.setPropagationPolicy(
+                graphNode.has(GraphNode.ORPHAN)
+                        ? "Orphan"
+                        : graphNode.has(GraphNode.FOREGROUND) ? "Foreground" : policy);
+        options.setPreconditions(new Preconditions(graphNode.meta().getResourceVersion(), graphNode.uid()));
+        metadata.delete(graphNode.resource(), graphNode.meta(), options);
+    }
+
+    private void keepOwners(GraphNode graphNode, Predicate<OwnerReference> keep) {
+        ObjectNode change = JsonNodeFactory.instance.objectNode();
+        ArrayNode retained = change.putArray("ownerReferences");
+        graphNode.owners().stream()
+                .filter(keep)
+                .forEach(reference -> retained.add(cluster.api().toTree(reference)));
+        metadata.patch(graphNode.resource(), graphNode.meta(), change);
+    }
+
+    /** Breaks a cycle of owners that wait for each other. */
+    private GraphNode unblockOwners(GraphNode graphNode) {
+        ObjectNode change = JsonNodeFactory.instance.objectNode();
+        ArrayNode unblocked = change.putArray("ownerReferences");
+        graphNode
+                .owners()
+                .forEach(reference ->
+                        unblocked.add(((ObjectNode) cluster.api().toTree(reference)).put("blockOwnerDeletion", false)));
+        return new GraphNode(graphNode.resource(), metadata.patch(graphNode.resource(), graphNode.meta(), change));
+    }
+
+    private void removeFinalizer(GraphNode graphNode, String finalizer) {
+        if (graphNode.has(finalizer)) {
+            ObjectNode change = JsonNodeFactory.instance.objectNode();
+            ArrayNode left = change.putArray("finalizers");
+            graphNode.meta().getFinalizers().stream()
+                    .filter(each -> !each.equals(finalizer))
+                    .forEach(left::add);
+            metadata.patch(graphNode.resource(), graphNode.meta(), change);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.davit.controllers.garbagecollector;
+
+import io.davit.operator.runtime.discovery.ServerResource;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A node in the dependency graph: an object that has owners or is being deleted. */
+record GraphNode(ServerResource resource, ObjectMeta meta) {
+
+    static final String FOREGROUND = "foregroundDeletion";
+    static final String ORPHAN = "orphan";
+
+    @Nullable
+    String namespace() {
+        return meta.getNamespace();
+    }
+
+    String name() {
+        return meta.getName();
+    }
+
+    String uid() {
+        return meta.getUid();
+    }
+
+    List<OwnerReference> owners() {
+        return Objects.requireNonNullElse(meta.getOwnerReferences(), List.of());
+    }
+
+    boolean has(String finalizer) {
+        return meta.getFinalizers() != null && meta.getFinalizers().contains(finalizer);
+    }
+
+    boolean isDeleting() {
+        return meta.getDeletionTimestamp() != null;
+    }
+
+    /** Returns whether the object is in foreground deletion. */
+    boolean waitsForDependents() {
+        return isDeleting() && has(FOREGROUND);
+    }
+
+    /** Returns whether the object is being deleted with the orphan policy. */
+    boolean orphansDependents() {
+        return isDeleting() && has(ORPHAN);
+    }
+
+    /** Returns whether the object is relevant, that is, it has owners or is being deleted. */
+    boolean isRelevant() {
+        return !owners().isEmpty() || isDeleting();
+    }
+
+    /** Returns whether a change since the earlier state affects the collection of the object or its dependents. */
+    boolean differs(GraphNode before) {
+        return isDeleting() != before.isDeleting()
+                || waitsForDependents() != before.waitsForDependents()
+                || orphansDependents() != before.orphansDependents();
+    }
+
+    /** Returns whether the object blocks the deletion of the owner with this UID. */
+    boolean blocks(String owner) {
+        return owners().stream()
+                .anyMatch(reference ->
+                        reference.getUid().equals(owner) && Boolean.TRUE.equals(reference.getBlockOwnerDeletion()));
+    }
+
+    @Override
+    public String toString() {
+        return resource.groupResource() + " " + (namespace() == null ? "" : namespace() + "/") + name();
+    }
+}

@@ -1,0 +1,123 @@
+package io.davit.controllers.garbagecollector;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.controllers.ControlPlane;
+import io.davit.test.DavitExtension;
+import io.davit.test.RunningDavit;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** As in Kubernetes, an object with an owner reference that cannot be resolved is never collected. */
+@ExtendWith(DavitExtension.class)
+class UnresolvableOwnerTest {
+
+    private static KubernetesClient client;
+    private static ControlPlane controllers;
+
+    @BeforeAll
+    static void start(RunningDavit davit) {
+        client = davit.client();
+        controllers = ControlPlane.start(
+                davit.config("admin"),
+                ControlPlane.controllers().stream()
+                        .filter(each -> each instanceof GarbageCollector)
+                        .toList());
+    }
+
+    @AfterAll
+    static void stop() {
+        controllers.close();
+    }
+
+    private static HasMetadata create(String yaml, OwnerReference... owners) {
+        HasMetadata object = client.getKubernetesSerialization().unmarshal(yaml);
+        object.getMetadata().setOwnerReferences(List.of(owners));
+        return client.resource(object).create();
+    }
+
+    private static HasMetadata configMap(String name, OwnerReference... owners) {
+        return create(
+                "apiVersion: v1\nkind: ConfigMap\nmetadata: {namespace: default, name: %s}".formatted(name), owners);
+    }
+
+    private static HasMetadata namespace(String name, OwnerReference... owners) {
+        return create("apiVersion: v1\nkind: Namespace\nmetadata: {name: %s}".formatted(name), owners);
+    }
+
+    private static OwnerReference reference(String apiVersion, HasMetadata owner) {
+        return new OwnerReferenceBuilder()
+                .withApiVersion(apiVersion)
+                .withKind(owner.getKind())
+                .withName(owner.getMetadata().getName())
+                .withUid(owner.getMetadata().getUid())
+                .build();
+    }
+
+    /** Returns when the owner and a valid dependent are gone, and the collector has nothing left to do. */
+    private static void delete(HasMetadata owner, DeletionPropagation policy, HasMetadata valid) {
+        client.resource(owner).withPropagationPolicy(policy).delete();
+        client.resource(owner).waitUntilCondition(Objects::isNull, 30, TimeUnit.SECONDS);
+        client.resource(valid).waitUntilCondition(Objects::isNull, 30, TimeUnit.SECONDS);
+        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+        while (!controllers.isIdle()) {
+            assertThat(System.nanoTime() - deadline).isNegative();
+            Thread.yield();
+        }
+    }
+
+    private static void assertUnchanged(HasMetadata object) {
+        assertThat(client.resource(object).get()).isEqualTo(object);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BACKGROUND", "FOREGROUND"})
+    void aClusterScopedObjectOutlivesANamespacedOwner(DeletionPropagation policy) {
+        String name = policy.name().toLowerCase(Locale.ROOT);
+        HasMetadata owner = configMap(name);
+        OwnerReference missing = new OwnerReferenceBuilder()
+                .withApiVersion("v1")
+                .withKind("Node")
+                .withName("missing")
+                .withUid("missing")
+                .build();
+        HasMetadata dependent = namespace(name, reference("v1", owner));
+        HasMetadata ofTwo = namespace(name + "-of-two", reference("v1", owner), missing);
+
+        delete(owner, policy, configMap(name + "-valid", reference("v1", owner)));
+
+        assertUnchanged(dependent);
+        assertUnchanged(ofTwo);
+    }
+
+    @Test
+    void onlyAServedVersionResolves() {
+        HasMetadata owner = create("""
+                apiVersion: autoscaling/v2
+                kind: HorizontalPodAutoscaler
+                metadata: {namespace: default, name: web}
+                spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}
+                """);
+        HasMetadata removedVersion = configMap("removed-version", reference("autoscaling/v2beta1", owner));
+        HasMetadata unknownGroup = configMap("unknown-group", reference("example.com/v1", owner));
+
+        delete(owner, DeletionPropagation.BACKGROUND, configMap("older-version", reference("autoscaling/v1", owner)));
+
+        assertUnchanged(removedVersion);
+        assertUnchanged(unknownGroup);
+    }
+}

@@ -1,0 +1,99 @@
+package io.davit.etcd.repository;
+
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.etcd.member.KeyValueHash;
+import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.index.Entry;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.Verification;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.function.Consumer;
+
+/** Stores and verifies the snapshots of an {@linkplain EmbeddedStoreSource embedded store} in one repository. */
+public final class EmbeddedSnapshotRepository {
+
+    private static final String SAVED = "store.zip";
+
+    private final Repository repository;
+    private final EmbeddedStoreSource store;
+    private final Path scratch;
+    private final InstantSource clock;
+
+    /**
+     * @param scratch a directory with space for two copies of the store
+     */
+    public EmbeddedSnapshotRepository(
+            Repository repository, EmbeddedStoreSource store, Path scratch, InstantSource clock) {
+        this.repository = repository;
+        this.store = store;
+        this.scratch = scratch;
+        this.clock = clock;
+    }
+
+    /** Takes a snapshot of the store, and stores it if it can be opened. */
+    public Run take(RunId id, String objectUid, Consumer<String> progress) throws IOException {
+        try (ScratchDirectory folder = ScratchDirectory.in(scratch);
+                RunWriter run = repository.begin(id)) {
+            progress.accept("taking the snapshot");
+            Path file = folder.file(SAVED);
+            try (OutputStream out = Files.newOutputStream(file)) {
+                store.save(out);
+            }
+            progress.accept("storing the snapshot");
+            try (InputStream saved = Files.newInputStream(file)) {
+                run.add(SAVED, saved);
+            }
+            try (InputStream saved = Files.newInputStream(file)) {
+                KeyValueHash keyValueHash = store.read(saved, folder.file("store"));
+                return LatestSnapshot.record(
+                        repository,
+                        run.commit(SnapshotMetadata.ofStore(objectUid, run.id().name(), keyValueHash)
+                                .toJson()));
+            }
+        }
+    }
+
+    /** Opens the stored snapshot, and compares its contents with what was saved. */
+    public Verification verify(Run run) throws IOException {
+        long revision = SnapshotMetadata.of(run).revision();
+        try (ScratchDirectory folder = ScratchDirectory.in(scratch);
+                RunReader reader = repository.read(run.id());
+                InputStream saved = open(reader)) {
+            boolean same = store.read(saved, folder.file("store"))
+                    .equals(SnapshotMetadata.of(run).reportedHash());
+            return result(
+                    same,
+                    "the restored data %s the store at revision %d"
+                            .formatted(same ? "matches" : "differs from", revision));
+        } catch (RepositoryException | EtcdException e) {
+            if (e instanceof RepositoryException broken && broken.reason() == RepositoryException.Reason.Unavailable) {
+                throw e;
+            }
+            return result(false, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Verification result(boolean passed, String message) {
+        return new Verification(clock.instant(), passed, 1, message);
+    }
+
+    /** Streams what {@link EmbeddedStoreSource#save} wrote. */
+    public static InputStream open(RunReader run) {
+        Entry entry = run.entries()
+                .filter(each -> each.path().equals(SAVED))
+                .findFirst()
+                .orElseThrow(() -> new EtcdException(
+                        Reason.NoSnapshot, run.run().id() + " is not a snapshot of the embedded store"));
+        return run.open(entry);
+    }
+}

@@ -1,0 +1,21 @@
+package io.davit.etcd.repository;
+
+import io.davit.etcd.member.KeyValueHash;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+
+/** The embedded store of an API server that runs without etcd. It can be saved only from within the same process. */
+public interface EmbeddedStoreSource {
+
+    /** Writes a consistent snapshot of the store, including its history. */
+    void save(OutputStream out) throws IOException;
+
+    /**
+     * Opens a snapshot as a server would, and reads all of it.
+     *
+     * @param directory a temporary directory that does not exist yet
+     */
+    KeyValueHash read(InputStream saved, Path directory) throws IOException;
+}

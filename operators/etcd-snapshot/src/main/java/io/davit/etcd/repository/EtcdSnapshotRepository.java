@@ -1,0 +1,250 @@
+package io.davit.etcd.repository;
+
+import io.davit.etcd.change.ChangeLog;
+import io.davit.etcd.change.ChangeSet;
+import io.davit.etcd.datadir.DataDirectoryWriter;
+import io.davit.etcd.datadir.InitialCluster;
+import io.davit.etcd.datadir.RevisionHash;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.etcd.member.KeyValueHash;
+import io.davit.etcd.member.MemberClient;
+import io.davit.etcd.member.MemberStatus;
+import io.davit.etcdfile.EtcdDatabase;
+import io.davit.etcdfile.Finding;
+import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.index.Entry;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.Verification;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Stores, verifies and restores the etcd snapshots in one repository, with their subsequent changes. */
+public final class EtcdSnapshotRepository {
+
+    private static final String SNAPSHOT = "snapshot.db";
+    private static final InitialCluster SINGLE_MEMBER = InitialCluster.of("test=http://127.0.0.1:2380", "test");
+    private static final String MEMBER = "test";
+
+    private final Repository repository;
+    private final Path scratch;
+    private final InstantSource clock;
+
+    /**
+     * @param scratch a directory with space for two databases
+     */
+    public EtcdSnapshotRepository(Repository repository, Path scratch, InstantSource clock) {
+        this.repository = repository;
+        this.scratch = scratch;
+        this.clock = clock;
+    }
+
+    /** Takes a snapshot of a member, and stores it if it matches the hash that the member reports. */
+    public Run take(MemberClient member, RunId id, String objectUid, Consumer<String> progress) throws IOException {
+        try (ScratchDirectory folder = ScratchDirectory.in(scratch)) {
+            Path file = folder.file(SNAPSHOT);
+            MemberStatus status = member.status();
+            Optional<String> history = history(id, member, status.clusterId());
+            member.saveSnapshot(file, bytes -> progress.accept("taking the snapshot: %d MB".formatted(bytes >> 20)));
+            progress.accept("comparing the snapshot with etcd");
+            KeyValueHash keyValueHash = compare(member, file);
+            progress.accept("storing the snapshot");
+            try (RunWriter run = repository.begin(id);
+                    InputStream content = Files.newInputStream(file)) {
+                run.add(SNAPSHOT, content);
+                return LatestSnapshot.record(
+                        repository,
+                        run.commit(new SnapshotMetadata(
+                                        objectUid,
+                                        member.endpoint(),
+                                        status.version(),
+                                        status.clusterId(),
+                                        history.orElse(run.id().name()),
+                                        keyValueHash)
+                                .toJson()));
+            }
+        }
+    }
+
+    /**
+     * Returns the history of the previous snapshot, or a new one if etcd has since changed its cluster ID or gone back
+     * to an earlier revision.
+     */
+    private Optional<String> history(RunId id, MemberClient member, long cluster) {
+        Optional<Run> before = repository.localRuns(id.series()).stream()
+                .findFirst()
+                .filter(run -> SnapshotMetadata.of(run).cluster() == cluster);
+        if (before.isEmpty()) {
+            return Optional.empty();
+        }
+        ChangeLog changeLog = chain(repository, before.get());
+        long retained = Math.max(
+                SnapshotMetadata.of(before.get()).revision(),
+                changeLog.lastRevision().orElse(0L));
+        member.catchUp();
+        if (member.status().revision() < retained) {
+            changeLog.close();
+        }
+        return changeLog.isClosed()
+                ? Optional.empty()
+                : Optional.of(SnapshotMetadata.of(before.get()).history());
+    }
+
+    private static KeyValueHash compare(MemberClient member, Path file) throws IOException {
+        try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
+            KeyValueHash keyValueHash = member.hash(snapshot.revision());
+            if (RevisionHash.of(snapshot, keyValueHash).hash() != keyValueHash.hash()) {
+                throw new EtcdException(
+                        Reason.Different,
+                        "the hash of the snapshot from %s differs from etcd's at revision %d; compare the members with: etcdctl endpoint hashkv --cluster"
+                                .formatted(member.endpoint(), keyValueHash.revision()));
+            }
+            return keyValueHash;
+        }
+    }
+
+    /** Restores the snapshot into a data directory, and compares it with the hash that etcd reported. */
+    public Verification verify(Run run) throws IOException {
+        return verify(run, SnapshotMetadata.of(run).reportedHash(), ChangeSet.NONE);
+    }
+
+    /**
+     * Restores an earlier snapshot with all changes up to a later one, and compares the result with the later one's
+     * hash.
+     */
+    public Verification verifyChanges(Run previous, Run later) throws IOException {
+        KeyValueHash keyValueHash = SnapshotMetadata.of(later).reportedHash();
+        return verify(
+                previous,
+                keyValueHash,
+                chain(repository, previous).after(SnapshotMetadata.of(previous).revision(), keyValueHash.revision()));
+    }
+
+    private Verification verify(Run run, KeyValueHash expected, ChangeSet changes) throws IOException {
+        try (ScratchDirectory folder = ScratchDirectory.in(scratch)) {
+            Path data = folder.file("data");
+            try (EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT))) {
+                long reached = Math.max(snapshot.revision(), changes.lastRevision());
+                if (reached != expected.revision()) {
+                    return result(
+                            false, 0, "it ends at revision %d instead of %d".formatted(reached, expected.revision()));
+                }
+                new DataDirectoryWriter(snapshot, changes, SINGLE_MEMBER, 0).write(MEMBER, data);
+            }
+            try (EtcdDatabase restored = EtcdDatabase.open(data.resolve("member/snap/db"))) {
+                RevisionHash hash = RevisionHash.of(restored, expected);
+                return hash.hash() == expected.hash()
+                        ? result(
+                                true,
+                                hash.writes(),
+                                "the restored hash matches etcd's at revision " + expected.revision())
+                        : result(
+                                false,
+                                hash.writes(),
+                                "the restored hash differs from etcd's at revision " + expected.revision());
+            }
+        } catch (RepositoryException | EtcdException e) {
+            if (e instanceof RepositoryException broken && broken.reason() == RepositoryException.Reason.Unavailable) {
+                throw e;
+            }
+            return result(false, 0, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Verification result(boolean passed, long compared, String message) {
+        return new Verification(clock.instant(), passed, compared, message);
+    }
+
+    /** Downloads the snapshot to a file, and checks it for corruption. */
+    private EtcdDatabase open(Run run, Path file) throws IOException {
+        try (RunReader reader = repository.read(run.id())) {
+            Entry entry = reader.entries()
+                    .filter(each -> each.path().equals(SNAPSHOT))
+                    .findFirst()
+                    .orElseThrow(() -> new EtcdException(Reason.NoSnapshot, run.id() + " is not an etcd snapshot"));
+            try (InputStream content = reader.open(entry)) {
+                Files.copy(content, file);
+            }
+        }
+        EtcdDatabase snapshot = EtcdDatabase.open(file);
+        List<Finding> findings = snapshot.verify();
+        if (!findings.isEmpty()) {
+            snapshot.close();
+            throw new EtcdException(Reason.Damaged, findings.getFirst().message());
+        }
+        return snapshot;
+    }
+
+    /**
+     * @param revision the last restored revision
+     */
+    public record Restored(Run run, long revision, long continued) {}
+
+    /**
+     * Writes the data directory of one member.
+     *
+     * @param until the last revision to restore; empty for all
+     * @throws EtcdException with the reason {@code Damaged} if requested changes are lost
+     */
+    public Restored restore(
+            Run run, Optional<Long> until, InitialCluster cluster, String member, long raise, Path directory)
+            throws IOException {
+        DataDirectoryWriter.requireEmpty(directory);
+        long first = SnapshotMetadata.of(run).revision();
+        ChangeSet changes = chain(repository, run).after(first, until.orElse(Long.MAX_VALUE));
+        if (changes.damage().isPresent()) {
+            throw RecoveryPoint.damaged(changes.damage().get(), run, changes.lastRevision());
+        }
+        try (ScratchDirectory folder = ScratchDirectory.in(scratch);
+                EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT))) {
+            long revision = Math.max(snapshot.revision(), changes.lastRevision());
+            if (until.isPresent() && until.get() != revision) {
+                throw new EtcdException(
+                        Reason.NoRevision,
+                        "revision %d cannot be restored from %s, which covers revisions %d to %d"
+                                .formatted(until.get(), run.id(), first, revision));
+            }
+            long continued = new DataDirectoryWriter(snapshot, changes, cluster, raise).write(member, directory);
+            return new Restored(run, revision, continued);
+        }
+    }
+
+    /** Consumes a data directory, which is deleted afterward. */
+    public interface Receiver {
+        void take(Path directory) throws IOException;
+    }
+
+    /** Writes a temporary data directory and passes it to the receiver. */
+    public Restored restore(
+            Run run, Optional<Long> until, InitialCluster cluster, String member, long raise, Receiver receiver)
+            throws IOException {
+        try (ScratchDirectory folder = ScratchDirectory.in(scratch)) {
+            Path data = folder.file("data");
+            Restored restored = restore(run, until, cluster, member, raise, data);
+            receiver.take(data);
+            return restored;
+        }
+    }
+
+    /** Returns the change log of a snapshot, which all snapshots of the same history share. */
+    public static ChangeLog chain(Repository repository, Run run) {
+        return new ChangeLog(
+                repository, run.id().series() + "/" + SnapshotMetadata.of(run).history());
+    }
+
+    /** Deletes an expired snapshot, so that a restore does not report it as lost. */
+    public static void delete(Repository repository, Run run) {
+        LatestSnapshot.forget(repository, run);
+        repository.delete(run.id());
+    }
+}

@@ -1,0 +1,271 @@
+package io.davit.etcd.repository;
+
+import io.davit.etcd.change.ChangeSet;
+import io.davit.etcd.change.KeyChange;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.run.ClusterChoice;
+import io.davit.repository.run.Run;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Resolves a recovery target within one series. It never substitutes an earlier state for the requested one. */
+public final class RecoveryPoints {
+
+    private final Repository repository;
+    private final String series;
+    private final List<Run> runs;
+    private final List<LatestSnapshot> latest;
+
+    public RecoveryPoints(Repository repository, String series) {
+        this.repository = repository;
+        this.series = series;
+        this.latest = LatestSnapshot.read(repository, series);
+        this.runs = repository.runsWithUntested(series);
+    }
+
+    private RecoveryPoints(RecoveryPoints all, ClusterChoice choice) {
+        this.repository = all.repository;
+        this.series = all.series;
+        this.latest = all.latest.stream()
+                .filter(each -> choice.includes(each.cluster()))
+                .toList();
+        this.runs =
+                all.runs.stream().filter(run -> choice.includes(run.cluster())).toList();
+    }
+
+    /**
+     * The end of the range that can be restored from one snapshot.
+     *
+     * @param revision the last restorable revision
+     * @param time the time of that revision, or of the snapshot if that is later or the only one known
+     * @param damage why later revisions cannot be restored
+     */
+    public record Range(long revision, Instant time, Optional<String> damage) {}
+
+    public Range range(Run run) {
+        ChangeSet changes = changes(run, Long.MAX_VALUE);
+        return new Range(
+                changes.lastRevision(),
+                changes.lastReceived().filter(run.started()::isBefore).orElse(run.started()),
+                changes.damage().filter(_ -> !haveExpired(run, changes)));
+    }
+
+    /**
+     * Returns the recovery point for a target.
+     *
+     * @throws EtcdException if it cannot be restored; the message states the last revision that can
+     */
+    public RecoveryPoint find(RecoveryTarget target, Instant now) throws IOException {
+        if (target.snapshot() != null) {
+            return findAmongRuns(target, now);
+        }
+        Optional<String> ownCluster = repository.cluster(runs);
+        ClusterChoice choice = ClusterChoice.of(runs, ownCluster);
+        // The user may mean another cluster, whose only snapshot is lost.
+        Optional<LatestSnapshot> lost = latest.stream()
+                .filter(each ->
+                        !choice.includes(each.cluster()) && !choice.cluster().equals(ownCluster))
+                .findFirst();
+        if (lost.isPresent()) {
+            throw new EtcdException(
+                    Reason.Damaged,
+                    "%s (cluster %s). To restore another cluster's snapshot, specify it by name: see davit etcd list"
+                            .formatted(
+                                    describe(lost.get()), lost.get().cluster().orElseThrow()));
+        }
+        return new RecoveryPoints(this, choice).findAmongRuns(target, now);
+    }
+
+    private RecoveryPoint findAmongRuns(RecoveryTarget target, Instant now) throws IOException {
+        Long revision = target.revision();
+        Instant time = revision == null ? target.time() : null;
+        if (time != null && time.isAfter(now)) {
+            throw new EtcdException(
+                    Reason.NoRevision, "%s is in the future: check its time zone, or omit the time".formatted(time));
+        }
+        Run run = runs.stream().filter(target::canStartFrom).findFirst().orElseThrow(() -> noSnapshot(target));
+        if (revision != null) {
+            return new RecoveryPoint(run, atRevision(run, revision));
+        }
+        ChangeSet changes = changes(run, Long.MAX_VALUE);
+        long reached = time == null ? atEnd(run, changes) : atTime(run, changes, time);
+        if (target.snapshot() == null) {
+            rejectLostSnapshot(run, reached, target);
+        }
+        return new RecoveryPoint(run, reached);
+    }
+
+    private ChangeSet changes(Run run, long until) {
+        return EtcdSnapshotRepository.chain(repository, run)
+                .after(SnapshotMetadata.of(run).revision(), until);
+    }
+
+    private long atRevision(Run run, long revision) {
+        ChangeSet changes = changes(run, revision);
+        if (changes.lastRevision() < revision) {
+            throw new EtcdException(
+                    Reason.NoRevision,
+                    "revision %d cannot be restored from %s, which covers revisions %d to %d"
+                            .formatted(
+                                    revision, run.id(), SnapshotMetadata.of(run).revision(), atEnd(run, changes)));
+        }
+        return revision;
+    }
+
+    private long atEnd(Run run, ChangeSet changes) {
+        if (changes.damage().isPresent() && !haveExpired(run, changes)) {
+            throw RecoveryPoint.damaged(changes.damage().get(), run, changes.lastRevision());
+        }
+        return changes.lastRevision();
+    }
+
+    /**
+     * Returns whether retention has deleted the changes, as it does with those before the second newest verified
+     * snapshot.
+     */
+    private boolean haveExpired(Run run, ChangeSet changes) {
+        SnapshotMetadata metadata = SnapshotMetadata.of(run);
+        return changes.lastRevision() == metadata.revision()
+                && runs.stream()
+                                .filter(Run::isVerified)
+                                .map(SnapshotMetadata::of)
+                                .filter(other -> other.history().equals(metadata.history())
+                                        && other.revision() > metadata.revision())
+                                .count()
+                        >= 2;
+    }
+
+    private long atTime(Run run, ChangeSet changes, Instant time) throws IOException {
+        Cutoff cutoff = new Cutoff(SnapshotMetadata.of(run).revision(), time);
+        changes.each(cutoff);
+        if (cutoff.pastCutoff && cutoff.exact) {
+            return cutoff.revision;
+        }
+        boolean unknown = cutoff.revision < changes.lastRevision()
+                || atEnd(run, changes)
+                        < lastSnapshotRevision(SnapshotMetadata.of(run).history());
+        // The time that davit etcd list shows for a snapshot is rounded up to the second.
+        if (unknown && time.isAfter(cutoff.lastKnownTime(run).plusSeconds(1))) {
+            throw new EtcdException(
+                    Reason.NoRevision,
+                    "the state at %s cannot be restored: it was not recorded when the changes after revision %d (%s) were made. %s"
+                            .formatted(
+                                    time,
+                                    cutoff.revision,
+                                    cutoff.lastKnownTime(run),
+                                    RecoveryPoint.advice(run, cutoff.revision)));
+        }
+        return cutoff.revision;
+    }
+
+    private long lastSnapshotRevision(String history) {
+        return snapshots()
+                .filter(each -> each.history().equals(history))
+                .mapToLong(LatestSnapshot::revision)
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the snapshots, including the latest even if it is lost. */
+    private Stream<LatestSnapshot> snapshots() {
+        return Stream.concat(latest.stream(), runs.stream().map(LatestSnapshot::of));
+    }
+
+    /** Fails if a later snapshot is unusable, unless the changes reach past it. */
+    private void rejectLostSnapshot(Run run, long reached, RecoveryTarget target) {
+        String history = SnapshotMetadata.of(run).history();
+        Optional<String> damage = snapshots()
+                .filter(each -> each.started().isAfter(run.started()) && target.includes(each.started()))
+                .filter(each -> !each.history().equals(history) || each.revision() > reached)
+                .findFirst()
+                .map(this::describe)
+                .or(() -> latest.isEmpty() ? unreadableManifest() : Optional.empty());
+        if (damage.isPresent()) {
+            throw RecoveryPoint.damaged(damage.get(), run, reached);
+        }
+    }
+
+    /**
+     * Returns an unreadable manifest. Without the record of the latest snapshot, any such manifest could be the latest.
+     */
+    private Optional<String> unreadableManifest() {
+        List<RepositoryException> problems = repository.unreadableRuns(series);
+        int untested = repository.runsWithUntested(series).size()
+                - repository.runs(series).size();
+        return problems.size() > untested
+                ? Optional.of("a snapshot that may be newer is damaged (%s)"
+                        .formatted(problems.getFirst().getMessage()))
+                : Optional.empty();
+    }
+
+    private String describe(LatestSnapshot snapshot) {
+        String state = runs.stream()
+                .filter(run -> run.id().name().equals(snapshot.name()))
+                .findFirst()
+                .map(run -> run.verification()
+                        .map(result -> "failed verification: " + result.message())
+                        .orElse("is not verified, or its verification is damaged or missing"))
+                .orElse("is damaged or missing");
+        return "snapshot %s of revision %d %s".formatted(snapshot.name(), snapshot.revision(), state);
+    }
+
+    private EtcdException noSnapshot(RecoveryTarget target) {
+        String cause = latest.stream()
+                .findFirst()
+                .filter(last -> runs.stream()
+                        .noneMatch(run -> run.isVerified() && run.id().name().equals(last.name())))
+                .map(this::describe)
+                .or(this::unreadableManifest)
+                .map(" (%s)"::formatted)
+                .orElse("");
+        return new EtcdException(
+                Reason.NoSnapshot,
+                "%s has no %s%s: see davit etcd list"
+                        .formatted(SnapshotSeries.displayName(series), target.describe(), cause));
+    }
+
+    /** Finds the last revision that is known to have been written by a given time. */
+    private static final class Cutoff implements ChangeSet.Reader {
+
+        private final Instant time;
+        private long revision;
+        private Instant received = Instant.MIN;
+
+        /** Whether a change was received after the cutoff time. */
+        private boolean pastCutoff;
+
+        /** Whether the change that follows the revision is known to have been made after the cutoff time. */
+        private boolean exact;
+
+        Cutoff(long revision, Instant time) {
+            this.revision = revision;
+            this.time = time;
+        }
+
+        @Override
+        public void read(KeyChange change) {
+            Instant at = change.received();
+            if (pastCutoff || at == null || change.revision() <= revision) {
+                return;
+            }
+            if (at.isAfter(time)) {
+                pastCutoff = true;
+                exact = change.live() && change.revision() == revision + 1;
+            } else {
+                revision = change.revision();
+                received = at;
+            }
+        }
+
+        /** Returns the last time at which etcd is known to have been at the revision. */
+        Instant lastKnownTime(Run snapshot) {
+            return received.isAfter(snapshot.started()) ? received : snapshot.started();
+        }
+    }
+}

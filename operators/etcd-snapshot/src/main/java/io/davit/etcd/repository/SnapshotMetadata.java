@@ -1,0 +1,73 @@
+package io.davit.etcd.repository;
+
+import io.davit.etcd.member.KeyValueHash;
+import io.davit.model.json.Json;
+import io.davit.repository.run.Run;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The metadata stored with a snapshot.
+ *
+ * @param objectUid the UID of the EtcdSnapshot
+ * @param endpoint the endpoint of the source member
+ * @param version the etcd version
+ * @param cluster the etcd cluster ID
+ * @param history the name of the change log that follows the snapshot; a restored etcd starts a new history
+ * @param reportedHash the hash that etcd reported at the snapshot's revision
+ */
+public record SnapshotMetadata(
+        String objectUid, String endpoint, String version, long cluster, String history, KeyValueHash reportedHash) {
+
+    private static final String ETCD = "etcd";
+
+    /** Replaces the etcd version in snapshots of the embedded store. */
+    private static final String DAVIT = "davit";
+
+    /** Returns the metadata for a snapshot of an {@linkplain EmbeddedStoreSource embedded store}. */
+    static SnapshotMetadata ofStore(String objectUid, String history, KeyValueHash reportedHash) {
+        return new SnapshotMetadata(objectUid, "", DAVIT, 0, history, reportedHash);
+    }
+
+    /** Returns whether the snapshot is of an {@linkplain EmbeddedStoreSource embedded store} rather than of etcd. */
+    public boolean isOfStore() {
+        return version.equals(DAVIT);
+    }
+
+    public long revision() {
+        return reportedHash.revision();
+    }
+
+    ObjectNode toJson() {
+        ObjectNode metadata = Json.object();
+        metadata.putObject(ETCD)
+                .put("about", objectUid)
+                .put("endpoint", endpoint)
+                .put("version", version)
+                .put("cluster", cluster)
+                .put("history", history)
+                .put("revision", reportedHash.revision())
+                .put("compactedRevision", reportedHash.compactedRevision())
+                .put("hash", reportedHash.hash());
+        return metadata;
+    }
+
+    public static SnapshotMetadata of(Run run) {
+        JsonNode metadata = run.metadata().path(ETCD);
+        return new SnapshotMetadata(
+                metadata.path("about").asString(""),
+                metadata.path("endpoint").asString(""),
+                metadata.path("version").asString(""),
+                metadata.path("cluster").asLong(0),
+                metadata.path("history").asString(""),
+                new KeyValueHash(
+                        metadata.path("revision").asLong(0),
+                        metadata.path("compactedRevision").asLong(0),
+                        metadata.path("hash").asInt(0)));
+    }
+
+    /** Returns whether a run is a snapshot. The other runs in a repository are backups of objects. */
+    public static boolean isSnapshot(Run run) {
+        return run.metadata().path(ETCD).isObject();
+    }
+}

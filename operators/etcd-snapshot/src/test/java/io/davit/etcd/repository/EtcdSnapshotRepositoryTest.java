@@ -1,0 +1,309 @@
+package io.davit.etcd.repository;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.etcd.change.ChangeLog;
+import io.davit.etcd.change.ChangeRecorder;
+import io.davit.etcd.datadir.InitialCluster;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.etcd.member.MemberClient;
+import io.davit.port.FreePort;
+import io.davit.repository.Repository;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.Verification;
+import io.davit.storage.etcd.EtcdServer;
+import io.davit.storage.etcd.NeedsEtcd;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Stories of lost data, each with a real etcd. */
+@NeedsEtcd
+class EtcdSnapshotRepositoryTest {
+
+    private static final String SERIES = "shop/etcd";
+    private static final InitialCluster CLUSTER = InitialCluster.of("m1=http://127.0.0.1:2380", "restored");
+
+    @TempDir
+    Path folder;
+
+    private EtcdServer etcd;
+    private MemberClient member;
+    private Repository repository;
+    private EtcdSnapshotRepository snapshotRepository;
+    private BlobStore blobStore;
+
+    @BeforeEach
+    void start() throws Exception {
+        etcd = EtcdServer.start(Files.createDirectory(folder.resolve("lost")));
+        member = MemberClient.at(etcd.url(), null);
+        blobStore = blobStore();
+        repository = Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
+        snapshotRepository = new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
+    }
+
+    @AfterEach
+    void stop() {
+        member.close();
+        repository.close();
+        etcd.close();
+    }
+
+    /** Where copies are kept. */
+    BlobStore blobStore() {
+        return new FileBlobStore(folder.resolve("copies"));
+    }
+
+    private Run takeSnapshot(String name) throws IOException {
+        return snapshotRepository.take(member, new RunId(SERIES, name), "test", action -> {});
+    }
+
+    private static void follow(ChangeRecorder recorder, long revision) throws InterruptedException {
+        while (recorder.writtenRevision() < revision) {
+            recorder.poll();
+        }
+    }
+
+    private EtcdServer restored(Run run, Optional<Long> until, Path directory) throws Exception {
+        snapshotRepository.restore(run, until, CLUSTER, "m1", 1000, directory.resolve("data"));
+        return EtcdServer.start(directory);
+    }
+
+    private long put(String key, String value) throws Exception {
+        String response = etcd.run("put", key, value, "-w", "fields");
+        return response.lines()
+                .filter(line -> line.startsWith("\"Revision\""))
+                .mapToLong(line -> Long.parseLong(line.split(": ")[1]))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void restoresChangesAfterTheSnapshot() throws Exception {
+        put("kept", "1");
+        put("gone", "1");
+        Run first = takeSnapshot("first");
+        ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+        assertThat(snapshotRepository.verify(first)).matches(Verification::passed, "is restored for a test");
+
+        long middle;
+        Run second;
+        try (ChangeRecorder recorder =
+                new ChangeRecorder(member, changeLog, SnapshotMetadata.of(first).revision())) {
+            String lease = etcd.run("lease", "grant", "3600").split(" ")[1];
+            etcd.run("put", "leased", "new", "--lease=" + lease);
+            middle = put("kept", "2");
+            etcd.run("del", "gone");
+            etcd.run("put", "ends", "soon", "--lease=" + lease);
+            etcd.run("lease", "revoke", lease);
+            follow(recorder, put("last", "1"));
+            second = takeSnapshot("second");
+        }
+        assertThat(snapshotRepository.verifyChanges(first, second))
+                .matches(Verification::passed, "the chain leads there");
+        etcd.close();
+
+        try (EtcdServer server = restored(first, Optional.empty(), folder.resolve("all"))) {
+            assertThat(server.run("get", "", "--prefix", "--keys-only").split("\\s+"))
+                    .containsExactly("kept", "last");
+            assertThat(server.run("get", "kept", "--print-value-only")).isEqualTo("2\n");
+        }
+        try (EtcdServer server = restored(first, Optional.of(middle), folder.resolve("earlier"))) {
+            assertThat(server.run("get", "", "--prefix", "--keys-only").split("\\s+"))
+                    .containsExactly("gone", "kept", "leased");
+            assertThat(server.run("lease", "list"))
+                    .as("the lease was granted after the snapshot")
+                    .contains("found 1");
+        }
+        assertThatThrownBy(() -> snapshotRepository.restore(
+                        first, Optional.of(middle + 1000), CLUSTER, "m1", 1000, folder.resolve("future")))
+                .hasMessageContaining("cannot be restored");
+    }
+
+    @Test
+    void restoresSeveralMembersFromOneSnapshot() throws Exception {
+        put("kept", "1");
+        Run run = takeSnapshot("only");
+        etcd.close();
+        String cluster = "m1=%s,m2=%s,m3=%s".formatted(freeUrl(), freeUrl(), freeUrl());
+        for (String name : List.of("m1", "m2", "m3")) {
+            snapshotRepository.restore(
+                    run,
+                    Optional.empty(),
+                    InitialCluster.of(cluster, "restored"),
+                    name,
+                    1000,
+                    folder.resolve(name).resolve("data"));
+        }
+
+        List<EtcdServer> members = EtcdServer.startMembers(folder, cluster);
+        try {
+            assertThat(members.getFirst().run("member", "list").lines()).hasSize(3);
+            members.getFirst().run("put", "new", "2");
+            assertThat(members.getLast().run("get", "", "--prefix", "--print-value-only"))
+                    .isEqualTo("1\n2\n");
+            members.getFirst().close();
+            putWithoutOne(members.getLast());
+        } finally {
+            members.forEach(EtcdServer::close);
+        }
+    }
+
+    /** What is sent to the leader that has just gone is lost: clients try again. */
+    private static void putWithoutOne(EtcdServer member) throws Exception {
+        for (int attempts = 1; true; attempts++) {
+            try {
+                member.run("put", "new", "written by the other two");
+                return;
+            } catch (IllegalStateException e) {
+                if (attempts == 5) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static String freeUrl() {
+        return "http://127.0.0.1:" + FreePort.next();
+    }
+
+    @Test
+    void onlyOneOfTwoLeadersWritesTheChangeLog() throws Exception {
+        Run first = takeSnapshot("first");
+        ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+        long start = SnapshotMetadata.of(first).revision();
+        try (ChangeRecorder old = new ChangeRecorder(member, changeLog, start);
+                ChangeRecorder successor = new ChangeRecorder(member, changeLog, start)) {
+            follow(old, put("a", "1"));
+            long last = put("a", "2");
+            assertThatThrownBy(() -> follow(successor, last))
+                    .isInstanceOfSatisfying(
+                            EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Overtaken));
+        }
+        try (ChangeRecorder next =
+                new ChangeRecorder(member, changeLog, changeLog.lastRevision().orElseThrow())) {
+            follow(next, put("a", "3"));
+        }
+        assertThat(snapshotRepository.verifyChanges(first, takeSnapshot("second")))
+                .matches(Verification::passed, "without a gap");
+    }
+
+    @Test
+    void neverSkipsAGap() throws Exception {
+        Run first = takeSnapshot("first");
+        ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+        long start = SnapshotMetadata.of(first).revision();
+        put("a", "1");
+        long last = put("a", "2");
+        etcd.run("compact", Long.toString(last));
+        try (ChangeRecorder late = new ChangeRecorder(member, changeLog, start)) {
+            assertThatThrownBy(() -> follow(late, last))
+                    .isInstanceOfSatisfying(
+                            EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Compacted));
+        }
+        Run second = takeSnapshot("second");
+        try (ChangeRecorder anew = new ChangeRecorder(
+                member, changeLog, SnapshotMetadata.of(second).revision())) {
+            follow(anew, put("a", "3"));
+        }
+        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(start);
+        assertThat(snapshotRepository.verifyChanges(first, second).passed()).isFalse();
+        assertThat(changeLog
+                        .after(SnapshotMetadata.of(second).revision(), Long.MAX_VALUE)
+                        .lastRevision())
+                .isEqualTo(last + 1);
+    }
+
+    @Test
+    void aRolledBackEtcdStartsANewHistory() throws Exception {
+        Run first = takeSnapshot("first");
+        ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+        long start = SnapshotMetadata.of(first).revision();
+        put("a", "1");
+        put("a", "2");
+        long last = put("a", "3");
+        try (ChangeRecorder recorder = new ChangeRecorder(member, changeLog, start)) {
+            follow(recorder, last);
+        }
+        etcd.close();
+        Path old = folder.resolve("old");
+        snapshotRepository.restore(first, Optional.of(start), CLUSTER, "m1", 1, old.resolve("data"));
+
+        try (EtcdServer restored = EtcdServer.start(old);
+                MemberClient back = MemberClient.at(restored.url(), null);
+                ChangeRecorder recorder = new ChangeRecorder(back, changeLog, last)) {
+            assertThatThrownBy(() -> follow(recorder, Long.MAX_VALUE))
+                    .isInstanceOfSatisfying(
+                            EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.WentBack));
+            Run second = snapshotRepository.take(back, new RunId(SERIES, "second"), "test", action -> {});
+            assertThat(EtcdSnapshotRepository.chain(repository, second).lastRevision())
+                    .as("nothing of the old one")
+                    .isEmpty();
+            assertThat(changeLog.lastRevision()).contains(last);
+        }
+    }
+
+    @Test
+    void aNewChangeLogFollowsAClosedOne() throws Exception {
+        Run first = takeSnapshot("first");
+        EtcdSnapshotRepository.chain(repository, first).close();
+        Run second = takeSnapshot("second");
+        assertThat(EtcdSnapshotRepository.chain(repository, first).isClosed()).isTrue();
+        assertThat(EtcdSnapshotRepository.chain(repository, second).isClosed()).isFalse();
+        assertThat(SnapshotMetadata.of(takeSnapshot("third")).history())
+                .isEqualTo(SnapshotMetadata.of(second).history());
+    }
+
+    @Test
+    void corruptionEndsTheChangeLog() throws Exception {
+        Run first = takeSnapshot("first");
+        ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+        long start = SnapshotMetadata.of(first).revision();
+        long middle = put("a", "1");
+        long last;
+        try (ChangeRecorder recorder = new ChangeRecorder(member, changeLog, start)) {
+            follow(recorder, middle);
+            last = put("a", "2");
+            follow(recorder, last);
+        }
+        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(last);
+        List<String> links = blobStore.list("journals/").stream()
+                .filter(file -> file.size() > 45) // markers are empty
+                .map(BlobStore.BlobInfo::name)
+                .filter(name -> name.endsWith("%016x".formatted(start)) || name.endsWith("%016x".formatted(middle)))
+                .sorted()
+                .toList();
+        assertThat(links).hasSize(2);
+
+        damage(links.getLast());
+        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(middle);
+        assertThat(changeLog.lastRevision())
+                .as("goes on where the damaged link began")
+                .contains(middle);
+        try (ChangeRecorder recorder = new ChangeRecorder(member, changeLog, middle)) {
+            follow(recorder, last);
+        }
+        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(last);
+
+        damage(links.getFirst());
+        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(start);
+    }
+
+    private void damage(String file) {
+        blobStore.delete(file);
+        blobStore.create(file, new byte[100]);
+    }
+}

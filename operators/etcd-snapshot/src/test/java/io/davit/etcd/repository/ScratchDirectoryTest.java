@@ -1,0 +1,32 @@
+package io.davit.etcd.repository;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ScratchDirectoryTest {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void deletesWhatAKilledProcessHasLeft() throws IOException {
+        Path left = Files.createDirectory(folder.resolve("davit-etcd-snapshot-1"));
+        Files.createFile(left.resolve("lock"));
+        Files.writeString(left.resolve("snapshot.db"), "every Secret");
+        Path another = Files.createDirectory(folder.resolve("somebody-else"));
+
+        try (ScratchDirectory used = ScratchDirectory.in(folder);
+                ScratchDirectory next = ScratchDirectory.in(folder)) {
+            assertThat(left).doesNotExist();
+            assertThat(another).exists();
+            assertThat(used.file("")).exists();
+            assertThat(next.file("")).exists();
+        }
+        assertThat(folder.toFile().list()).containsExactly("somebody-else");
+    }
+}
