@@ -63,7 +63,7 @@
               <excludes>
                 <!-- tests of the tool itself -->
                 <exclude>io/davit/test/golden/DifferencesTest*</exclude>
-                <exclude>io/davit/test/golden/NormaliserTest*</exclude>
+                <exclude>io/davit/test/golden/NormalizerTest*</exclude>
                 <exclude>io/davit/test/golden/PathTest*</exclude>
                 <exclude>io/davit/test/golden/PlainYamlTest*</exclude>
                 <exclude>io/davit/test/golden/ShellWordsTest*</exclude>

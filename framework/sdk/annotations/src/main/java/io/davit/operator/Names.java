@@ -12,17 +12,17 @@ import java.util.HexFormat;
  */
 final class Names {
 
-    private static final int LIMIT = 63;
+    private static final int MAX_LENGTH = 63;
     private static final int HASH_LENGTH = 10;
 
     /** The controllers of StatefulSets and CronJobs append up to 11 characters, and use the result as a label value. */
-    private static final int SUFFIXED_LIMIT = 52;
+    private static final int MAX_SUFFIXED_LENGTH = 52;
 
     private Names() {}
 
     /** Returns the string unchanged if it fits, otherwise a prefix followed by a hash of the full string. */
     static String truncate(String text) {
-        return text.length() <= LIMIT ? text : withHashSuffix(text, text, LIMIT);
+        return text.length() <= MAX_LENGTH ? text : withHashSuffix(text, text, MAX_LENGTH);
     }
 
     /**
@@ -31,16 +31,16 @@ final class Names {
      */
     static String toValidName(String name, Class<? extends HasMetadata> kind) {
         return switch (HasMetadata.getFullResourceName(kind)) {
-            case "services", "namespaces" -> label(name, LIMIT);
-            case "statefulsets.apps" -> label(name, SUFFIXED_LIMIT);
+            case "services", "namespaces" -> toDnsLabel(name, MAX_LENGTH);
+            case "statefulsets.apps" -> toDnsLabel(name, MAX_SUFFIXED_LENGTH);
             case "cronjobs.batch" ->
-                name.length() <= SUFFIXED_LIMIT ? name : withHashSuffix(name, name, SUFFIXED_LIMIT);
+                name.length() <= MAX_SUFFIXED_LENGTH ? name : withHashSuffix(name, name, MAX_SUFFIXED_LENGTH);
             case "jobs.batch" -> truncate(name);
             default -> name;
         };
     }
 
-    private static String label(String name, int limit) {
+    private static String toDnsLabel(String name, int limit) {
         return name.length() <= limit && name.indexOf('.') < 0
                 ? name
                 : withHashSuffix(name.replace('.', '-'), name, limit);

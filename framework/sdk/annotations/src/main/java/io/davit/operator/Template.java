@@ -62,10 +62,10 @@ public final class Template {
 
     /** Renders all documents. A kind without a model class becomes a {@code GenericKubernetesResource}. */
     public List<HasMetadata> objects() {
-        return documents.stream().map(this::object).toList();
+        return documents.stream().map(this::renderObject).toList();
     }
 
-    private HasMetadata object(Object document) {
+    private HasMetadata renderObject(Object document) {
         if (render(document) instanceof Map<?, ?> fields
                 && fields.containsKey("apiVersion")
                 && fields.containsKey("kind")) {
@@ -108,10 +108,12 @@ public final class Template {
             return value(matcher.group(2));
         }
         return matcher.replaceAll(match -> Matcher.quoteReplacement(
-                match.group(1).isEmpty() ? text(match.group(2)) : match.group().substring(1)));
+                match.group(1).isEmpty()
+                        ? stringValue(match.group(2))
+                        : match.group().substring(1)));
     }
 
-    private String text(String name) {
+    private String stringValue(String name) {
         Object value = value(name);
         if (value == null) {
             throw new IllegalArgumentException("${%s} is part of a string, so it must not be null".formatted(name));

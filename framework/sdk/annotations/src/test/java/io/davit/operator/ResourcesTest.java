@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class ResourcesTest {
 
-    private static ConfigMap named(String name) {
+    private static ConfigMap configMap(String name) {
         return new ConfigMapBuilder()
                 .withNewMetadata()
                 .withName(name)
@@ -22,19 +22,19 @@ class ResourcesTest {
     /** Selectors contain these: a change would orphan the pods of every operator's users. */
     @Test
     void labelFormatIsStable() {
-        assertThat(Resources.labels(named("hello")))
+        assertThat(Resources.labels(configMap("hello")))
                 .containsOnly(
                         entry("app.kubernetes.io/name", "configmap"), entry("app.kubernetes.io/instance", "hello"));
-        assertThat(Resources.labels(named("a".repeat(70))))
+        assertThat(Resources.labels(configMap("a".repeat(70))))
                 .containsEntry("app.kubernetes.io/instance", "a".repeat(52) + "-6bd5e50348");
     }
 
     @Test
     void longNamesAreShortenedAndStayDistinct() {
-        String one = Resources.name(named("a".repeat(60)), "html");
-        String other = Resources.name(named("a".repeat(60)), "http");
+        String one = Resources.name(configMap("a".repeat(60)), "html");
+        String other = Resources.name(configMap("a".repeat(60)), "http");
 
-        assertThat(Resources.name(named("hello"), "html")).isEqualTo("hello-html");
+        assertThat(Resources.name(configMap("hello"), "html")).isEqualTo("hello-html");
         assertThat(one).hasSizeLessThanOrEqualTo(63).startsWith("aaa").isNotEqualTo(other);
     }
 

@@ -48,10 +48,10 @@ public final class TestServer implements AutoCloseable {
     public void install(List<CustomResourceDefinition> definitions) {
         definitions.forEach(each -> client.resource(each).create());
         definitions.forEach(
-                each -> client.resource(each).waitUntilCondition(TestServer::established, 10, TimeUnit.SECONDS));
+                each -> client.resource(each).waitUntilCondition(TestServer::isEstablished, 10, TimeUnit.SECONDS));
     }
 
-    private static boolean established(HasMetadata object) {
+    private static boolean isEstablished(HasMetadata object) {
         return object instanceof CustomResourceDefinition definition
                 && definition.getStatus() != null
                 && definition.getStatus().getConditions().stream()

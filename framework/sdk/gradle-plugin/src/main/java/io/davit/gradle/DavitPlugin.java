@@ -123,8 +123,8 @@ public final class DavitPlugin implements Plugin<Project> {
         davit.getImage().convention(providers.gradleProperty("davit.image").orElse(project.getName()));
         davit.getBaseImage().convention(providers.gradleProperty("davit.baseImage"));
         davit.getPlatforms().convention(providers.gradleProperty("davit.platforms"));
-        davit.getPush().convention(flag(providers, "davit.push"));
-        davit.getAot().convention(flag(providers, "davit.aot", true));
+        davit.getPush().convention(booleanProperty(providers, "davit.push"));
+        davit.getAot().convention(booleanProperty(providers, "davit.aot", true));
         davit.getKubeVersion().convention(providers.gradleProperty("davit.kubeVersion"));
         davit.getNamespace().convention(providers.gradleProperty("davit.namespace"));
         davit.getChart().convention(build.dir("davit/chart"));
@@ -138,19 +138,19 @@ public final class DavitPlugin implements Plugin<Project> {
                 .convention(davit.getRights()
                         .map(file -> file.getAsFile().exists() ? file : sources.file("permissions.yaml")));
         davit.getBaseline().convention(sources.dir("crds"));
-        davit.getSkip().convention(flag(providers, "davit.skip"));
-        davit.getSkipManifests().convention(flag(providers, "davit.skipManifests"));
-        davit.getSkipBundle().convention(flag(providers, "davit.skipBundle"));
-        davit.getUpdateBaseline().convention(flag(providers, "davit.baseline.update"));
-        davit.getStrict().convention(flag(providers, "davit.baseline.strict"));
+        davit.getSkip().convention(booleanProperty(providers, "davit.skip"));
+        davit.getSkipManifests().convention(booleanProperty(providers, "davit.skipManifests"));
+        davit.getSkipBundle().convention(booleanProperty(providers, "davit.skipBundle"));
+        davit.getUpdateBaseline().convention(booleanProperty(providers, "davit.baseline.update"));
+        davit.getStrict().convention(booleanProperty(providers, "davit.baseline.strict"));
     }
 
-    private static Provider<Boolean> flag(ProviderFactory providers, String name) {
-        return flag(providers, name, false);
+    private static Provider<Boolean> booleanProperty(ProviderFactory providers, String name) {
+        return booleanProperty(providers, name, false);
     }
 
     /** As in Maven, a property without a value is true. */
-    private static Provider<Boolean> flag(ProviderFactory providers, String name, boolean defaultValue) {
+    private static Provider<Boolean> booleanProperty(ProviderFactory providers, String name, boolean defaultValue) {
         return providers
                 .gradleProperty(name)
                 .map(value -> value.isEmpty() || Boolean.parseBoolean(value))

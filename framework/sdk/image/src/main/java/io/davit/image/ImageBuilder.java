@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutionException;
 /** Pulls base images and saves images. Closing it deletes its temporary files. */
 public final class ImageBuilder implements AutoCloseable {
 
-    private static final String ARCHIVE = "tar://";
+    private static final String ARCHIVE_SCHEME = "tar://";
 
     private final TempDirectoryProvider directories = new TempDirectoryProvider();
     private final Path parent;
@@ -48,8 +48,8 @@ public final class ImageBuilder implements AutoCloseable {
         Path file = newDirectory().resolve("image.tar");
         Containerizer target = to(file, ImageRegistry.parse("base"));
         JibContainerBuilder base;
-        if (source.startsWith(ARCHIVE)) {
-            Path archive = Path.of(source.substring(ARCHIVE.length()));
+        if (source.startsWith(ARCHIVE_SCHEME)) {
+            Path archive = Path.of(source.substring(ARCHIVE_SCHEME.length()));
             if (!Files.isRegularFile(archive)) {
                 throw new ImageBuildException("the image archive " + archive + " does not exist");
             }

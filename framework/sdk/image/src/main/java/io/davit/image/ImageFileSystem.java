@@ -89,7 +89,7 @@ public final class ImageFileSystem {
             if (file != null) {
                 targets.computeIfAbsent(file, any -> new ArrayList<>()).add(target);
             } else if (ancestors.add(real)) {
-                for (String descendant : below(real).keySet()) {
+                for (String descendant : entriesUnder(real).keySet()) {
                     Path copy = target.resolve(descendant.substring(real.length() + 1));
                     // On Windows, a backslash in a name could lead out of the target.
                     if (copy.normalize().startsWith(target.normalize())) {
@@ -111,15 +111,15 @@ public final class ImageFileSystem {
         realPath(name.substring(0, slash)).ifPresent(directory -> {
             String path = directory + "/" + file;
             if (file.equals(OPAQUE_WHITEOUT)) {
-                hide(directory, layer);
+                applyWhiteout(directory, layer);
             } else if (file.startsWith(WHITEOUT)) {
-                hide(directory + "/" + file.substring(WHITEOUT.length()), layer);
+                applyWhiteout(directory + "/" + file.substring(WHITEOUT.length()), layer);
             } else if (header.isDirectory()) {
                 entries.remove(path);
             } else if (header.isLink()) {
                 realPath(header.getLinkName()).map(entries::get).ifPresent(original -> entries.put(path, original));
             } else {
-                hide(path, layer);
+                applyWhiteout(path, layer);
                 entries.put(
                         path,
                         new Entry(layer, header.getName(), header.isSymbolicLink() ? header.getLinkName() : null));
@@ -128,12 +128,12 @@ public final class ImageFileSystem {
     }
 
     /** Removes what lower layers have at or below a path. */
-    private void hide(String path, int layer) {
+    private void applyWhiteout(String path, int layer) {
         entries.computeIfPresent(path, (any, entry) -> entry.layer() < layer ? null : entry);
-        below(path).values().removeIf(entry -> entry.layer() < layer);
+        entriesUnder(path).values().removeIf(entry -> entry.layer() < layer);
     }
 
-    private Map<String, Entry> below(String directory) {
+    private Map<String, Entry> entriesUnder(String directory) {
         return entries.subMap(directory + "/", directory + "/" + Character.MAX_VALUE);
     }
 

@@ -33,8 +33,8 @@ import org.apache.commons.compress.archivers.tar.TarFile;
  */
 public final class ImageRegistry {
 
-    private static final String USERNAME = "DAVIT_REGISTRY_USERNAME";
-    private static final String PASSWORD = "DAVIT_REGISTRY_PASSWORD";
+    private static final String USERNAME_VARIABLE = "DAVIT_REGISTRY_USERNAME";
+    private static final String PASSWORD_VARIABLE = "DAVIT_REGISTRY_PASSWORD";
 
     private ImageRegistry() {}
 
@@ -62,7 +62,9 @@ public final class ImageRegistry {
             return name + "@" + registry.pushManifest(index, name.getQualifier());
         } catch (RegistryUnauthorizedException | RegistryAuthenticationFailedException e) {
             throw new ImageBuildException(
-                    "cannot push %s (run docker login, or set %s and %s)".formatted(name, USERNAME, PASSWORD), e);
+                    "cannot push %s (run docker login, or set %s and %s)"
+                            .formatted(name, USERNAME_VARIABLE, PASSWORD_VARIABLE),
+                    e);
         } catch (IOException | RegistryException | CredentialRetrievalException e) {
             throw new ImageBuildException("cannot push " + name, e);
         } finally {
@@ -72,10 +74,10 @@ public final class ImageRegistry {
 
     private static RegistryClient logIn(ImageReference name, FailoverHttpClient http)
             throws IOException, RegistryException, CredentialRetrievalException {
-        String username = System.getenv().getOrDefault(USERNAME, "");
+        String username = System.getenv().getOrDefault(USERNAME_VARIABLE, "");
         Optional<Credential> credential = username.isEmpty()
                 ? storedCredential(name)
-                : Optional.of(Credential.from(username, System.getenv().getOrDefault(PASSWORD, "")));
+                : Optional.of(Credential.from(username, System.getenv().getOrDefault(PASSWORD_VARIABLE, "")));
         RegistryClient registry = RegistryClient.factory(
                         EventHandlers.NONE, name.getRegistry(), name.getRepository(), http)
                 .setCredential(credential.orElse(null))

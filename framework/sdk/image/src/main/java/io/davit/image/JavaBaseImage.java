@@ -16,7 +16,7 @@ import java.util.Properties;
  */
 public record JavaBaseImage(SavedImage image, ImageFileSystem files, boolean musl, Optional<Jvm> trainingJvm) {
 
-    private static final int FIRST_WITH_AOT_CACHE_OUTPUT = 25;
+    private static final int MIN_JAVA_FOR_AOT_CACHE = 25;
 
     /** Checks that the image can run an application, and prints the reason if it cannot get a requested AOT cache. */
     public static JavaBaseImage inspect(SavedImage image, int minimumVersion, boolean aot, ImageBuilder builder)
@@ -54,8 +54,8 @@ public record JavaBaseImage(SavedImage image, ImageFileSystem files, boolean mus
 
     private static boolean canTrain(Jvm jvm, int version, boolean nativePlatform, String platform) {
         String reason;
-        if (version < FIRST_WITH_AOT_CACHE_OUTPUT) {
-            reason = "that needs Java " + FIRST_WITH_AOT_CACHE_OUTPUT + " in the base image";
+        if (version < MIN_JAVA_FOR_AOT_CACHE) {
+            reason = "that needs Java " + MIN_JAVA_FOR_AOT_CACHE + " in the base image";
         } else if (!nativePlatform) {
             reason = "only a " + platform + " machine can create one";
         } else {

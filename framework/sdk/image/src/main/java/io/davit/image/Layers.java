@@ -20,17 +20,17 @@ public final class Layers {
 
     private static final FilePermissions EXECUTABLE = FilePermissions.fromOctalString("755");
 
-    private final Instant time;
+    private final Instant modificationTime;
 
     /** Takes the modification time for all files. */
-    public Layers(Instant time) {
-        this.time = time;
+    public Layers(Instant modificationTime) {
+        this.modificationTime = modificationTime;
     }
 
     /** Sets the modification times that the files will have in the image. An AOT cache is only valid with the same times. */
-    public void stamp(Path root) throws IOException {
+    public void setModificationTimes(Path root) throws IOException {
         for (Path file : descendants(root)) {
-            Files.setLastModifiedTime(file, FileTime.from(time));
+            Files.setLastModifiedTime(file, FileTime.from(modificationTime));
         }
     }
 
@@ -52,7 +52,7 @@ public final class Layers {
                         file,
                         AbsoluteUnixPath.get(path),
                         path.startsWith("/usr/bin/") ? EXECUTABLE : FilePermissions.DEFAULT_FILE_PERMISSIONS,
-                        time);
+                        modificationTime);
             }
         }
         return layer.build();
@@ -67,7 +67,7 @@ public final class Layers {
                         Path.of("."),
                         AbsoluteUnixPath.get(path),
                         FilePermissions.fromOctalString("775"),
-                        time,
+                        modificationTime,
                         "1000:0")
                 .build();
     }

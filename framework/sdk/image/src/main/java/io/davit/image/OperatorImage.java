@@ -95,13 +95,13 @@ public final class OperatorImage {
                 FileUtils.copyToDirectory(license.toFile(), home.toFile());
             }
         }
-        LAYERS.stamp(root);
+        LAYERS.setModificationTimes(root);
         Predicate<String> library = path -> path.startsWith(HOME + "/lib/");
         return List.of(LAYERS.of(root, library), LAYERS.of(root, library.negate()));
     }
 
     private JibContainerBuilder image(JavaBaseImage base, List<FileEntriesLayer> layers) throws IOException {
-        JibContainerBuilder image = base.image().extend().setFileEntriesLayers(layers);
+        JibContainerBuilder image = base.image().toBuilder().setFileEntriesLayers(layers);
         List<String> command = new ArrayList<>(List.of("java"));
         command.addAll(argumentFiles("jvm.options"));
         if (base.trainingJvm().isPresent()) {

@@ -42,7 +42,7 @@ public record SavedImage(
     }
 
     /** Starts an image with this one as its base. */
-    public JibContainerBuilder extend() {
+    public JibContainerBuilder toBuilder() {
         return Jib.from(TarImage.at(file));
     }
 

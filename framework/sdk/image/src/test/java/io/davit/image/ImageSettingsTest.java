@@ -22,7 +22,7 @@ class ImageSettingsTest {
     }
 
     @Test
-    void pushesBothArchitecturesButSavesOnlyThisMachines() throws IOException {
+    void pushesBothArchitecturesButSavesOnlyTheNativeOne() throws IOException {
         assertThat(parse("platforms=").architectures()).containsExactly(Architecture.values());
         assertThat(parse("push=false").architectures()).containsExactly(Architecture.ofThisMachine());
     }

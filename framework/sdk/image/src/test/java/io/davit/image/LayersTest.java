@@ -20,7 +20,7 @@ class LayersTest {
             Files.createFile(Files.createDirectories(root.resolve("usr\\bin")).resolve("davit"));
             Files.createFile(Files.createDirectories(root.resolve("usr\\lib")).resolve("davit.jar"));
             Layers layers = new Layers(Instant.EPOCH);
-            layers.stamp(root);
+            layers.setModificationTimes(root);
 
             assertThat(layers.of(root).getEntries())
                     .map(entry -> entry.getPermissions().toOctalString() + " " + entry.getExtractionPath())

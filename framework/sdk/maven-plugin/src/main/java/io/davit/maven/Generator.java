@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 final class Generator {
 
-    private static final String NAME = "io.davit.generator.build.Generation";
+    private static final String CLASS_NAME = "io.davit.generator.build.Generation";
 
     private final Collection<File> classPath;
 
@@ -40,13 +40,13 @@ final class Generator {
         URL[] urls = classPath.stream().map(Generator::url).toArray(URL[]::new);
         try (URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader())) {
             thread.setContextClassLoader(loader);
-            return (List<String>) Class.forName(NAME, true, loader)
+            return (List<String>) Class.forName(CLASS_NAME, true, loader)
                     .getMethod("run", Map.class, Consumer.class)
                     .invoke(null, settings, warnings);
         } catch (InvocationTargetException e) {
             throw unwrap(e.getTargetException());
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("no " + NAME + " of this plugin's release on the class path", e);
+            throw new IllegalStateException("no " + CLASS_NAME + " of this plugin's release on the class path", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {

@@ -17,20 +17,20 @@ import org.apache.maven.artifact.ArtifactUtils;
 final class ProjectClassPath {
 
     private final File classes;
-    private final List<Artifact> project;
-    private final Collection<Artifact> generator;
+    private final List<Artifact> projectArtifacts;
+    private final Collection<Artifact> generatorArtifacts;
 
-    ProjectClassPath(File classes, Collection<Artifact> project, Collection<Artifact> generator) {
+    ProjectClassPath(File classes, Collection<Artifact> project, Collection<Artifact> generatorArtifacts) {
         this.classes = classes;
-        this.project = project.stream()
+        this.projectArtifacts = project.stream()
                 .filter(each -> !Artifact.SCOPE_TEST.equals(each.getScope()))
                 .toList();
-        this.generator = generator;
+        this.generatorArtifacts = generatorArtifacts;
     }
 
     List<File> files() {
         Map<String, File> files = new LinkedHashMap<>();
-        Stream.concat(project.stream(), generator.stream())
+        Stream.concat(projectArtifacts.stream(), generatorArtifacts.stream())
                 .filter(ProjectClassPath::isClasses)
                 .forEach(each -> files.putIfAbsent(name(each), each.getFile()));
         return Stream.concat(Stream.of(classes), files.values().stream()).toList();
@@ -38,7 +38,7 @@ final class ProjectClassPath {
 
     /** Returns the project's dependencies with the given group ID, as a class path. */
     String ofGroup(String group) {
-        return project.stream()
+        return projectArtifacts.stream()
                 .filter(each -> isClasses(each) && each.getGroupId().equals(group))
                 .map(each -> each.getFile().getPath())
                 .collect(Collectors.joining(File.pathSeparator));

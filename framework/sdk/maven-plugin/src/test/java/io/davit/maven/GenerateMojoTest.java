@@ -36,11 +36,11 @@ class GenerateMojoTest {
     @TempDir
     private Path folder;
 
-    private final GenerateMojo goal = new GenerateMojo();
+    private final GenerateMojo mojo = new GenerateMojo();
     private final List<String> log = new ArrayList<>();
 
     @BeforeEach
-    void aProject() throws IOException {
+    void createProject() throws IOException {
         MavenProject project = new MavenProject();
         project.setGroupId("com.example");
         project.setArtifactId("ships");
@@ -49,19 +49,19 @@ class GenerateMojoTest {
         project.getBuild().setOutputDirectory(folder.resolve("classes").toString());
         project.setArtifacts(libraries());
 
-        goal.project = project;
-        goal.pluginArtifacts = List.of();
-        goal.definitions = folder.resolve("definitions").toFile();
-        goal.chart = folder.resolve("chart").toFile();
-        goal.chartFiles = folder.resolve("src/main/chart").toFile();
-        goal.rights = folder.resolve("src/main/rights.yaml").toFile();
-        goal.baseline = folder.resolve("src/main/crds").toFile();
-        goal.manifests = folder.resolve("manifests").toFile();
-        goal.manifestValues = folder.resolve("src/main/manifest-values.yaml").toFile();
-        goal.bundle = folder.resolve("bundle").toFile();
-        goal.bundleFiles = folder.resolve("src/main/bundle").toFile();
-        goal.image = "ships";
-        goal.setLog(new Recorder());
+        mojo.project = project;
+        mojo.pluginArtifacts = List.of();
+        mojo.definitions = folder.resolve("definitions").toFile();
+        mojo.chart = folder.resolve("chart").toFile();
+        mojo.chartFiles = folder.resolve("src/main/chart").toFile();
+        mojo.rights = folder.resolve("src/main/rights.yaml").toFile();
+        mojo.baseline = folder.resolve("src/main/crds").toFile();
+        mojo.manifests = folder.resolve("manifests").toFile();
+        mojo.manifestValues = folder.resolve("src/main/manifest-values.yaml").toFile();
+        mojo.bundle = folder.resolve("bundle").toFile();
+        mojo.bundleFiles = folder.resolve("src/main/bundle").toFile();
+        mojo.image = "ships";
+        mojo.setLog(new RecordingLog());
         write("int crew");
     }
 
@@ -70,16 +70,16 @@ class GenerateMojoTest {
         Path sources = Files.createDirectories(folder.resolve("src/main"));
         String malformed = "unknown: []";
         Files.writeString(sources.resolve("permissions.yaml"), malformed);
-        assertThatThrownBy(goal::execute).isInstanceOf(MojoFailureException.class);
+        assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
         assertThat(log).anyMatch(line -> line.contains("permissions.yaml: unknown field"));
 
         Files.writeString(sources.resolve("rights.yaml"), malformed);
-        assertThatThrownBy(goal::execute).isInstanceOf(MojoFailureException.class);
+        assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
         assertThat(log).anyMatch(line -> line.contains("rights.yaml: unknown field"));
 
-        goal.permissions =
+        mojo.permissions =
                 Files.writeString(sources.resolve("custom.yaml"), malformed).toFile();
-        assertThatThrownBy(goal::execute).isInstanceOf(MojoFailureException.class);
+        assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
         assertThat(log).anyMatch(line -> line.contains("custom.yaml: unknown field"));
     }
 
@@ -139,7 +139,7 @@ class GenerateMojoTest {
 
     @Test
     void generatesCrdsAndAChart() throws Exception {
-        goal.execute();
+        mojo.execute();
 
         assertThat(log).isEmpty();
         assertThat(folder.resolve("definitions/ships.example.com-v1.yml"))
@@ -170,10 +170,10 @@ class GenerateMojoTest {
         plugin.setGroupId("io.fabric8");
         plugin.setArtifactId("java-generator-maven-plugin");
         plugin.addExecution(execution);
-        goal.project.getBuild().addPlugin(plugin);
-        goal.project.setFile(folder.resolve("pom.xml").toFile());
+        mojo.project.getBuild().addPlugin(plugin);
+        mojo.project.setFile(folder.resolve("pom.xml").toFile());
 
-        goal.execute();
+        mojo.execute();
 
         assertThat(folder.resolve("chart/files/crds/ships.example.com.yaml"))
                 .content()
@@ -193,45 +193,45 @@ class GenerateMojoTest {
                 }
                 """);
 
-        assertThatThrownBy(goal::execute).isInstanceOf(MojoFailureException.class);
+        assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
         assertThat(log).containsExactly("error Fleets.list: no method named 'lst' provides this parameter");
     }
 
     @Test
     void warnsOrFailsOnBreakingChanges() throws Exception {
-        goal.updateBaseline = true;
-        goal.execute();
-        goal.updateBaseline = false;
+        mojo.updateBaseline = true;
+        mojo.execute();
+        mojo.updateBaseline = false;
         write("int sailors");
         String change =
                 "ships.example.com v1 spec.crew was removed, so its stored values are pruned; keep it, or add a version";
 
-        goal.execute();
+        mojo.execute();
         assertThat(log).startsWith("warn " + change);
 
         log.clear();
-        goal.strict = true;
-        assertThatThrownBy(goal::execute)
+        mojo.strict = true;
+        assertThatThrownBy(mojo::execute)
                 .isInstanceOf(MojoFailureException.class)
                 .hasMessageContaining("-Ddavit.baseline.update");
         assertThat(log).containsExactly("error " + change);
 
-        goal.updateBaseline = true;
-        assertThatCode(goal::execute).doesNotThrowAnyException();
+        mojo.updateBaseline = true;
+        assertThatCode(mojo::execute).doesNotThrowAnyException();
     }
 
     @Test
     void skipsProjectsWithoutClasses() throws Exception {
-        goal.project.getBuild().setOutputDirectory(folder.resolve("none").toString());
+        mojo.project.getBuild().setOutputDirectory(folder.resolve("none").toString());
 
-        goal.execute();
+        mojo.execute();
 
         try (Stream<Path> created = Files.list(folder)) {
             assertThat(created).doesNotContain(folder.resolve("definitions"), folder.resolve("chart"));
         }
     }
 
-    private final class Recorder extends SystemStreamLog {
+    private final class RecordingLog extends SystemStreamLog {
 
         @Override
         public void warn(CharSequence text) {

@@ -26,14 +26,14 @@ public final class WebhookDispatcher implements Function<WebhookRequest, Webhook
     private static final int NOT_FOUND = 404;
     private static final int INTERNAL_SERVER_ERROR = 500;
 
-    private final Map<String, Webhook> all = new HashMap<>();
+    private final Map<String, Webhook> webhooks = new HashMap<>();
     private final WebhookMeters meters;
 
-    private record Webhook(String name, Work work) {}
+    private record Webhook(String name, Handler handler) {}
 
     private record HandlerResult(Verdict verdict, byte[] body) {}
 
-    private interface Work {
+    private interface Handler {
 
         HandlerResult handle(byte[] body) throws Exception;
     }
@@ -47,19 +47,16 @@ public final class WebhookDispatcher implements Function<WebhookRequest, Webhook
         this.meters = new WebhookMeters(registry);
         webhooks.forEach(webhook -> {
             add(WebhookPaths.CHECK + webhook.name(), webhook.name(), body -> handle(reviews.check(webhook, body)));
-            add(
-                    WebhookPaths.DEFAULTS + webhook.name(),
-                    webhook.name(),
-                    body -> handle(reviews.defaults(webhook, body)));
+            add(WebhookPaths.DEFAULTS + webhook.name(), webhook.name(), body -> handle(reviews.mutate(webhook, body)));
         });
         endpoints.forEach(
                 endpoint -> add(WebhookPaths.of(endpoint), endpoint.name(), body -> handle(endpoint.answer(body))));
         add(WebhookPaths.CONVERT, "convert", body -> new HandlerResult(Verdict.CONVERTED, conversions.handle(body)));
-        add(WebhookPaths.PROBE, "trial", body -> handle(reviews.reject(body, Registration.TRIAL_RESPONSE)));
+        add(WebhookPaths.PROBE, "trial", body -> handle(reviews.reject(body, Registration.PROBE_DENIAL_MESSAGE)));
     }
 
-    private void add(String path, String name, Work work) {
-        all.put(path, new Webhook(name, work));
+    private void add(String path, String name, Handler work) {
+        webhooks.put(path, new Webhook(name, work));
     }
 
     private static HandlerResult handle(AdmissionReviews.Answer result) {
@@ -69,14 +66,14 @@ public final class WebhookDispatcher implements Function<WebhookRequest, Webhook
     /** Returns an error response for any failure, so that the {@code failurePolicy} applies. */
     @Override
     public WebhookResponse apply(WebhookRequest webhookRequest) {
-        Webhook webhook = all.get(webhookRequest.path());
+        Webhook webhook = webhooks.get(webhookRequest.path());
         if (webhook == null) {
             return WebhookResponse.text(NOT_FOUND, "there is no webhook at " + webhookRequest.path());
         }
         long startTime = System.nanoTime();
         Verdict verdict = Verdict.FAILED;
         try {
-            HandlerResult response = webhook.work().handle(webhookRequest.body());
+            HandlerResult response = webhook.handler().handle(webhookRequest.body());
             verdict = response.verdict();
             return WebhookResponse.json(response.body());
         } catch (MalformedReviewException e) {

@@ -177,7 +177,7 @@ public final class Webhooks implements SmartLifecycle {
 
     private void run() {
         Certificates servingCertificates = retry(certificates::get);
-        ReviewServer server = servingCertificates == null ? null : retry(() -> serve(servingCertificates));
+        ReviewServer server = servingCertificates == null ? null : retry(() -> startServer(servingCertificates));
         if (servingCertificates == null || server == null) {
             return;
         }
@@ -201,7 +201,7 @@ public final class Webhooks implements SmartLifecycle {
         }
     }
 
-    private ReviewServer serve(Certificates servingCertificates) {
+    private ReviewServer startServer(Certificates servingCertificates) {
         ReviewServer server = ReviewServer.start(
                 settings.host(),
                 settings.port(),
@@ -282,17 +282,17 @@ public final class Webhooks implements SmartLifecycle {
      * after the endpoints have been updated.
      */
     private void shutDown(ReviewServer server, @Nullable Registration registry) {
-        boolean withdrawn = withdraw(registry);
+        boolean withdrawn = unregister(registry);
         server.drain(settings.silence());
         if (!withdrawn && settings.silence().isPositive()) {
-            withdraw(registry);
+            unregister(registry);
         }
         server.close();
     }
 
-    private boolean withdraw(@Nullable Registration registry) {
+    private boolean unregister(@Nullable Registration registry) {
         try {
-            return registry == null || registry.withdraw();
+            return registry == null || registry.unregister();
         } catch (RuntimeException e) {
             LOG.warn(
                     "Failed to unregister the webhooks on shutdown; the API server may keep calling them: {}",

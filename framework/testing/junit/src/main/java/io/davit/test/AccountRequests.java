@@ -56,7 +56,7 @@ final class AccountRequests {
     }
 
     /** Records an allowed request, and returns false if no known permission covers it. */
-    boolean allowed(Action.OnResource resource) {
+    boolean recordAllowed(Action.OnResource resource) {
         Action.OnResource action = inDefaultNamespace(resource);
         if (permissions.use(action)) {
             return true;
@@ -77,12 +77,12 @@ final class AccountRequests {
         return Set.copyOf(ungranted);
     }
 
-    synchronized void rejected(Action.OnResource action) {
+    synchronized void recordDenied(Action.OnResource action) {
         denied.add(inDefaultNamespace(action));
     }
 
     /** Returns the actions denied since the last call. */
-    synchronized List<Action.OnResource> takeRejected() {
+    synchronized List<Action.OnResource> drainDenied() {
         List<Action.OnResource> drained = List.copyOf(denied);
         denied.clear();
         return drained;
@@ -100,7 +100,7 @@ final class AccountRequests {
                 "", action.group(), action.resource(), action.subresource(), action.namespace(), action.name());
     }
 
-    List<UnusedRight> unused() {
+    List<UnusedRight> unusedPermissions() {
         return permissions.unused();
     }
 }

@@ -13,11 +13,11 @@ record AdministratorClient(KubernetesClient client) implements AutoCloseable {
     static AdministratorClient of(Config administrator, String namespace, KubernetesJson json) {
         Config config =
                 new ConfigBuilder(administrator).withNamespace(namespace).build();
-        return new AdministratorClient(Connections.to(config, json).build());
+        return new AdministratorClient(Connections.connect(config, json).build());
     }
 
     /** Returns a client with another default namespace. */
-    KubernetesClient in(String namespace) {
+    KubernetesClient forNamespace(String namespace) {
         return namespace.equals(client.getNamespace())
                 ? client
                 : client.adapt(NamespacedKubernetesClient.class).inNamespace(namespace);

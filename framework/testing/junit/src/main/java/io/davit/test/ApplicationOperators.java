@@ -47,7 +47,7 @@ record ApplicationOperators(
         String key = (resource.namespace() == null ? "" : resource.namespace() + "/") + resource.name();
         return operators.clusters().stream()
                 .flatMap(connected -> connected.operators().stream())
-                .filter(operator -> resource.isOf(operator.plan().resource()))
+                .filter(operator -> resource.hasKind(operator.plan().resource()))
                 .flatMap(operator -> operator.explanations().of(key).stream())
                 .findFirst();
     }

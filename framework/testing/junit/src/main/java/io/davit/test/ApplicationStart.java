@@ -34,8 +34,8 @@ final class ApplicationStart {
 
     static IllegalStateException failure(Class<?> test, RuntimeException thrown) {
         Throwable cause = cause(thrown);
-        String message = line(cause);
-        String root = line(rootCause(cause));
+        String message = summarize(cause);
+        String root = summarize(rootCause(cause));
         return new IllegalStateException(
                 "the application of %s did not start: %s%s%s"
                         .formatted(
@@ -43,13 +43,13 @@ final class ApplicationStart {
                                 message,
                                 message.contains(root) ? "" : ": " + root,
                                 TestWebhooks.remedy(message)),
-                isOfSpring(cause) ? null : cause);
+                isSpringException(cause) ? null : cause);
     }
 
     /** Returns the first cause that is not one of Spring's wrapper exceptions. */
     private static Throwable cause(Throwable thrown) {
         Throwable inner = thrown.getCause();
-        while (inner != null && isOfSpring(inner)) {
+        while (inner != null && isSpringException(inner)) {
             inner = inner.getCause();
         }
         return inner == null ? rootCause(thrown) : inner;
@@ -60,11 +60,11 @@ final class ApplicationStart {
         return inner == null ? thrown : rootCause(inner);
     }
 
-    private static boolean isOfSpring(Throwable thrown) {
+    private static boolean isSpringException(Throwable thrown) {
         return thrown.getClass().getName().startsWith("org.springframework.");
     }
 
-    private static String line(Throwable thrown) {
+    private static String summarize(Throwable thrown) {
         return (thrown.getMessage() == null ? thrown.toString() : thrown.getMessage())
                 .lines()
                 .map(String::strip)

@@ -17,24 +17,25 @@ import org.springframework.core.type.classreading.MetadataReaderFactory;
 final class ClassMetadataCache implements MetadataReaderFactory {
 
     /** Spring Boot uses a bean of this name, if there is one. */
-    private static final String BEAN = "org.springframework.boot.autoconfigure.internalCachingMetadataReaderFactory";
+    private static final String BEAN_NAME =
+            "org.springframework.boot.autoconfigure.internalCachingMetadataReaderFactory";
 
-    private final MetadataReaderFactory files;
+    private final MetadataReaderFactory readerFactory;
     private final Map<String, MetadataReader> readers = new ConcurrentHashMap<>();
 
     ClassMetadataCache(ClassLoader loader) {
-        this.files = MetadataReaderFactory.create(loader);
+        this.readerFactory = MetadataReaderFactory.create(loader);
     }
 
     void register(BeanDefinitionRegistry beans) {
-        beans.registerBeanDefinition(BEAN, new RootBeanDefinition(MetadataReaderFactory.class, () -> this));
+        beans.registerBeanDefinition(BEAN_NAME, new RootBeanDefinition(MetadataReaderFactory.class, () -> this));
     }
 
     @Override
     public MetadataReader getMetadataReader(String className) throws IOException {
         MetadataReader reader = readers.get(className);
         if (reader == null) {
-            reader = files.getMetadataReader(className);
+            reader = readerFactory.getMetadataReader(className);
             readers.put(className, reader);
         }
         return reader;
@@ -42,11 +43,11 @@ final class ClassMetadataCache implements MetadataReaderFactory {
 
     @Override
     public MetadataReader getMetadataReader(Resource resource) throws IOException {
-        return files.getMetadataReader(resource);
+        return readerFactory.getMetadataReader(resource);
     }
 
     @Override
     public ResourceLoader getResourceLoader() {
-        return files.getResourceLoader();
+        return readerFactory.getResourceLoader();
     }
 }

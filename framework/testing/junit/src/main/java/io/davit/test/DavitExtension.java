@@ -31,8 +31,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  */
 public final class DavitExtension implements BeforeAllCallback, AfterAllCallback, ParameterResolver {
 
-    private final Builder from;
-    private int depth;
+    private final Builder builder;
+    private int nestingDepth;
     private @Nullable RunningDavit running;
 
     /** Creates an extension without users or manifests, for {@code @ExtendWith}. */
@@ -40,8 +40,8 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
         this(builder());
     }
 
-    private DavitExtension(Builder from) {
-        this.from = from;
+    private DavitExtension(Builder builder) {
+        this.builder = builder;
     }
 
     public static Builder builder() {
@@ -65,14 +65,14 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        if (depth++ == 0) {
-            running = RunningDavit.start(from.users, from.manifests);
+        if (nestingDepth++ == 0) {
+            running = RunningDavit.start(builder.users, builder.manifests);
         }
     }
 
     @Override
     public void afterAll(ExtensionContext context) {
-        if (--depth == 0) {
+        if (--nestingDepth == 0) {
             RunningDavit stopping = running();
             running = null;
             stopping.close();

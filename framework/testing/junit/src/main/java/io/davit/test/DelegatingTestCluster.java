@@ -9,12 +9,12 @@ import org.springframework.aop.target.HotSwappableTargetSource;
  */
 final class DelegatingTestCluster {
 
-    private final TestCluster ofClass;
+    private final TestCluster defaultCluster;
     private final HotSwappableTargetSource target;
 
-    DelegatingTestCluster(TestCluster ofClass) {
-        this.ofClass = ofClass;
-        this.target = new HotSwappableTargetSource(ofClass);
+    DelegatingTestCluster(TestCluster defaultCluster) {
+        this.defaultCluster = defaultCluster;
+        this.target = new HotSwappableTargetSource(defaultCluster);
     }
 
     /** Returns a proxy that always delegates to the current cluster. */
@@ -22,11 +22,11 @@ final class DelegatingTestCluster {
         return ProxyFactory.getProxy(TestCluster.class, target);
     }
 
-    void enter(TestCluster ofRun) {
+    void setDelegate(TestCluster ofRun) {
         target.swap(ofRun);
     }
 
-    void leave() {
-        target.swap(ofClass);
+    void resetDelegate() {
+        target.swap(defaultCluster);
     }
 }

@@ -23,7 +23,7 @@ final class DeniedRequests {
     /**
      * @throws MissingPermissionsError if any request of these operators was denied since the last call
      */
-    static void reject(RunningOperators operators) {
+    static void assertNone(RunningOperators operators) {
         List<String> rejections = operators.rejections();
         if (!rejections.isEmpty()) {
             throw new MissingPermissionsError(rejections);
@@ -39,19 +39,19 @@ final class DeniedRequests {
             @Nullable Caller caller) {}
 
     /** Returns the resource name to which the rule should be restricted, or empty for all. */
-    static String onlyFor(Action.OnResource action) {
+    static String resourceNameOf(Action.OnResource action) {
         return NAMED_OBJECT_VERBS.contains(action.verb()) ? action.name() : "";
     }
 
     /** @param watched the namespace that the operators watch */
     static List<String> describe(AccountRequests requests, Supplier<PermissionAdvice> remedy, String watched) {
         Map<RuleScope, List<String>> verbs = new LinkedHashMap<>();
-        for (Action.OnResource each : requests.takeRejected()) {
+        for (Action.OnResource each : requests.drainDenied()) {
             String resource =
                     each.subresource().isEmpty() ? each.resource() : each.resource() + "/" + each.subresource();
             boolean outsideWatchedNamespaces = !each.namespace().equals(watched);
             RuleScope scope = new RuleScope(
-                    each.group(), resource, onlyFor(each), outsideWatchedNamespaces, requests.callerOf(each));
+                    each.group(), resource, resourceNameOf(each), outsideWatchedNamespaces, requests.callerOf(each));
             List<String> existing = verbs.computeIfAbsent(scope, any -> new ArrayList<>());
             if (!existing.contains(each.verb())) {
                 existing.add(each.verb());

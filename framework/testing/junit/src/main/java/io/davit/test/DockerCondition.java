@@ -13,7 +13,7 @@ import org.testcontainers.DockerClientFactory;
 final class DockerCondition implements ExecutionCondition {
 
     private final Supplier<@Nullable String> image;
-    private final BooleanSupplier docker;
+    private final BooleanSupplier dockerAvailable;
 
     /** For {@code @ExtendWith}. */
     @SuppressWarnings("unused")
@@ -22,11 +22,11 @@ final class DockerCondition implements ExecutionCondition {
     }
 
     /**
-     * @param docker called only if an image is configured
+     * @param dockerAvailable called only if an image is configured
      */
-    DockerCondition(Supplier<@Nullable String> image, BooleanSupplier docker) {
+    DockerCondition(Supplier<@Nullable String> image, BooleanSupplier dockerAvailable) {
         this.image = image;
-        this.docker = docker;
+        this.dockerAvailable = dockerAvailable;
     }
 
     @Override
@@ -39,7 +39,7 @@ final class DockerCondition implements ExecutionCondition {
     /** Returns the reason why the tests cannot run, if any. */
     Optional<String> disabledReason() {
         return Optional.ofNullable(image.get())
-                .filter(any -> !docker.getAsBoolean())
+                .filter(any -> !dockerAvailable.getAsBoolean())
                 .map("Docker is not available to run %s"::formatted);
     }
 }

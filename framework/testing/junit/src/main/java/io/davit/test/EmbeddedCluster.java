@@ -24,7 +24,7 @@ final class EmbeddedCluster extends SharedCluster {
      * Some clusters, including OpenShift, enable this admission plugin. Enabling it here proves that an operator has
      * the permissions it needs there.
      */
-    private static final List<String> STRICTER = List.of("OwnerReferencesPermissionEnforcement");
+    private static final List<String> EXTRA_ADMISSION_PLUGINS = List.of("OwnerReferencesPermissionEnforcement");
 
     private final OperatorClock clock = new OperatorClock(Clock.systemUTC());
     private final Map<String, AccountRequests> accounts = new ConcurrentHashMap<>();
@@ -40,7 +40,7 @@ final class EmbeddedCluster extends SharedCluster {
                 clock,
                 !testControllers.isEmpty(),
                 options -> options.withAuthorizer(delegate -> new RecordingAuthorizer(delegate, accounts))
-                        .withAdmissionPlugins(STRICTER, List.of()));
+                        .withAdmissionPlugins(EXTRA_ADMISSION_PLUGINS, List.of()));
         controllers = testControllers.stream()
                 .map(each -> each.start(davit.config("admin"), settings.nodes(), clock, davit.signer()))
                 .toList();

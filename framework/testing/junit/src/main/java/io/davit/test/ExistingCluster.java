@@ -12,7 +12,7 @@ import java.util.List;
 /** The existing cluster of a kubeconfig's current context. Only what the tests created is removed afterwards. */
 final class ExistingCluster extends SharedCluster {
 
-    private static final ListOptions ONE =
+    private static final ListOptions LIMIT_ONE =
             new ListOptionsBuilder().withLimit(1L).build();
 
     private final Config config;
@@ -27,7 +27,7 @@ final class ExistingCluster extends SharedCluster {
                 .context(null, "", Clock.systemUTC())
                 .config(unused -> {});
         try {
-            this.runsPods = !client().nodes().list(ONE).getItems().isEmpty();
+            this.runsPods = !client().nodes().list(LIMIT_ONE).getItems().isEmpty();
         } catch (KubernetesClientException e) {
             client().close();
             throw new IllegalStateException(
@@ -48,6 +48,6 @@ final class ExistingCluster extends SharedCluster {
 
     @Override
     public void close() {
-        definitions().remove(client());
+        crds().remove(client());
     }
 }

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 interface Expectation {
 
     /** Expects that no object has this name. */
-    Expectation ABSENT = object -> Optional.ofNullable(object).map(Expectation::remains);
+    Expectation ABSENT = object -> Optional.ofNullable(object).map(Expectation::describeRemaining);
 
     /**
      * Returns a description of the actual state, or empty if the expectation is met. The object is null if it does not
      * exist.
      */
-    Optional<String> unmet(@Nullable GenericKubernetesResource object);
+    Optional<String> describeMismatch(@Nullable GenericKubernetesResource object);
 
     static Expectation ready(ObjectAccess objects) {
         return existing(object -> ObjectRef.of(object).isCustom()
@@ -26,7 +26,7 @@ interface Expectation {
                         .map(ready -> ready.isTrue() ? Optional.<String>empty() : Optional.of(ready.toString()))
                         .orElseGet(() -> Optional.of("it has no Ready condition for generation "
                                 + object.getMetadata().getGeneration()))
-                : Readiness.missing(objects.convert(object)));
+                : Readiness.notReadyReason(objects.convert(object)));
     }
 
     static Expectation notReady(String reason) {
@@ -58,10 +58,10 @@ interface Expectation {
                         && uid != null
                         && !uid.equals(existing.getMetadata().getUid())
                 ? Optional.empty()
-                : ABSENT.unmet(existing);
+                : ABSENT.describeMismatch(existing);
     }
 
-    private static String remains(GenericKubernetesResource object) {
+    private static String describeRemaining(GenericKubernetesResource object) {
         return object.getMetadata().getDeletionTimestamp() == null
                 ? "its deletion has not been requested"
                 : "it is terminating, blocked by the finalizers "

@@ -14,14 +14,14 @@ import org.springframework.test.context.MergedContextConfiguration;
  * The application under fault injection. The operators of the test class's own context stay idle meanwhile.
  *
  * @param testContext the test class's context, which has the beans that the test provides
- * @param first the initial state of those beans, restored before each run
+ * @param initialState the initial state of those beans, restored before each run
  * @param server the API server that all runs use
  */
 record ExploredApplication(
-        Class<?> test,
+        Class<?> testClass,
         ConfigurableApplicationContext testContext,
         ProvidedBeans externalBeans,
-        FirstState first,
+        FirstState initialState,
         ApiServer server,
         ProcessPool processes)
         implements AutoCloseable {
@@ -90,7 +90,7 @@ record ExploredApplication(
     TestRun run(RunningOperators operators) {
         TestRun all = testContext.getBean(TestRun.class);
         return new TestRun(
-                test,
+                testClass,
                 all.objects(),
                 all.definitions(),
                 all.runsPods(),
@@ -104,7 +104,7 @@ record ExploredApplication(
     public void close() {
         processes.close();
         server.close();
-        first.restore();
+        initialState.restore();
         testContext.getBean(OperatorAccount.class).revokeClusterWide();
         testContext.getBean(Operators.class).start();
     }

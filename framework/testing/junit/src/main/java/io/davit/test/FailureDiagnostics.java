@@ -34,13 +34,13 @@ final class FailureDiagnostics {
     String describe(ObjectRef objectRef) {
         StringJoiner joiner = new StringJoiner("\n", "\n", "").setEmptyValue("");
         try {
-            GenericKubernetesResource object = objects.at(objectRef).get();
+            GenericKubernetesResource object = objects.resource(objectRef).get();
             joiner.add(object == null ? describeOtherObjects(objectRef) : yaml(object));
             List<ObjectRef> explained =
                     run.operators().explain(objectRef).isPresent() ? List.of(objectRef) : resources();
-            accounts(explained).forEach(joiner::add);
-            notReady(objectRef, explained).ifPresent(joiner::add);
-            events(objectRef.namespace()).ifPresent(joiner::add);
+            explanations(explained).forEach(joiner::add);
+            describeNotReady(objectRef, explained).ifPresent(joiner::add);
+            describeEvents(objectRef.namespace()).ifPresent(joiner::add);
         } catch (KubernetesClientException e) {
             joiner.add("the cluster could not be queried either: " + e.getMessage());
         }
@@ -50,7 +50,11 @@ final class FailureDiagnostics {
     /** Lists the existing objects of a kind. */
     String describeOtherObjects(ObjectRef objectRef) {
         List<String> names =
-                objects.all(objectRef.apiVersion(), objectRef.kind(), objectRef.namespace()).list().getItems().stream()
+                objects
+                        .resources(objectRef.apiVersion(), objectRef.kind(), objectRef.namespace())
+                        .list()
+                        .getItems()
+                        .stream()
                         .map(each -> each.getMetadata().getName())
                         .sorted()
                         .toList();
@@ -64,12 +68,12 @@ final class FailureDiagnostics {
     }
 
     /** Describes the operators' last actions, for the message that they are still busy. */
-    String ofOperators() {
-        return accounts(resources()).map(account -> "\n" + account).collect(Collectors.joining());
+    String describeOperators() {
+        return explanations(resources()).map(account -> "\n" + account).collect(Collectors.joining());
     }
 
     /** Returns the first of the test's resources that is in a write loop. */
-    Optional<String> fight() {
+    Optional<String> findWriteLoop() {
         return run.applied().all().stream()
                 .flatMap(resource -> run.operators().explain(resource).stream())
                 .flatMap(last -> last.waitingFor().stream())
@@ -78,7 +82,7 @@ final class FailureDiagnostics {
                 .findFirst();
     }
 
-    private Stream<String> accounts(List<ObjectRef> resources) {
+    private Stream<String> explanations(List<ObjectRef> resources) {
         return Stream.concat(
                 run.operators().problem().map(problem -> "The operators have not started: " + problem).stream(),
                 resources.stream()
@@ -94,10 +98,11 @@ final class FailureDiagnostics {
                 .toList();
     }
 
-    private Optional<String> notReady(ObjectRef except, List<ObjectRef> explained) {
+    private Optional<String> describeNotReady(ObjectRef except, List<ObjectRef> explained) {
         String all = run.applied().all().stream()
                 .filter(objectRef -> !objectRef.equals(except) && !explained.contains(objectRef))
-                .flatMap(objectRef -> Optional.ofNullable(objects.at(objectRef).get()).stream())
+                .flatMap(objectRef ->
+                        Optional.ofNullable(objects.resource(objectRef).get()).stream())
                 .flatMap(object -> ReadyCondition.of(object).stream()
                         .filter(ready -> !ready.isTrue())
                         .map(ready -> "\n  " + ObjectRef.of(object) + ": " + ready))
@@ -105,7 +110,7 @@ final class FailureDiagnostics {
         return all.isEmpty() ? Optional.empty() : Optional.of("Also not ready:" + all);
     }
 
-    private Optional<String> events(@Nullable String namespace) {
+    private Optional<String> describeEvents(@Nullable String namespace) {
         var all = namespace == null
                 ? objects.client().v1().events().inAnyNamespace()
                 : objects.client().v1().events().inNamespace(namespace);

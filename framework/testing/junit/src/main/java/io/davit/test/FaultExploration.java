@@ -34,19 +34,19 @@ final class FaultExploration {
     /** The time after which operators have resynced everything. */
     private static final Duration TIMEOUT = Duration.ofMinutes(11);
 
-    private static final String SEED = "davit.faults.seed";
+    private static final String SEED_PROPERTY = "davit.faults.seed";
 
-    private static final String ONLY = "davit.faults.only";
+    private static final String ONLY_PROPERTY = "davit.faults.only";
 
     private final List<String> selected;
     private final List<OptionalFault> included;
-    private final List<OptionalFault> only;
+    private final List<OptionalFault> onlyFaults;
     private final List<String> ignored;
     private final List<String> disposable;
     private final boolean attemptsWrites;
     private final Deque<PlannedFault> faults = new ArrayDeque<>();
-    private @Nullable Baseline first;
-    private @Nullable Baseline second;
+    private @Nullable Baseline firstBaseline;
+    private @Nullable Baseline secondBaseline;
     private @Nullable ExpectedEnding expected;
     private @Nullable PlannedFault currentFault;
     private boolean shouldContinue = true;
@@ -54,7 +54,7 @@ final class FaultExploration {
 
     /** The record of a fault-free run. */
     private record Baseline(
-            List<Write> writes, Ending finalState, RunHistory.Snapshot history, OptionalFaults optional) {
+            List<Write> writes, Ending finalState, RunHistory.Snapshot history, OptionalFaults optionalFaults) {
 
         static Baseline of(FaultRun run) {
             Ending finalState = run.finalState();
@@ -68,8 +68,8 @@ final class FaultExploration {
 
     /** A seed or fault kinds on the command line override the annotation. */
     FaultExploration(ExploreFaults annotation) {
-        String seed = System.getProperty(SEED);
-        this.only = only(System.getProperty(ONLY, ""));
+        String seed = System.getProperty(SEED_PROPERTY);
+        this.onlyFaults = parseFaults(System.getProperty(ONLY_PROPERTY, ""));
         this.included = List.of(annotation.include());
         this.ignored = List.of(annotation.ignore());
         this.disposable = List.of(annotation.disposable());
@@ -77,11 +77,11 @@ final class FaultExploration {
         if (!annotation.atWrites() && included.isEmpty() && annotation.value().length == 0) {
             throw new IllegalArgumentException("@ExploreFaults(atWrites = false) has no fault to try: set include");
         }
-        this.selected = seed != null ? List.of(seed) : only.isEmpty() ? List.of(annotation.value()) : List.of();
+        this.selected = seed != null ? List.of(seed) : onlyFaults.isEmpty() ? List.of(annotation.value()) : List.of();
         this.keepsProcesses = this.selected.isEmpty();
     }
 
-    private static List<OptionalFault> only(String names) {
+    private static List<OptionalFault> parseFaults(String names) {
         try {
             return Stream.of(names.split(","))
                     .map(String::strip)
@@ -90,7 +90,8 @@ final class FaultExploration {
                     .toList();
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "%s is '%s': expected one or more of %s".formatted(ONLY, names, List.of(OptionalFault.values())),
+                    "%s is '%s': expected one or more of %s"
+                            .formatted(ONLY_PROPERTY, names, List.of(OptionalFault.values())),
                     e);
         }
     }
@@ -107,7 +108,7 @@ final class FaultExploration {
         if (currentFault != null) {
             return currentFault.toString();
         }
-        return first == null ? "without a fault" : "without a fault again, to detect nondeterministic values";
+        return firstBaseline == null ? "without a fault" : "without a fault again, to detect nondeterministic values";
     }
 
     FaultPlan plan() {
@@ -115,7 +116,7 @@ final class FaultExploration {
     }
 
     /** Wraps an exception from the test with the fault that may have caused it. */
-    Throwable thrown(Throwable thrown, FaultRun run) {
+    Throwable wrapFailure(Throwable thrown, FaultRun run) {
         if (currentFault == null) {
             return thrown;
         }
@@ -133,7 +134,7 @@ final class FaultExploration {
     /**
      * @throws AssertionError that names the fault, if that fault can prevent the operators from starting
      */
-    void notStarted(Throwable reason) {
+    void onStartFailure(Throwable reason) {
         if (needsOwnProcess(currentFault)) {
             throw new AssertionError(
                     "When " + currentFault + ", the operators do not start:\n" + reason.getMessage() + rerunHint(),
@@ -147,16 +148,16 @@ final class FaultExploration {
      * @throws AssertionError if it differs from that of the fault-free runs
      */
     void verifyFinalState(FaultRun run) {
-        if (first == null) {
-            first = Baseline.of(run);
+        if (firstBaseline == null) {
+            firstBaseline = Baseline.of(run);
             run.advance(CLOCK_OFFSET);
         } else if (expected == null) {
-            second = Baseline.of(run);
-            recordBaseline(first, second);
+            secondBaseline = Baseline.of(run);
+            recordBaseline(firstBaseline, secondBaseline);
         } else {
             try {
                 compare(run, expected);
-                rejectDestructiveSteps(run, first, Objects.requireNonNull(second));
+                rejectDestructiveSteps(run, firstBaseline, Objects.requireNonNull(secondBaseline));
             } catch (AssertionError | TestAbortedException e) {
                 if (run.hasInheritedProcess()) {
                     throw repeat(e);
@@ -165,7 +166,7 @@ final class FaultExploration {
             }
         }
         if (keepsProcesses && !faults.isEmpty() && !needsOwnProcess(currentFault) && !needsOwnProcess(faults.peek())) {
-            run.leaveProcess();
+            run.keepProcess();
         }
         shouldContinue = true;
     }
@@ -188,13 +189,13 @@ final class FaultExploration {
         if (!differences.isEmpty()) {
             throw new AssertionError(
                     "Two runs without a fault end in different states, so there is no baseline to compare faulty runs with:"
-                            + lines(differences));
+                            + indent(differences));
         }
         expected = both;
         List<PlannedFault> atWrites = PlannedFault.all(one.writes(), other.writes());
         List<PlannedFault> all = new ArrayList<>(atWrites);
         Stream.of(OptionalFault.values())
-                .forEach(kind -> all.addAll(other.optional().of(kind)));
+                .forEach(kind -> all.addAll(other.optionalFaults().of(kind)));
         for (String each : selected) {
             faults.add(all.stream()
                     .filter(fault ->
@@ -202,20 +203,20 @@ final class FaultExploration {
                     .findFirst()
                     .orElseThrow(() -> new AssertionError(
                             "@ExploreFaults names \"%s\", which cannot happen in this test. Possible faults:%s"
-                                    .formatted(each, lines(all)))));
+                                    .formatted(each, indent(all)))));
         }
-        if (System.getProperty(SEED) != null) {
+        if (System.getProperty(SEED_PROPERTY) != null) {
             return;
         }
-        if (!only.isEmpty()) {
-            only.forEach(kind -> faults.addAll(other.optional().of(kind)));
+        if (!onlyFaults.isEmpty()) {
+            onlyFaults.forEach(kind -> faults.addAll(other.optionalFaults().of(kind)));
             return;
         }
         if (attemptsWrites) {
             faults.addAll(atWrites);
         }
         for (OptionalFault kind : included) {
-            List<PlannedFault> optional = other.optional().of(kind);
+            List<PlannedFault> optional = other.optionalFaults().of(kind);
             if (optional.isEmpty()) {
                 throw new AssertionError("@ExploreFaults includes %s, which cannot happen here: %s"
                         .formatted(kind, OptionalFaults.unavailableReason(kind)));
@@ -229,10 +230,10 @@ final class FaultExploration {
             return;
         }
         List<String> differences = desired.differences(run.finalState());
-        if (!differences.isEmpty() && !healsInTime(run, desired)) {
+        if (!differences.isEmpty() && !convergesInTime(run, desired)) {
             throw new AssertionError("When %s, the test ends in a different state:%s\nThe operators wrote:%s%s"
                     .formatted(
-                            currentFault, lines(differences), lines(run.plan().writes()), rerunHint()));
+                            currentFault, indent(differences), indent(run.plan().writes()), rerunHint()));
         }
         if (!run.plan().isDone()) {
             shouldContinue = true;
@@ -249,11 +250,14 @@ final class FaultExploration {
                     ("When %s, the operators take destructive steps that a run without a fault lacks:%s\n"
                                     + "If that loses no data, list the kind or the fake's field in @ExploreFaults(disposable).\nThe operators wrote:%s%s")
                             .formatted(
-                                    currentFault, lines(steps), lines(run.plan().writes()), rerunHint()));
+                                    currentFault,
+                                    indent(steps),
+                                    indent(run.plan().writes()),
+                                    rerunHint()));
         }
     }
 
-    private static boolean healsInTime(FaultRun run, ExpectedEnding desired) {
+    private static boolean convergesInTime(FaultRun run, ExpectedEnding desired) {
         run.advance(TIMEOUT);
         try {
             return desired.differences(run.finalState()).isEmpty();
@@ -265,10 +269,10 @@ final class FaultExploration {
     private String rerunHint() {
         PlannedFault fault = Objects.requireNonNull(currentFault);
         return "\nTo inject only this fault: @ExploreFaults(\"%s\"), or run this test with -D%s=%s"
-                .formatted(fault, SEED, fault.seed());
+                .formatted(fault, SEED_PROPERTY, fault.seed());
     }
 
-    private static String lines(List<?> lines) {
+    private static String indent(List<?> lines) {
         return lines.stream().map(line -> "\n  " + line).collect(Collectors.joining());
     }
 }

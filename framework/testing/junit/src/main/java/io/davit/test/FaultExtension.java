@@ -90,7 +90,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
             try {
                 context.getStore(RUNS).put(FaultRun.class, new FaultRun(application, exploration.plan()));
             } catch (AssertionError | RuntimeException e) {
-                exploration.notStarted(e);
+                exploration.onStartFailure(e);
                 throw e;
             }
         }
@@ -110,7 +110,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
             try {
                 run(context).finish();
             } catch (AssertionError e) {
-                throw exploration.thrown(e, run(context));
+                throw exploration.wrapFailure(e, run(context));
             }
             exploration.verifyFinalState(run(context));
         }
@@ -119,7 +119,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
             try {
                 part.proceed();
             } catch (Throwable e) {
-                throw exploration.thrown(e, run(context));
+                throw exploration.wrapFailure(e, run(context));
             }
         }
 

@@ -42,7 +42,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private final TestRun run;
     private final ObjectReadCache objects;
     private final ProcessEnvironment environment;
-    private final Ending before;
+    private final Ending initialState;
     private final RunRecorder recorder;
     private final boolean inherited;
     private final long deadline;
@@ -50,7 +50,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private final List<OperatorProcess> crashedProcesses = new ArrayList<>();
     private @Nullable OperatorProcess currentProcess;
     private @Nullable RuntimeException failure;
-    private boolean leavesProcess;
+    private boolean keepsProcess;
     private boolean finished;
 
     /**
@@ -62,7 +62,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         OperatorProcess left = application.processes().takeReusable();
         this.currentProcess = left;
         this.inherited = left != null;
-        this.namespace = left != null ? left.namespace() : TestNamespace.nameFor(application.test());
+        this.namespace = left != null ? left.namespace() : TestNamespace.nameFor(application.testClass());
         this.run = application.run(this);
         this.objects = new ObjectReadCache(SharedCluster.get(), run.objects());
         this.deadline = System.nanoTime() + 2 * application.timeout().toNanos();
@@ -72,11 +72,11 @@ final class FaultRun implements RunningOperators, AutoCloseable {
                 application.json(),
                 application.externalBeans(),
                 ExternalCallInterceptor.NONE);
-        application.first().restore();
-        this.before = externalState();
+        application.initialState().restore();
+        this.initialState = externalState();
         this.recorder = new RunRecorder(namespace, this::externalState, this::onCrash);
         application.permissions().requests().addNamespace(namespace);
-        application.cluster().enter(new LiveCluster(run, namespace));
+        application.cluster().setDelegate(new LiveCluster(run, namespace));
         try {
             if (left != null) {
                 left.proxy().follow(plan, recorder);
@@ -104,9 +104,9 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     /** Keeps the process for the next run, if the cluster can empty a namespace immediately. */
-    synchronized void leaveProcess() {
-        leavesProcess = application.dependsOnlyOnOperators();
-        if (leavesProcess && currentProcess != null) {
+    synchronized void keepProcess() {
+        keepsProcess = application.dependsOnlyOnOperators();
+        if (keepsProcess && currentProcess != null) {
             currentProcess.saveStateKeys(run.objects().client());
         }
     }
@@ -166,7 +166,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
                 .flatMap(write -> objectRef(write).stream())
                 .distinct()
                 .filter(objectRef -> !run.applied().all().contains(objectRef)
-                        && objects.at(objectRef).isPresent())
+                        && objects.get(objectRef).isPresent())
                 .toList();
     }
 
@@ -192,23 +192,23 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     /** Returns the final state once the operators are idle. */
     Ending finalState() {
         new Waits(run).untilIdle(IDLE_CHECKS);
-        return now();
+        return currentState();
     }
 
     /** Returns the state after a single idle check, which may be premature on a busy machine. */
     Ending provisionalState() {
         new Waits(run).untilIdle(1);
-        return now();
+        return currentState();
     }
 
     RunHistory.Snapshot history() {
-        return recorder.history(now());
+        return recorder.history(currentState());
     }
 
-    private Ending now() {
+    private Ending currentState() {
         List<Item> items =
                 writtenObjects().flatMap(objectRef -> item(objectRef).stream()).toList();
-        return Ending.of(items, namespace).with(externalState().without(before));
+        return Ending.of(items, namespace).with(externalState().without(initialState));
     }
 
     @Override
@@ -238,7 +238,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         if (objectRef.namespace() != null && !objectRef.namespace().equals(namespace)) {
             return true;
         }
-        return objects.at(objectRef)
+        return objects.get(objectRef)
                 .map(it -> proxy.hasTold(
                         objectRef.apiVersion(),
                         objectRef.kind(),
@@ -271,7 +271,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     @Override
-    public boolean help() {
+    public boolean tryUnblock() {
         if (hasFailed() || System.nanoTime() - deadline > 0) {
             return false;
         }
@@ -292,10 +292,10 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     /** Deletes the run's objects while the operators are still running. */
     @Override
     public void close() {
-        application.cluster().leave();
+        application.cluster().resetDelegate();
         try {
             application.testContext().getBean(TestNamespace.class).recordDenial(new TestCleanup(run, namespace).run());
-            if (leavesProcess && comesToRest()) {
+            if (keepsProcess && becomesIdle()) {
                 // An in-flight write may have arrived after the namespace was discarded.
                 SharedCluster.get().discard(namespace);
                 handOver();
@@ -305,7 +305,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         }
     }
 
-    private boolean comesToRest() {
+    private boolean becomesIdle() {
         try {
             new Waits(run).untilIdle(1);
             return true;
@@ -316,7 +316,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     private synchronized void handOver() {
         if (currentProcess != null) {
-            application.processes().leave(currentProcess);
+            application.processes().release(currentProcess);
             currentProcess = null;
         }
     }
@@ -395,7 +395,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private Optional<Item> item(ObjectRef objectRef) {
         boolean inOtherNamespace =
                 objectRef.namespace() != null && !objectRef.namespace().equals(namespace);
-        return objects.at(objectRef)
+        return objects.get(objectRef)
                 .map(it -> ClusterObject.of(
                         (inOtherNamespace ? objectRef.namespace() + "/" : "") + objectRef.name(),
                         Objects.requireNonNull(run.objects().serialization().convertValue(it, JsonNode.class))));

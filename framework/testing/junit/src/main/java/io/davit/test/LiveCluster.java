@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 /** The HTTP-based implementation of {@link TestCluster}. */
 final class LiveCluster implements TestCluster {
 
-    private static final String MANAGER = "davit-test";
+    private static final String FIELD_MANAGER = "davit-test";
 
     private final TestRun run;
     private final String namespace;
@@ -58,7 +58,7 @@ final class LiveCluster implements TestCluster {
     @Override
     @SuppressWarnings("unchecked")
     public <T extends HasMetadata> T apply(T object) {
-        return (T) objects.convert(apply(objects.tree(object), Validation.WARN), object.getClass());
+        return (T) objects.convert(apply(objects.toGeneric(object), Validation.WARN), object.getClass());
     }
 
     private GenericKubernetesResource apply(GenericKubernetesResource desired, Validation unknownFields) {
@@ -70,7 +70,7 @@ final class LiveCluster implements TestCluster {
         meta.setGeneration(null);
         desired.getAdditionalProperties().remove("status");
         String homeNamespace = Objects.requireNonNullElse(meta.getNamespace(), namespace);
-        var target = objects.all(desired.getApiVersion(), desired.getKind(), homeNamespace)
+        var target = objects.resources(desired.getApiVersion(), desired.getKind(), homeNamespace)
                 .resource(desired);
         boolean existed = target.get() != null;
         GenericKubernetesResource applied = run.operators()
@@ -78,7 +78,7 @@ final class LiveCluster implements TestCluster {
                         new ObjectRef(desired.getApiVersion(), desired.getKind(), homeNamespace, meta.getName()),
                         () -> target.fieldValidation(unknownFields)
                                 .forceConflicts()
-                                .fieldManager(MANAGER)
+                                .fieldManager(FIELD_MANAGER)
                                 .serverSideApply());
         run.applied().add(ObjectRef.of(applied), existed);
         return applied;
@@ -87,7 +87,7 @@ final class LiveCluster implements TestCluster {
     @Override
     public void delete(HasMetadata object) {
         ObjectRef objectRef = objectRef(object);
-        run.operators().delete(objectRef, () -> objects.at(objectRef).delete());
+        run.operators().delete(objectRef, () -> objects.resource(objectRef).delete());
     }
 
     @Override
@@ -101,14 +101,14 @@ final class LiveCluster implements TestCluster {
 
     @Override
     public <T extends HasMetadata> Optional<T> find(Class<T> kind, String name) {
-        return Optional.ofNullable(objects.at(objectRef(kind, name)).get())
+        return Optional.ofNullable(objects.resource(objectRef(kind, name)).get())
                 .map(object -> objects.convert(object, kind));
     }
 
     @Override
     public <T extends HasMetadata> List<T> list(Class<T> kind) {
         ObjectRef any = objectRef(kind, "");
-        return objects.all(any.apiVersion(), any.kind(), any.namespace()).list().getItems().stream()
+        return objects.resources(any.apiVersion(), any.kind(), any.namespace()).list().getItems().stream()
                 .sorted(Comparator.comparing(each -> each.getMetadata().getName()))
                 .map(each -> objects.convert(each, kind))
                 .toList();
@@ -155,13 +155,13 @@ final class LiveCluster implements TestCluster {
         if (run.runsPods()) {
             return awaitController(kind, object);
         }
-        if (SimulatedStatus.isOfPods(object) && hasNodes()) {
+        if (SimulatedStatus.runsPods(object) && hasNodes()) {
             return awaitReady(object);
         }
-        if (SimulatedStatus.isOfPods(object)
+        if (SimulatedStatus.runsPods(object)
                 && !(object instanceof Pod)
                 && SharedCluster.get().hasControllerManager()) {
-            try (var ignored = SimulatedKubelet.start(objects, objects.tree(object))) {
+            try (var ignored = SimulatedKubelet.start(objects, objects.toGeneric(object))) {
                 return awaitController(kind, object);
             }
         }
@@ -171,11 +171,11 @@ final class LiveCluster implements TestCluster {
         awaitIdle();
         ObjectRef objectRef = objectRef(kind, name);
         GenericKubernetesResource existing =
-                Objects.requireNonNull(objects.at(objectRef).get());
+                Objects.requireNonNull(objects.resource(objectRef).get());
         Object status =
                 SimulatedStatus.of(ObjectRef.of(existing).isCustom() ? existing : objects.convert(existing, kind));
         return objects.convert(
-                objects.at(objectRef)
+                objects.resource(objectRef)
                         .subresource("status")
                         .patch(
                                 PatchContext.of(PatchType.JSON_MERGE),
@@ -195,7 +195,9 @@ final class LiveCluster implements TestCluster {
                 Expectation.matching(Job.class, job -> job.getStatus().getCompletionTime() != null, objects);
         // The operators may delete a finished Job at once.
         GenericKubernetesResource last = waits.until(
-                objectRef(object), job -> job == null ? Optional.empty() : complete.unmet(job), "is not complete");
+                objectRef(object),
+                job -> job == null ? Optional.empty() : complete.describeMismatch(job),
+                "is not complete");
         return last == null ? object : objects.convert(last, kind);
     }
 

@@ -15,18 +15,18 @@ import java.util.regex.Pattern;
 /** Reads a test's YAML, given inline or as a file name. */
 final class Manifest {
 
-    private static final Pattern FILE = Pattern.compile("\\S+\\.(ya?ml|json)");
+    private static final Pattern FILE_NAME_PATTERN = Pattern.compile("\\S+\\.(ya?ml|json)");
     private static final Pattern DOCUMENT_SEPARATOR = Pattern.compile("(?m)^---([ \\t].*)?$");
 
     private Manifest() {}
 
     /** The objects, one or more, as they were written. */
     static List<GenericKubernetesResource> read(String text, Class<?> test, KubernetesSerialization yaml) {
-        String content = YamlTabs.toSpaces(FILE.matcher(text).matches() ? file(text, test) : text);
+        String content = YamlTabs.toSpaces(FILE_NAME_PATTERN.matcher(text).matches() ? readFile(text, test) : text);
         List<GenericKubernetesResource> objects = DOCUMENT_SEPARATOR
                 .splitAsStream(content)
                 .filter(document -> document.lines().anyMatch(line -> !line.isBlank() && !line.startsWith("#")))
-                .map(document -> object(document, yaml))
+                .map(document -> parseObject(document, yaml))
                 .toList();
         if (objects.isEmpty()) {
             throw new IllegalArgumentException("no object in '" + text + "'");
@@ -34,7 +34,7 @@ final class Manifest {
         return objects;
     }
 
-    private static GenericKubernetesResource object(String document, KubernetesSerialization yaml) {
+    private static GenericKubernetesResource parseObject(String document, KubernetesSerialization yaml) {
         boolean isObject = yaml.unmarshal(document, Object.class) instanceof Map<?, ?> fields
                 && fields.keySet().containsAll(Set.of("apiVersion", "kind", "metadata"));
         if (!isObject) {
@@ -43,7 +43,7 @@ final class Manifest {
         return yaml.unmarshal(document, GenericKubernetesResource.class);
     }
 
-    private static String file(String name, Class<?> test) {
+    private static String readFile(String name, Class<?> test) {
         try (InputStream in = test.getResourceAsStream(name)) {
             if (in == null) {
                 String expected = name.startsWith("/")

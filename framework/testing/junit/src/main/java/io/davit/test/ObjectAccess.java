@@ -29,13 +29,13 @@ record ObjectAccess(
         this(client, serialization, new ConcurrentHashMap<>());
     }
 
-    Resource<GenericKubernetesResource> at(ObjectRef objectRef) {
-        return all(objectRef.apiVersion(), objectRef.kind(), objectRef.namespace())
+    Resource<GenericKubernetesResource> resource(ObjectRef objectRef) {
+        return resources(objectRef.apiVersion(), objectRef.kind(), objectRef.namespace())
                 .withName(objectRef.name());
     }
 
     NonNamespaceOperation<GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
-            all(String apiVersion, String kind, @Nullable String namespace) {
+            resources(String apiVersion, String kind, @Nullable String namespace) {
         var resources = client.genericKubernetesResources(
                 kinds.computeIfAbsent(apiVersion + "/" + kind, any -> discover(apiVersion, kind)));
         return namespace == null ? resources : resources.inNamespace(namespace);
@@ -53,7 +53,7 @@ record ObjectAccess(
                                 .formatted(kind, apiVersion)));
     }
 
-    GenericKubernetesResource tree(HasMetadata object) {
+    GenericKubernetesResource toGeneric(HasMetadata object) {
         return serialization.convertValue(object, GenericKubernetesResource.class);
     }
 

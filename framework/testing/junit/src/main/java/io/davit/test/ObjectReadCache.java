@@ -11,7 +11,7 @@ final class ObjectReadCache {
 
     private final SharedCluster cluster;
     private final ObjectAccess objects;
-    private final Map<ObjectRef, Optional<GenericKubernetesResource>> read = new HashMap<>();
+    private final Map<ObjectRef, Optional<GenericKubernetesResource>> cache = new HashMap<>();
     private OptionalLong revision = OptionalLong.empty();
 
     ObjectReadCache(SharedCluster cluster, ObjectAccess objects) {
@@ -20,13 +20,14 @@ final class ObjectReadCache {
     }
 
     /** Returns the current state of an object. */
-    synchronized Optional<GenericKubernetesResource> at(ObjectRef objectRef) {
+    synchronized Optional<GenericKubernetesResource> get(ObjectRef objectRef) {
         OptionalLong now = cluster.revision();
         if (now.isEmpty() || !now.equals(revision)) {
-            read.clear();
+            cache.clear();
             revision = now;
         }
-        return read.computeIfAbsent(
-                objectRef, any -> Optional.ofNullable(objects.at(objectRef).get()));
+        return cache.computeIfAbsent(
+                objectRef,
+                any -> Optional.ofNullable(objects.resource(objectRef).get()));
     }
 }

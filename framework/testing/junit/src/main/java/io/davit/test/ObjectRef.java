@@ -28,7 +28,7 @@ record ObjectRef(String apiVersion, String kind, @Nullable String namespace, Str
                 object.getMetadata().getName());
     }
 
-    boolean isOf(Class<? extends HasMetadata> type) {
+    boolean hasKind(Class<? extends HasMetadata> type) {
         return apiVersion.equals(HasMetadata.getApiVersion(type)) && kind.equals(HasMetadata.getKind(type));
     }
 

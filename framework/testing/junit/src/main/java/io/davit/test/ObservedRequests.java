@@ -23,14 +23,15 @@ import tools.jackson.databind.JsonNode;
  * Observes the operators' requests on the client side: which application code sends them and, on clusters that do not
  * report it, whether they were authorized.
  *
- * @param base the path prefix of the API server's URL
- * @param isOfApplication tests whether a class belongs to the application or the test
- * @param decides whether this is the only source of authorization results
+ * @param basePath the path prefix of the API server's URL
+ * @param isApplicationClass tests whether a class belongs to the application or the test
+ * @param recordsDecisions whether this is the only source of authorization results
  */
-record ObservedRequests(AccountRequests requests, String base, Predicate<Class<?>> isOfApplication, boolean decides)
+record ObservedRequests(
+        AccountRequests requests, String basePath, Predicate<Class<?>> isApplicationClass, boolean recordsDecisions)
         implements Interceptor {
 
-    private static final String RBAC = "rbac.authorization.k8s.io";
+    private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
     private static final int CREATED = 201;
     private static final int FORBIDDEN = 403;
     private static final Set<String> UPSERT_VERBS = Set.of("patch", "update");
@@ -42,7 +43,7 @@ record ObservedRequests(AccountRequests requests, String base, Predicate<Class<?
 
     private Optional<Caller> caller() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> frames.filter(frame -> isOfApplication.test(frame.getDeclaringClass()))
+                .walk(frames -> frames.filter(frame -> isApplicationClass.test(frame.getDeclaringClass()))
                         .findFirst()
                         .map(frame -> Caller.of(
                                 frame.getDeclaringClass(),
@@ -53,11 +54,11 @@ record ObservedRequests(AccountRequests requests, String base, Predicate<Class<?
     @Override
     public void after(HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
         action(request).ifPresent(action -> {
-            if (decides) {
+            if (recordsDecisions) {
                 recordResponse(action, response.code());
             }
-            if (response.code() == FORBIDDEN && action.group().equals(RBAC) && requests.isGranted(action)) {
-                requests.rejected(escalationAction(action, request.bodyString()));
+            if (response.code() == FORBIDDEN && action.group().equals(RBAC_GROUP) && requests.isGranted(action)) {
+                requests.recordDenied(escalationAction(action, request.bodyString()));
             }
         });
     }
@@ -68,7 +69,7 @@ record ObservedRequests(AccountRequests requests, String base, Predicate<Class<?
         return write.resource().endsWith("bindings")
                 ? new Action.OnResource(
                         "bind",
-                        RBAC,
+                        RBAC_GROUP,
                         role.path("kind").asString("").equals("Role") ? "roles" : "clusterroles",
                         "",
                         write.namespace(),
@@ -84,20 +85,20 @@ record ObservedRequests(AccountRequests requests, String base, Predicate<Class<?
         boolean isUpsert =
                 UPSERT_VERBS.contains(action.verb()) && action.subresource().isEmpty();
         if (code != FORBIDDEN) {
-            requests.allowed(action);
+            requests.recordAllowed(action);
             if (code == CREATED && isUpsert) {
-                requests.allowed(action.withVerb("create"));
+                requests.recordAllowed(action.withVerb("create"));
             }
         } else if (!requests.isGranted(action)) {
-            requests.rejected(action);
+            requests.recordDenied(action);
         } else if (isUpsert && !requests.isGranted(action.withVerb("create"))) {
-            requests.rejected(action.withVerb("create"));
+            requests.recordDenied(action.withVerb("create"));
         }
     }
 
     private Optional<Action.OnResource> action(HttpRequest request) {
         URI uri = request.uri();
-        String path = uri.getPath().startsWith(base) ? uri.getPath().substring(base.length()) : uri.getPath();
+        String path = uri.getPath().startsWith(basePath) ? uri.getPath().substring(basePath.length()) : uri.getPath();
         return RequestInfo.of(request.method(), path, Query.parse(uri.getRawQuery()))
                                 .action()
                         instanceof Action.OnResource on

@@ -39,7 +39,7 @@ final class OperatorAccount implements DisposableBean {
     /** The account's role while tests record the permissions that it needs. */
     private static final String UNRESTRICTED_ROLE = "cluster-admin";
 
-    private static final String RBAC = "rbac.authorization.k8s.io";
+    private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
 
     /** The requested token lifetime, which is long because tests advance the clock. Clusters may grant less. */
     private static final Duration TOKEN_TTL = Duration.ofDays(36_500);
@@ -47,7 +47,7 @@ final class OperatorAccount implements DisposableBean {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int POLL_MILLIS = 20;
 
-    private final KubernetesClient administrator;
+    private final KubernetesClient adminClient;
     private final String name;
     private final List<Permission> permissions;
     private final boolean unrestricted;
@@ -61,12 +61,12 @@ final class OperatorAccount implements DisposableBean {
      * @param unrestricted whether the account gets all permissions
      */
     OperatorAccount(
-            KubernetesClient administrator, String name, Collection<Permission> permissions, boolean unrestricted) {
-        this.administrator = administrator;
+            KubernetesClient adminClient, String name, Collection<Permission> permissions, boolean unrestricted) {
+        this.adminClient = adminClient;
         this.name = name;
         // The test's namespace is both the watched one and the operator's own.
         this.permissions = RbacGenerator.merge(permissions.stream()
-                .map(each -> each.scope() == PermissionScope.OWN ? each.in(PermissionScope.WATCHED) : each)
+                .map(each -> each.scope() == PermissionScope.OWN ? each.withScope(PermissionScope.WATCHED) : each)
                 .toList());
         this.unrestricted = unrestricted;
     }
@@ -101,11 +101,11 @@ final class OperatorAccount implements DisposableBean {
             create(role(role, PermissionScope.CLUSTER));
             create(clusterRoleBinding(role, role));
         }
-        return onlyWith(token(), config);
+        return withTokenOnly(token(), config);
     }
 
     private String token() {
-        return administrator
+        return adminClient
                 .serviceAccounts()
                 .inNamespace(NAMESPACE)
                 .withName(name)
@@ -121,7 +121,7 @@ final class OperatorAccount implements DisposableBean {
     /**
      * Drops the administrator's credentials, because the API server ignores the token if there is a client certificate.
      */
-    private static Config onlyWith(String token, Config config) {
+    private static Config withTokenOnly(String token, Config config) {
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl(config.getMasterUrl())
                 .withNamespace(config.getNamespace())
@@ -139,16 +139,16 @@ final class OperatorAccount implements DisposableBean {
     }
 
     /** Grants the permissions in the watched namespace, once it exists. */
-    void admit() {
+    void grantInNamespace() {
         if (has(PermissionScope.WATCHED)) {
             create(role(name, PermissionScope.WATCHED));
-            administrator
+            adminClient
                     .resource(new RoleBindingBuilder()
                             .withMetadata(metadata(name))
                             .editMetadata()
                             .withNamespace(name)
                             .endMetadata()
-                            .withRoleRef(reference(name))
+                            .withRoleRef(roleRef(name))
                             .withSubjects(subject())
                             .build())
                     .create();
@@ -179,7 +179,7 @@ final class OperatorAccount implements DisposableBean {
 
     private boolean isGranted(Permission permission) {
         String[] resource = permission.resource().split("/", 2);
-        return administrator
+        return adminClient
                 .authorization()
                 .v1()
                 .subjectAccessReview()
@@ -216,7 +216,7 @@ final class OperatorAccount implements DisposableBean {
     void revokeClusterWide() {
         HasMetadata binding = clusterWideBinding;
         if (binding != null) {
-            administrator.resource(binding).delete();
+            adminClient.resource(binding).delete();
             created.remove(binding);
             clusterWideBinding = null;
         }
@@ -244,7 +244,7 @@ final class OperatorAccount implements DisposableBean {
     private HasMetadata clusterRoleBinding(String binding, String role) {
         return new ClusterRoleBindingBuilder()
                 .withMetadata(metadata(binding))
-                .withRoleRef(reference(role))
+                .withRoleRef(roleRef(role))
                 .withSubjects(subject())
                 .build();
     }
@@ -253,8 +253,8 @@ final class OperatorAccount implements DisposableBean {
         return new Subject(null, "ServiceAccount", name, NAMESPACE);
     }
 
-    private static RoleRef reference(String role) {
-        return new RoleRef(RBAC, "ClusterRole", role);
+    private static RoleRef roleRef(String role) {
+        return new RoleRef(RBAC_GROUP, "ClusterRole", role);
     }
 
     private static ObjectMeta metadata(String name) {
@@ -265,14 +265,14 @@ final class OperatorAccount implements DisposableBean {
     }
 
     private void create(HasMetadata object) {
-        administrator.resource(object).create();
+        adminClient.resource(object).create();
         created.add(object);
     }
 
     /** Called after the operators have stopped. */
     @Override
     public void destroy() {
-        created.reversed().forEach(object -> administrator.resource(object).delete());
+        created.reversed().forEach(object -> adminClient.resource(object).delete());
         created.clear();
     }
 }

@@ -26,7 +26,7 @@ import org.springframework.test.context.MergedContextConfiguration;
  */
 record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) implements ContextCustomizer {
 
-    private static final String NAMESPACES = "davit.operator.namespaces";
+    private static final String NAMESPACES_PROPERTY = "davit.operator.namespaces";
 
     @Override
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
@@ -34,7 +34,7 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
         PreparedProcess process = PreparedProcess.current();
         String namespace = TestNamespace.nameFor(testClass);
         Map<String, Object> properties = new ConcurrentHashMap<>(Map.of(
-                NAMESPACES,
+                NAMESPACES_PROPERTY,
                 namespace,
                 "davit.operator.enabled",
                 true,
@@ -62,8 +62,8 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
             properties.put(TestWebhooks.ENABLED, false); // the context of the test class serves them
             process.classFiles().register(beans);
             context.addBeanFactoryPostProcessor(process);
-            context.addBeanFactoryPostProcessor(
-                    any -> process.environment().ifPresent(found -> properties.put(NAMESPACES, found.namespace())));
+            context.addBeanFactoryPostProcessor(any ->
+                    process.environment().ifPresent(found -> properties.put(NAMESPACES_PROPERTY, found.namespace())));
             return;
         }
         TestWebhooks webhooks = new TestWebhooks(cluster, namespace, properties);
@@ -138,7 +138,7 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                 testClass,
                 new ObjectAccess(
                         cluster.client(), beans.getBean(KubernetesJson.class).serialization()),
-                cluster.definitions(),
+                cluster.crds(),
                 cluster.runsPods(),
                 cluster.collectsGarbage(),
                 cluster.timeout(),

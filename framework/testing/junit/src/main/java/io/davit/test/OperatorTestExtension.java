@@ -79,7 +79,7 @@ final class OperatorTestExtension implements BeforeAllCallback, TestInstancePost
         ApplicationContext application = SpringExtension.getApplicationContext(context);
         TestCluster cluster = application.getBean(TestCluster.class);
         return parameter.getParameter().getType() == KubernetesClient.class
-                ? application.getBean(AdministratorClient.class).in(cluster.namespace())
+                ? application.getBean(AdministratorClient.class).forNamespace(cluster.namespace())
                 : cluster;
     }
 }

@@ -27,7 +27,7 @@ final class OperatorTestLifecycle implements TestExecutionListener {
     public void afterTestMethod(TestContext context) {
         if (TestContextAnnotationUtils.hasAnnotation(context.getTestClass(), OperatorTest.class)
                 && context.hasApplicationContext()) {
-            DeniedRequests.reject(
+            DeniedRequests.assertNone(
                     context.getApplicationContext().getBean(TestRun.class).operators());
         }
     }
@@ -41,7 +41,7 @@ final class OperatorTestLifecycle implements TestExecutionListener {
                 && context.hasApplicationContext()) {
             TestNamespace namespace = context.getApplicationContext().getBean(TestNamespace.class);
             context.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
-            namespace.reject(); // An exception thrown while the context closes would only be logged.
+            namespace.assertNoDenials(); // An exception thrown while the context closes would only be logged.
         }
     }
 }

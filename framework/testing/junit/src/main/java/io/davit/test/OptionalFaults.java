@@ -18,8 +18,8 @@ record OptionalFaults(FaultPlan run, boolean endsWithDependents) {
 
     List<PlannedFault> of(OptionalFault kind) {
         return switch (kind) {
-            case UNREADABLE_NEIGHBOR -> neighbors();
-            case RESTORED_DEPENDENTS -> restores();
+            case UNREADABLE_NEIGHBOR -> unreadableNeighborFaults();
+            case RESTORED_DEPENDENTS -> restoreFaults();
             case RESTART_BETWEEN_CHANGES -> restarts();
         };
     }
@@ -33,14 +33,14 @@ record OptionalFaults(FaultPlan run, boolean endsWithDependents) {
         };
     }
 
-    private List<PlannedFault> neighbors() {
+    private List<PlannedFault> unreadableNeighborFaults() {
         return run.neighbors().stream()
                 .flatMap(neighbor -> Stream.of(Fault.UNREADABLE_IN_LIST, Fault.UNREADABLE_IN_WATCH)
                         .map(fault -> new PlannedFault(fault, neighbor, 1)))
                 .toList();
     }
 
-    private List<PlannedFault> restores() {
+    private List<PlannedFault> restoreFaults() {
         List<PlannedFault> faults = new ArrayList<>();
         if (run.objects().stream().anyMatch(Write::mayCreate)) {
             run.changes().stream()

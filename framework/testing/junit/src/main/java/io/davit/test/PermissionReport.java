@@ -26,7 +26,7 @@ final class PermissionReport {
     private static final Logger LOG = LoggerFactory.getLogger(PermissionReport.class);
 
     private final boolean recording = TestSettings.recordsPermissions();
-    private final Path file = PermissionsFile.in(Path.of(""));
+    private final Path file = PermissionsFile.locate(Path.of(""));
     private final List<TestedPermissions> tested = new ArrayList<>();
 
     /** Returns the permissions for the next test class. */
@@ -70,7 +70,7 @@ final class PermissionReport {
     private void update() {
         RecordedPermissions before = PermissionsFile.read(file);
         RecordedPermissions after =
-                before.update(all(TestedPermissions::declared), unused(), all(TestedPermissions::ungranted));
+                before.update(collect(TestedPermissions::declared), unused(), collect(TestedPermissions::ungranted));
         if (!after.equals(before)) {
             PermissionsFile.write(file, after);
             LOG.info("Updated {} with the permissions that the tests recorded", file);
@@ -89,18 +89,18 @@ final class PermissionReport {
                         .collect(Collectors.toSet());
                 used.merge(
                         permission,
-                        Set.copyOf(permission.without(verbs).verbs()),
+                        Set.copyOf(permission.withoutVerbs(verbs).verbs()),
                         (one, other) ->
                                 Stream.concat(one.stream(), other.stream()).collect(Collectors.toSet()));
             });
         }
         return used.entrySet().stream()
-                .map(each -> each.getKey().without(each.getValue()))
+                .map(each -> each.getKey().withoutVerbs(each.getValue()))
                 .filter(permission -> !permission.verbs().isEmpty())
                 .toList();
     }
 
-    private List<Permission> all(Function<TestedPermissions, Collection<Permission>> extractor) {
+    private List<Permission> collect(Function<TestedPermissions, Collection<Permission>> extractor) {
         return tested.stream().flatMap(each -> extractor.apply(each).stream()).toList();
     }
 }

@@ -23,7 +23,7 @@ final class ProcessPool implements AutoCloseable {
     }
 
     /** Keeps a running process for the next run. */
-    synchronized void leave(OperatorProcess process) {
+    synchronized void release(OperatorProcess process) {
         reusable = process;
     }
 

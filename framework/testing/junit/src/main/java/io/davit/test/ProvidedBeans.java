@@ -28,7 +28,8 @@ record ProvidedBeans(Map<String, Object> byName) implements BeanFactoryPostProce
         Map<String, Object> byName = new LinkedHashMap<>();
         Stream.concat(
                         BeanOverrideHandler.forTestClass(test).stream().flatMap(each -> names(each, beans)),
-                        Arrays.stream(beans.getBeanDefinitionNames()).filter(name -> isOf(test, name, beans)))
+                        Arrays.stream(beans.getBeanDefinitionNames())
+                                .filter(name -> isDeclaredByTest(test, name, beans)))
                 .forEach(name -> byName.put(name, beans.getBean(name)));
         return new ProvidedBeans(byName);
     }
@@ -43,7 +44,7 @@ record ProvidedBeans(Map<String, Object> byName) implements BeanFactoryPostProce
         return field != null && names.contains(field.getName()) ? Stream.of(field.getName()) : names.stream();
     }
 
-    private static boolean isOf(Class<?> test, String name, ConfigurableListableBeanFactory beans) {
+    private static boolean isDeclaredByTest(Class<?> test, String name, ConfigurableListableBeanFactory beans) {
         String factory = beans.getBeanDefinition(name).getFactoryBeanName();
         Class<?> configuration = factory == null ? null : beans.getType(factory, false);
         Class<?> type = beans.getType(name, false);

@@ -25,39 +25,39 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     /** Includes whitespace, punctuation and non-ASCII characters that careless code splits on or drops. */
-    private static final List<String> TEXTS =
+    private static final List<String> SAMPLE_STRINGS =
             List.of("a", "blue", "two words", "x=1", "a/b:c", "4", "true", "Größe", "船", "-", "a,b;c", "  edges  ");
 
     private static final int MAX_DEPTH = 3;
     private static final int MAX_ITEMS = 3;
 
-    JsonNode value(JSONSchemaProps schema, String path) {
-        return value(schema, path, 0);
+    JsonNode randomValue(JSONSchemaProps schema, String path) {
+        return randomValue(schema, path, 0);
     }
 
-    private JsonNode value(JSONSchemaProps schema, String path, int depth) {
+    private JsonNode randomValue(JSONSchemaProps schema, String path, int depth) {
         Function<RandomGenerator, ?> generator = generators.get(path);
         if (generator != null && "string".equals(schema.getType())) {
             return JSON.textNode(String.valueOf(generator.apply(random)));
         }
         if (schema.getEnum() != null && !schema.getEnum().isEmpty()) {
-            return any(schema.getEnum());
+            return pick(schema.getEnum());
         }
         if (Boolean.TRUE.equals(schema.getXKubernetesIntOrString())) {
             return JSON.textNode(String.valueOf(1 + random.nextInt(9)));
         }
         return switch (Objects.requireNonNullElse(schema.getType(), "")) {
-            case "object" -> object(schema, path, depth);
-            case "array" -> array(schema, path, depth);
+            case "object" -> randomObject(schema, path, depth);
+            case "array" -> randomArray(schema, path, depth);
             case "boolean" -> JSON.booleanNode(random.nextBoolean());
-            case "integer" -> JSON.numberNode(number(schema).longValue());
-            case "number" -> JSON.numberNode(number(schema).doubleValue());
-            case "string" -> JSON.textNode(text(schema, path));
+            case "integer" -> JSON.numberNode(randomNumber(schema).longValue());
+            case "number" -> JSON.numberNode(randomNumber(schema).doubleValue());
+            case "string" -> JSON.textNode(randomString(schema, path));
             default -> JSON.objectNode().put("any", random.nextInt());
         };
     }
 
-    private ObjectNode object(JSONSchemaProps schema, String path, int depth) {
+    private ObjectNode randomObject(JSONSchemaProps schema, String path, int depth) {
         ObjectNode object = JSON.objectNode();
         Optional.ofNullable(schema.getProperties()).orElse(Map.of()).forEach((name, field) -> {
             String at = path.isEmpty() ? name : path + "." + name;
@@ -66,19 +66,20 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
                             || field.getDefault() != null
                             || generators.containsKey(at);
             if (isNeeded || random.nextInt(Math.max(1, depth * depth) + 1) == 0) {
-                object.set(name, value(field, at, depth + 1));
+                object.set(name, randomValue(field, at, depth + 1));
             }
         });
         if (schema.getAdditionalProperties() != null
                 && schema.getAdditionalProperties().getSchema() != null) {
             for (int i = random.nextInt(MAX_ITEMS); i > 0; i--) {
-                object.set("key-" + i, value(schema.getAdditionalProperties().getSchema(), path + ".*", depth + 1));
+                object.set(
+                        "key-" + i, randomValue(schema.getAdditionalProperties().getSchema(), path + ".*", depth + 1));
             }
         }
         return object;
     }
 
-    private ArrayNode array(JSONSchemaProps schema, String path, int depth) {
+    private ArrayNode randomArray(JSONSchemaProps schema, String path, int depth) {
         ArrayNode array = JSON.arrayNode();
         long min = Objects.requireNonNullElse(schema.getMinItems(), 0L);
         long max = Math.min(
@@ -86,19 +87,19 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
                 min + (depth > MAX_DEPTH ? 1 : MAX_ITEMS));
         long size = min + random.nextLong(max - min + 1);
         while (array.size() < size) {
-            array.add(value(schema.getItems().getSchema(), path + "[]", depth + 1));
+            array.add(randomValue(schema.getItems().getSchema(), path + "[]", depth + 1));
         }
         return array;
     }
 
-    private BigDecimal number(JSONSchemaProps schema) {
+    private BigDecimal randomNumber(JSONSchemaProps schema) {
         long min = (long) Math.ceil(Objects.requireNonNullElse(schema.getMinimum(), -1000.0));
         long max = (long) Math.floor(Objects.requireNonNullElse(schema.getMaximum(), Math.max(min, 0) + 1000.0));
         long edge = Boolean.TRUE.equals(schema.getExclusiveMinimum()) ? 1 : 0;
         return BigDecimal.valueOf(random.nextLong(min + edge, Math.max(min + edge, max) + 1));
     }
 
-    private String text(JSONSchemaProps schema, String path) {
+    private String randomString(JSONSchemaProps schema, String path) {
         if (schema.getPattern() != null) {
             return stringMatching(Pattern.compile(schema.getPattern()), path);
         }
@@ -108,7 +109,7 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
         }
         long min = Objects.requireNonNullElse(schema.getMinLength(), 0L);
         long max = Objects.requireNonNullElse(schema.getMaxLength(), Long.MAX_VALUE);
-        String text = TEXTS.get(random.nextInt(TEXTS.size()));
+        String text = SAMPLE_STRINGS.get(random.nextInt(SAMPLE_STRINGS.size()));
         while (text.length() < min) {
             text += "x";
         }
@@ -116,8 +117,9 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
     }
 
     private String stringMatching(Pattern pattern, String path) {
-        List<String> possible =
-                TEXTS.stream().filter(text -> pattern.matcher(text).find()).toList();
+        List<String> possible = SAMPLE_STRINGS.stream()
+                .filter(text -> pattern.matcher(text).find())
+                .toList();
         if (possible.isEmpty()) {
             throw new IllegalArgumentException(
                     "%s has a pattern, so provide a generator for it: .with(\"%s\", random -> …)"
@@ -136,7 +138,7 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
         };
     }
 
-    private JsonNode any(List<JsonNode> values) {
+    private JsonNode pick(List<JsonNode> values) {
         return values.get(random.nextInt(values.size()));
     }
 }

@@ -19,9 +19,9 @@ record ReadyCondition(boolean isTrue, String reason, String message) {
     /** Returns the condition for the object's current generation, ignoring a stale one. */
     static Optional<ReadyCondition> of(GenericKubernetesResource object) {
         long generation = Objects.requireNonNullElse(object.getMetadata().getGeneration(), 0L);
-        return all(object).stream()
+        return conditionsOf(object).stream()
                 .filter(each -> "Ready".equals(each.get("type")))
-                .filter(each -> observed(object, each) >= generation)
+                .filter(each -> observedGeneration(object, each) >= generation)
                 .findFirst()
                 .map(each -> new ReadyCondition(
                         "True".equals(each.get("status")), text(each.get("reason")), text(each.get("message"))));
@@ -36,13 +36,13 @@ record ReadyCondition(boolean isTrue, String reason, String message) {
                 .build();
     }
 
-    static List<Map<String, Object>> all(GenericKubernetesResource object) {
+    static List<Map<String, Object>> conditionsOf(GenericKubernetesResource object) {
         List<Map<String, Object>> conditions = object.get("status", "conditions");
         return conditions == null ? List.of() : conditions;
     }
 
     /** Returns the condition's observed generation. A condition without one counts as current. */
-    private static long observed(GenericKubernetesResource object, Map<String, Object> condition) {
+    private static long observedGeneration(GenericKubernetesResource object, Map<String, Object> condition) {
         @Nullable Object conditionGeneration = condition.get("observedGeneration");
         @Nullable Object all = object.get("status", "observedGeneration");
         return (conditionGeneration == null ? all : conditionGeneration) instanceof Number observed

@@ -15,7 +15,7 @@ import java.util.Set;
 record RecordingAuthorizer(Authorizer usual, Map<String, AccountRequests> accounts) implements Authorizer {
 
     /** The admission plugins that reject a request unless the user has additional permissions. */
-    private static final Set<Class<?>> STRICT =
+    private static final Set<Class<?>> AUTHORIZING_PLUGINS =
             Set.of(CreateOnUpdateAuthorization.class, OwnerReferencesPermissionEnforcement.class);
 
     @Override
@@ -35,9 +35,9 @@ record RecordingAuthorizer(Authorizer usual, Map<String, AccountRequests> accoun
     private static void recordRequest(AccountRequests requests, Action.OnResource action, boolean allowed) {
         boolean isRequest = !action.version().isEmpty();
         if (allowed && (isRequest || !isCalledFrom(Set.of(Reviews.class)))) {
-            requests.allowed(action);
-        } else if (!allowed && (isRequest || isCalledFrom(STRICT))) {
-            requests.rejected(action);
+            requests.recordAllowed(action);
+        } else if (!allowed && (isRequest || isCalledFrom(AUTHORIZING_PLUGINS))) {
+            requests.recordDenied(action);
         }
     }
 

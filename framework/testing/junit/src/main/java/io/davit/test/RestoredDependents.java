@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> backup) {
 
-    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    private static final PatchContext MERGE_PATCH = PatchContext.of(PatchType.JSON_MERGE);
     private static final List<String> JOB_UID_LABELS = List.of("controller-uid", "batch.kubernetes.io/controller-uid");
 
     /** Call while the operators are down. */
@@ -29,7 +29,7 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
                 objects,
                 dependents.stream()
                         .flatMap(objectRef ->
-                                Stream.ofNullable(objects.at(objectRef).get()))
+                                Stream.ofNullable(objects.resource(objectRef).get()))
                         .filter(object -> !object.isMarkedForDeletion())
                         .toList());
         restored.backup.reversed().forEach(restored::delete);
@@ -40,8 +40,8 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
     /** @throws AssertionError if the operators have replaced the data of a restored Secret, such as a generated password */
     void verifySecrets() {
         for (GenericKubernetesResource before : backup) {
-            GenericKubernetesResource now = is(before, "v1", "Secret")
-                    ? objects.at(ObjectRef.of(before)).get()
+            GenericKubernetesResource now = hasKind(before, "v1", "Secret")
+                    ? objects.resource(ObjectRef.of(before)).get()
                     : null;
             if (now != null && !Objects.equals(before.get("data"), now.get("data"))) {
                 throw new AssertionError("the operators replaced the data of the restored " + ObjectRef.of(before));
@@ -50,10 +50,10 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
     }
 
     private void delete(GenericKubernetesResource object) {
-        var resource = objects.at(ObjectRef.of(object));
-        if (is(object, "v1", "Namespace")) {
+        var resource = objects.resource(ObjectRef.of(object));
+        if (hasKind(object, "v1", "Namespace")) {
             // Its content would be deleted with it, so it only loses its owners.
-            resource.patch(MERGE, "{\"metadata\":{\"ownerReferences\":null}}");
+            resource.patch(MERGE_PATCH, "{\"metadata\":{\"ownerReferences\":null}}");
             return;
         }
         resource.withGracePeriod(0).delete();
@@ -65,23 +65,25 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
     }
 
     private void create(GenericKubernetesResource object) {
-        if (is(object, "v1", "Namespace")) {
+        if (hasKind(object, "v1", "Namespace")) {
             return;
         }
         ObjectNode copy = objects.serialization().convertValue(object, ObjectNode.class);
         copy.withObjectProperty("metadata").retain("name", "namespace", "labels", "annotations", "finalizers");
-        if (is(object, "batch/v1", "Job") && !copy.at("/spec/manualSelector").asBoolean()) {
+        if (hasKind(object, "batch/v1", "Job")
+                && !copy.at("/spec/manualSelector").asBoolean()) {
             // The API server derives these from the new UID.
             copy.withObjectProperty("spec").remove("selector");
             copy.withObject("/metadata/labels").remove(JOB_UID_LABELS);
             copy.withObject("/spec/template/metadata/labels").remove(JOB_UID_LABELS);
         }
-        if (copy.at("/spec/claimRef") instanceof ObjectNode claim && is(object, "v1", "PersistentVolume")) {
+        if (copy.at("/spec/claimRef") instanceof ObjectNode claim && hasKind(object, "v1", "PersistentVolume")) {
             claim.remove(List.of("uid", "resourceVersion"));
         }
         JsonNode status = copy.get("status");
         ObjectRef objectRef = ObjectRef.of(object);
-        GenericKubernetesResource created = objects.all(objectRef.apiVersion(), objectRef.kind(), objectRef.namespace())
+        GenericKubernetesResource created = objects.resources(
+                        objectRef.apiVersion(), objectRef.kind(), objectRef.namespace())
                 .resource(objects.serialization().convertValue(copy, GenericKubernetesResource.class))
                 .create();
         if (status instanceof ObjectNode fields && !fields.isEmpty()) {
@@ -96,9 +98,9 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
     private void patchIfFound(ObjectRef objectRef, String subresource, String patch) {
         try {
             if (subresource.isEmpty()) {
-                objects.at(objectRef).patch(MERGE, patch);
+                objects.resource(objectRef).patch(MERGE_PATCH, patch);
             } else {
-                objects.at(objectRef).subresource(subresource).patch(MERGE, patch);
+                objects.resource(objectRef).subresource(subresource).patch(MERGE_PATCH, patch);
             }
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
@@ -107,7 +109,7 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
         }
     }
 
-    private static boolean is(GenericKubernetesResource object, String apiVersion, String kind) {
+    private static boolean hasKind(GenericKubernetesResource object, String apiVersion, String kind) {
         return object.getApiVersion().equals(apiVersion) && object.getKind().equals(kind);
     }
 }

@@ -42,8 +42,8 @@ public final class RoundTrip {
 
     private final ObjectMapper mapper = new KubernetesJson().mapper();
     private final ConversionReviews conversions = new ConversionReviews(mapper);
-    private final Class<? extends CustomResource<?, ?>> stored;
-    private final Class<? extends CustomResource<?, ?>> other;
+    private final Class<? extends CustomResource<?, ?>> storageVersion;
+    private final Class<? extends CustomResource<?, ?>> otherVersion;
     private final Map<String, Function<RandomGenerator, ?>> generators = new HashMap<>();
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // The interface's type parameters guarantee the types.
@@ -54,9 +54,9 @@ public final class RoundTrip {
             throw new IllegalArgumentException(
                     conversion.getClass().getSimpleName() + " does not declare the type arguments of Conversion");
         }
-        stored = (Class<? extends CustomResource<?, ?>>) versions[0];
-        other = (Class<? extends CustomResource<?, ?>>) versions[1];
-        conversions.add(conversion, (Class) stored, (Class) other);
+        storageVersion = (Class<? extends CustomResource<?, ?>>) versions[0];
+        otherVersion = (Class<? extends CustomResource<?, ?>>) versions[1];
+        conversions.add(conversion, (Class) storageVersion, (Class) otherVersion);
     }
 
     public static RoundTrip of(Conversion<?, ?> conversion) {
@@ -76,9 +76,9 @@ public final class RoundTrip {
     /** Converts 10,000 objects of each version. */
     public void verify() {
         CustomResourceDefinition definition =
-                CrdGenerator.of(List.of(stored, other)).getFirst();
-        verify(definition, stored, other);
-        verify(definition, other, stored);
+                CrdGenerator.of(List.of(storageVersion, otherVersion)).getFirst();
+        verify(definition, storageVersion, otherVersion);
+        verify(definition, otherVersion, storageVersion);
     }
 
     /** @deprecated use {@link #verify()} */
@@ -97,7 +97,7 @@ public final class RoundTrip {
                 .getOpenAPIV3Schema();
         RandomObjects objects = new RandomObjects(new Random(SEED), generators);
         for (int i = 0; i < OBJECT_COUNT; i++) {
-            ObjectNode object = (ObjectNode) objects.value(schema, "");
+            ObjectNode object = (ObjectNode) objects.randomValue(schema, "");
             object.put("apiVersion", HasMetadata.getApiVersion(from)).put("kind", HasMetadata.getKind(from));
             object.putObject("metadata").put("name", "object-" + i);
             check(object, from, to);
@@ -107,8 +107,8 @@ public final class RoundTrip {
     private void check(ObjectNode object, Class<?> from, Class<?> to) {
         try {
             ObjectNode converted = conversions.convert(object, HasMetadata.getApiVersion(to));
-            JsonNode expected = asWritten(object, from);
-            JsonNode roundTripped = asWritten(conversions.convert(converted, HasMetadata.getApiVersion(from)), from);
+            JsonNode expected = normalize(object, from);
+            JsonNode roundTripped = normalize(conversions.convert(converted, HasMetadata.getApiVersion(from)), from);
             if (!roundTripped.equals(expected)) {
                 throw new AssertionError("%s loses data in a conversion to %s and back:%n%s%nbecomes%n%s%nand then%n%s"
                         .formatted(
@@ -130,7 +130,7 @@ public final class RoundTrip {
     /**
      * Normalizes an object through its class: a quantity of 1 becomes a string, and an absent boolean becomes false.
      */
-    private JsonNode asWritten(ObjectNode object, Class<?> type) throws JsonProcessingException {
+    private JsonNode normalize(ObjectNode object, Class<?> type) throws JsonProcessingException {
         return mapper.valueToTree(mapper.treeToValue(object, type));
     }
 }

@@ -21,30 +21,30 @@ final class RunRecorder implements RunObserver {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Kinds that hold no data, and that controllers replace routinely. */
-    private static final Set<String> REPLACEABLE = Set.of("Pod", "EndpointSlice");
+    private static final Set<String> REPLACEABLE_KINDS = Set.of("Pod", "EndpointSlice");
 
     private final RunHistory history = new RunHistory();
     private final String namespace;
     private final Supplier<Ending> externalState;
-    private final Runnable onDeath;
+    private final Runnable onCrash;
     private int runningCalls;
 
     /** @param externalState reads the state of the fakes */
-    RunRecorder(String namespace, Supplier<Ending> externalState, Runnable onDeath) {
+    RunRecorder(String namespace, Supplier<Ending> externalState, Runnable onCrash) {
         this.namespace = namespace;
         this.externalState = externalState;
-        this.onDeath = onDeath;
+        this.onCrash = onCrash;
     }
 
     @Override
     public void died() {
-        onDeath.run();
+        onCrash.run();
     }
 
     @Override
     public void wrote(Write write, byte[] response) {
-        readOutside(false);
-        if (!write.part().isEmpty() || REPLACEABLE.contains(write.kind())) {
+        readExternalState(false);
+        if (!write.part().isEmpty() || REPLACEABLE_KINDS.contains(write.kind())) {
             return;
         }
         if (write.verb().equals("delete")) {
@@ -63,18 +63,18 @@ final class RunRecorder implements RunObserver {
 
     @Override
     public synchronized void callStarted() {
-        readOutside(false);
+        readExternalState(false);
         runningCalls++;
     }
 
     @Override
     public synchronized void callEnded() {
         runningCalls--;
-        readOutside(false);
+        readExternalState(false);
     }
 
     void beforeTestStep() {
-        readOutside(true);
+        readExternalState(true);
     }
 
     void recordApply(JsonNode object) {
@@ -83,13 +83,13 @@ final class RunRecorder implements RunObserver {
 
     /** Returns the history up to this final state. */
     RunHistory.Snapshot history(Ending finalState) {
-        readOutside(false);
+        readExternalState(false);
         finalState.items().forEach(history::exists);
         return history.snapshot();
     }
 
     /** Skips the transient states within a call, which only some runs would see. */
-    private synchronized void readOutside(boolean atTestStep) {
+    private synchronized void readExternalState(boolean atTestStep) {
         try {
             if (runningCalls == 0) {
                 history.outside(externalState.get().items(), atTestStep);

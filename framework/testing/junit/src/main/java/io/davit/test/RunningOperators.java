@@ -41,7 +41,7 @@ interface RunningOperators {
     }
 
     /** Called when a wait times out. Returns true if it did something that warrants waiting again. */
-    default boolean help() {
+    default boolean tryUnblock() {
         return false;
     }
 

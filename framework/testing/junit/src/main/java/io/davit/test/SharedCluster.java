@@ -21,10 +21,10 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedCluster.class);
 
-    private static @Nullable SharedCluster running;
+    private static @Nullable SharedCluster instance;
 
     private final TestSettings settings;
-    private final TestCrds definitions = new TestCrds();
+    private final TestCrds crds = new TestCrds();
     private final PermissionReport permissions = new PermissionReport();
     private @Nullable KubernetesClient client;
 
@@ -33,10 +33,10 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     }
 
     static synchronized SharedCluster get() {
-        SharedCluster existing = running;
+        SharedCluster existing = instance;
         if (existing == null) {
             existing = start(TestSettings.load());
-            running = existing;
+            instance = existing;
         }
         return existing;
     }
@@ -60,7 +60,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
             // Each wait is a watch, and as a WebSocket that would take a connection and a handshake.
             Config config =
                     new ConfigBuilder(config()).withOnlyHttpWatches(true).build();
-            existing = Connections.to(config, new KubernetesJson())
+            existing = Connections.connect(config, new KubernetesJson())
                     .withKubernetesSerialization(
                             new KubernetesSerialization(KotlinClasses.register(new ObjectMapper()), true))
                     .build();
@@ -71,8 +71,8 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
 
     /** Ends the cluster if one was started. */
     static synchronized void stop() {
-        SharedCluster existing = running;
-        running = null;
+        SharedCluster existing = instance;
+        instance = null;
         if (existing != null) {
             existing.permissions.finish();
             existing.close();
@@ -138,8 +138,8 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
         return permissions;
     }
 
-    TestCrds definitions() {
-        return definitions;
+    TestCrds crds() {
+        return crds;
     }
 
     /** Returns the timeout for waits. */

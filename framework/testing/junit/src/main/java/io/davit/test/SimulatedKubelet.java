@@ -50,7 +50,7 @@ final class SimulatedKubelet implements ResourceEventHandler<Pod>, AutoCloseable
         }
         Object status = completes ? Map.of("phase", "Succeeded") : SimulatedStatus.of(pod);
         try {
-            objects.at(ObjectRef.of(pod))
+            objects.resource(ObjectRef.of(pod))
                     .subresource("status")
                     .patch(
                             PatchContext.of(PatchType.JSON_MERGE),

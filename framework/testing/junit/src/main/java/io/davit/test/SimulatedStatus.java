@@ -38,7 +38,7 @@ final class SimulatedStatus {
     private SimulatedStatus() {}
 
     /** Returns whether the object's readiness depends on its pods, and so on a node. */
-    static boolean isOfPods(HasMetadata object) {
+    static boolean runsPods(HasMetadata object) {
         return object instanceof Deployment
                 || object instanceof StatefulSet
                 || object instanceof ReplicaSet

@@ -43,7 +43,7 @@ final class TestCleanup {
             SharedCluster.get().discard(namespace);
         }
         try {
-            DeniedRequests.reject(run.operators());
+            DeniedRequests.assertNone(run.operators());
         } catch (MissingPermissionsError e) {
             recordDenial(e);
         }
@@ -51,7 +51,7 @@ final class TestCleanup {
     }
 
     private void remove(List<ObjectRef> refs) {
-        refs.forEach(objectRef -> run.objects().at(objectRef).delete());
+        refs.forEach(objectRef -> run.objects().resource(objectRef).delete());
         for (ObjectRef objectRef : refs) {
             try {
                 new Waits(run).until(objectRef, Expectation.ABSENT, "still exists");
@@ -60,7 +60,7 @@ final class TestCleanup {
                     recordDenial(missing);
                 }
                 LOG.warn("After {}: {}\nRemoving its finalizers.", run.test().getSimpleName(), e.getMessage());
-                release(objectRef);
+                removeFinalizers(objectRef);
             }
         }
     }
@@ -74,23 +74,23 @@ final class TestCleanup {
     }
 
     /** Removes an object's finalizers, so that nothing is left in the cluster even if the operators fail. */
-    private void release(ObjectRef objectRef) {
+    private void removeFinalizers(ObjectRef objectRef) {
         if (objectRef.kind().equals("Namespace")) {
             run.definitions().kinds().stream()
-                    .flatMap(kind ->
-                            run
+                    .flatMap(
+                            kind -> run
                                     .objects()
-                                    .all(kind.apiVersion(), kind.kind(), objectRef.name())
+                                    .resources(kind.apiVersion(), kind.kind(), objectRef.name())
                                     .list()
                                     .getItems()
                                     .stream())
                     .map(ObjectRef::of)
-                    .forEach(this::release);
+                    .forEach(this::removeFinalizers);
             return;
         }
         try {
             run.objects()
-                    .at(objectRef)
+                    .resource(objectRef)
                     .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"finalizers\":null}}");
         } catch (KubernetesClientException e) {
             LOG.debug("{} was already deleted", objectRef, e);

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class TestCrds {
 
     private static final Logger LOG = LoggerFactory.getLogger(TestCrds.class);
-    private static final String MANAGER = "davit-test";
+    private static final String FIELD_MANAGER = "davit-test";
 
     private final Map<String, CustomResourceDefinition> installed = new HashMap<>();
     private final Set<String> created = new HashSet<>();
@@ -56,8 +56,11 @@ final class TestCrds {
         if (existing == null) {
             created.add(name);
         } else if (!isInstalledByTests(existing)) {
-            CustomResourceDefinition merged =
-                    definition.dryRun().forceConflicts().fieldManager(MANAGER).serverSideApply();
+            CustomResourceDefinition merged = definition
+                    .dryRun()
+                    .forceConflicts()
+                    .fieldManager(FIELD_MANAGER)
+                    .serverSideApply();
             if (merged.getSpec().equals(existing.getSpec())) {
                 return;
             }
@@ -66,7 +69,7 @@ final class TestCrds {
                                     + " classes describe; update or delete it, because tests do not modify CRDs that they did not install")
                             .formatted(client.getMasterUrl(), name));
         }
-        definition.forceConflicts().fieldManager(MANAGER).serverSideApply();
+        definition.forceConflicts().fieldManager(FIELD_MANAGER).serverSideApply();
         definition.waitUntilCondition(TestCrds::isEstablished, 10, TimeUnit.SECONDS);
     }
 
@@ -101,7 +104,7 @@ final class TestCrds {
 
     private static boolean isInstalledByTests(CustomResourceDefinition definition) {
         return definition.getMetadata().getManagedFields().stream()
-                .anyMatch(entry -> MANAGER.equals(entry.getManager()));
+                .anyMatch(entry -> FIELD_MANAGER.equals(entry.getManager()));
     }
 
     static boolean isEstablished(CustomResourceDefinition definition) {

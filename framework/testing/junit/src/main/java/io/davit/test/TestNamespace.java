@@ -68,7 +68,7 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
         }
         create(name, client);
         exists = true;
-        account.admit();
+        account.grantInNamespace();
     }
 
     static void create(String name, KubernetesClient client) {
@@ -128,7 +128,7 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
     /**
      * @throws MissingPermissionsError if an operator request was denied during a cleanup
      */
-    void reject() {
+    void assertNoDenials() {
         MissingPermissionsError rejected = refusal;
         if (rejected != null) {
             throw rejected;

@@ -66,7 +66,7 @@ record TestSettings(
     static TestSettings from(
             Function<String, @Nullable String> properties, Function<String, @Nullable String> environment) {
         Function<String, Optional<String>> setting = name -> setting(name, properties, environment);
-        Optional<Path> kubeconfig = setting.apply(KUBECONFIG).map(TestSettings::file);
+        Optional<Path> kubeconfig = setting.apply(KUBECONFIG).map(TestSettings::parseFile);
         Optional<String> k3s = setting.apply(K3S);
         if (kubeconfig.isPresent() && k3s.isPresent()) {
             throw new IllegalArgumentException(
@@ -74,7 +74,7 @@ record TestSettings(
         }
         boolean real = kubeconfig.isPresent() || k3s.isPresent();
         Duration timeout =
-                setting.apply(TIMEOUT).map(TestSettings::duration).orElse(Duration.ofSeconds(real ? 120 : 10));
+                setting.apply(TIMEOUT).map(TestSettings::parseDuration).orElse(Duration.ofSeconds(real ? 120 : 10));
         TestNodes nodes = setting.apply(NODES).map(TestSettings::nodes).orElse(TestNodes.NONE);
         Optional<String> address = setting.apply(WEBHOOK_ADDRESS);
         WebhookAddress defaultAddress = k3s.isPresent() ? WebhookAddress.DOCKER_HOST : WebhookAddress.LOOPBACK;
@@ -96,7 +96,7 @@ record TestSettings(
                 .filter(value -> !value.isBlank());
     }
 
-    private static Path file(String value) {
+    private static Path parseFile(String value) {
         Path file = Path.of(value);
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new IllegalArgumentException(
@@ -121,7 +121,7 @@ record TestSettings(
         }
     }
 
-    private static Duration duration(String value) {
+    private static Duration parseDuration(String value) {
         try {
             Duration duration = Duration.parse("PT" + value.strip());
             if (duration.isPositive()) {

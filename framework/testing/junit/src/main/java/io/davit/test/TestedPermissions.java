@@ -39,23 +39,23 @@ final class TestedPermissions {
     private static final String WEBHOOKS = "io.davit.webhook.boot.WebhookAutoConfiguration";
 
     /** Outside a pod, the application itself creates the objects that its chart would provide. */
-    private static final List<Permission> REGISTRATION = List.of(
-            registering(
+    private static final List<Permission> WEBHOOK_REGISTRATION_PERMISSIONS = List.of(
+            registrationPermission(
                     "admissionregistration.k8s.io",
                     "mutatingwebhookconfigurations",
                     "get",
                     "create",
                     "patch",
                     "delete"),
-            registering(
+            registrationPermission(
                     "admissionregistration.k8s.io",
                     "validatingwebhookconfigurations",
                     "get",
                     "create",
                     "patch",
                     "delete"),
-            registering("apiextensions.k8s.io", "customresourcedefinitions", "get", "patch"),
-            registering("coordination.k8s.io", "leases", "create"));
+            registrationPermission("apiextensions.k8s.io", "customresourcedefinitions", "get", "patch"),
+            registrationPermission("coordination.k8s.io", "leases", "create"));
 
     private final String namespace;
     private final List<Class<?>> classes;
@@ -120,10 +120,11 @@ final class TestedPermissions {
     List<Permission> forAccount() {
         return granted.isEmpty() || !ClassUtils.isPresent(WEBHOOKS, TestedPermissions.class.getClassLoader())
                 ? granted
-                : Stream.concat(granted.stream(), REGISTRATION.stream()).toList();
+                : Stream.concat(granted.stream(), WEBHOOK_REGISTRATION_PERMISSIONS.stream())
+                        .toList();
     }
 
-    private static Permission registering(String group, String resource, String... verbs) {
+    private static Permission registrationPermission(String group, String resource, String... verbs) {
         return new Permission(PermissionScope.CLUSTER, group, resource, List.of(), List.of(verbs), Set.of("webhooks"));
     }
 
@@ -158,14 +159,14 @@ final class TestedPermissions {
 
     /** Returns a message for each request denied since the last call, with the rule that would allow it. */
     List<String> rejections() {
-        return DeniedRequests.describe(requests, () -> PermissionAdvice.in(classes), namespace);
+        return DeniedRequests.describe(requests, () -> PermissionAdvice.forClasses(classes), namespace);
     }
 
     /** Returns the granted permissions that no request has used. */
     List<Permission> unused() {
-        Map<Boolean, List<Permission>> byUnknown = requests.unused().stream()
-                .flatMap(each ->
-                        Stream.ofNullable(byRule.get(each.held())).map(permission -> permission.only(each.verbs())))
+        Map<Boolean, List<Permission>> byUnknown = requests.unusedPermissions().stream()
+                .flatMap(each -> Stream.ofNullable(byRule.get(each.held()))
+                        .map(permission -> permission.retainVerbs(each.verbs())))
                 .collect(Collectors.partitioningBy(permission -> seesOnlyRequests && isCheckedInAdmission(permission)));
         List<Permission> unknown = byUnknown.getOrDefault(true, List.of());
         if (!unknown.isEmpty()) {
@@ -188,13 +189,13 @@ final class TestedPermissions {
 
     private Permission toPermission(Action.OnResource action) {
         PermissionAdvice.Caller by = requests.callerOf(action);
-        String name = DeniedRequests.onlyFor(action);
+        String name = DeniedRequests.resourceNameOf(action);
         return new Permission(
                 action.namespace().equals(namespace) ? PermissionScope.WATCHED : PermissionScope.CLUSTER,
                 action.group(),
                 action.subresource().isEmpty() ? action.resource() : action.resource() + "/" + action.subresource(),
                 name.isEmpty() ? List.of() : List.of(name),
                 List.of(action.verb()),
-                Set.of(by == null ? "requests of tests" : by.code()));
+                Set.of(by == null ? "requests of tests" : by.qualifiedMethod()));
     }
 }

@@ -34,9 +34,10 @@ final class Waits {
     @Nullable
     GenericKubernetesResource until(ObjectRef objectRef, Expectation expectation, String fallback) {
         AtomicReference<String> actualState = new AtomicReference<>("its state is unknown");
-        CompletableFuture<List<GenericKubernetesResource>> satisfied = objects.at(objectRef)
+        CompletableFuture<List<GenericKubernetesResource>> satisfied = objects.resource(objectRef)
                 .informOnCondition(objects -> {
-                    Optional<String> unmet = expectation.unmet(objects.isEmpty() ? null : objects.getFirst());
+                    Optional<String> unmet =
+                            expectation.describeMismatch(objects.isEmpty() ? null : objects.getFirst());
                     unmet.ifPresent(actualState::set);
                     return unmet.isEmpty();
                 });
@@ -44,13 +45,13 @@ final class Waits {
         int times = 1;
         try {
             while (true) {
-                DeniedRequests.reject(run.operators());
+                DeniedRequests.assertNone(run.operators());
                 Optional<List<GenericKubernetesResource>> objects = await(satisfied);
                 if (objects.isPresent()) {
                     return objects.get().isEmpty() ? null : objects.get().getFirst();
                 }
                 if (System.nanoTime() - startTime > times * run.timeout().toNanos()) {
-                    if (!run.operators().help()) {
+                    if (!run.operators().tryUnblock()) {
                         throw new AssertionError("%s %s after %s: %s%s"
                                 .formatted(
                                         objectRef,
@@ -95,11 +96,11 @@ final class Waits {
         for (int idleChecks = 0;
                 idleChecks < requiredChecks;
                 idleChecks = run.operators().isIdle() ? idleChecks + 1 : 0) {
-            DeniedRequests.reject(run.operators());
+            DeniedRequests.assertNone(run.operators());
             if (System.nanoTime() - startTime > times * run.timeout().toNanos()) {
-                if (!run.operators().help()) {
+                if (!run.operators().tryUnblock()) {
                     throw new AssertionError("the operators are still busy after " + seconds(times)
-                            + new FailureDiagnostics(run).ofOperators());
+                            + new FailureDiagnostics(run).describeOperators());
                 }
                 times++;
             }
@@ -110,7 +111,7 @@ final class Waits {
                 throw new AssertionError("interrupted while waiting for the operators", e);
             }
         }
-        new FailureDiagnostics(run).fight().ifPresent(fight -> {
+        new FailureDiagnostics(run).findWriteLoop().ifPresent(fight -> {
             throw new AssertionError("the operators are idle only because a write loop was throttled: " + fight);
         });
     }

@@ -16,7 +16,7 @@ record WebhookAddress(String host, int port) {
     /** The Docker host, as a container sees it. */
     static final WebhookAddress DOCKER_HOST = new WebhookAddress("host.docker.internal", 0);
 
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     /** @throws IllegalArgumentException unless the value is {@code HOST} or {@code HOST:PORT} */
     static WebhookAddress parse(String value) {
@@ -26,7 +26,7 @@ record WebhookAddress(String host, int port) {
             if (uri.getHost() == null
                     || uri.getUserInfo() != null
                     || !value.equals(uri.getRawAuthority())
-                    || uri.getPort() > HIGHEST_PORT) {
+                    || uri.getPort() > MAX_PORT) {
                 throw new IllegalArgumentException(usage);
             }
             return new WebhookAddress(uri.getHost().replaceAll("[\\[\\]]", ""), Math.max(uri.getPort(), 0));

@@ -42,7 +42,7 @@ class AdmissionPolicyTest {
                 metadata: {name: everywhere}
                 spec: {policyName: no-secrets-in-config, validationActions: [Deny]}
                 """);
-        assertThatThrownBy(() -> config("refused", "db.password"))
+        assertThatThrownBy(() -> createConfigMap("refused", "db.password"))
                 .isInstanceOfSatisfying(
                         KubernetesClientException.class,
                         e -> assertThat(e.getCode()).isEqualTo(403))
@@ -50,7 +50,7 @@ class AdmissionPolicyTest {
                         "ValidatingAdmissionPolicy 'no-secrets-in-config' with binding 'everywhere' denied"
                                 + " request: ")
                 .hasMessageContaining(" should use a Secret");
-        config("fine", "db.user");
+        createConfigMap("fine", "db.user");
         client.resource(create("""
                         apiVersion: v1
                         kind: ConfigMap
@@ -111,7 +111,7 @@ class AdmissionPolicyTest {
         assertThat(boat.getAdditionalProperties()).containsEntry("spec", Map.of("seats", 4));
     }
 
-    private ConfigMap config(String name, String key) {
+    private ConfigMap createConfigMap(String name, String key) {
         return client.resource(new ConfigMapBuilder()
                         .withNewMetadata()
                         .withName(name)

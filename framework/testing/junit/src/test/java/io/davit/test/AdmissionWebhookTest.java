@@ -57,7 +57,7 @@ class AdmissionWebhookTest {
 
     @Test
     void allowsAndDenies() {
-        validating("");
+        registerValidating("");
 
         assertThat(create("fine", Map.of()).getMetadata().getUid()).isNotEmpty();
         assertThatExceptionOfType(KubernetesClientException.class)
@@ -79,8 +79,8 @@ class AdmissionWebhookTest {
 
     @Test
     void mutatesAndIsReinvokedAfterOtherMutations() {
-        mutating("first", "IfNeeded");
-        mutating("second", "Never");
+        registerMutating("first", "IfNeeded");
+        registerMutating("second", "Never");
 
         ConfigMap created = create("counted", Map.of("count", "0"));
 
@@ -90,9 +90,9 @@ class AdmissionWebhookTest {
 
     @Test
     void passesDryRunAndStoresNothing() {
-        validating("");
+        registerValidating("");
 
-        client.configMaps().resource(map("dry", Map.of())).dryRun().create();
+        client.configMaps().resource(configMap("dry", Map.of())).dryRun().create();
 
         assertThat(requests)
                 .singleElement()
@@ -103,7 +103,7 @@ class AdmissionWebhookTest {
 
     @Test
     void waitsNoLongerThanItsTimeout() {
-        validating("\"timeoutSeconds\":1,");
+        registerValidating("\"timeoutSeconds\":1,");
 
         assertThatExceptionOfType(KubernetesClientException.class)
                 .isThrownBy(() -> create("slow", Map.of("hang", "true")))
@@ -114,7 +114,7 @@ class AdmissionWebhookTest {
     @Test
     void failsOpenWithTheIgnorePolicy() {
         webhook.close();
-        validating("\"failurePolicy\":\"Ignore\",");
+        registerValidating("\"failurePolicy\":\"Ignore\",");
 
         assertThat(create("unasked", Map.of("deny", "never heard"))
                         .getMetadata()
@@ -125,7 +125,7 @@ class AdmissionWebhookTest {
     @Test
     void trustsOnlyTheCaBundle() {
         Keyring others = Keyring.inMemory(HostNames.of(List.of("127.0.0.1")), Clock.systemUTC());
-        configure("Validating", "judge", WebhookServer.bundle(others), "");
+        configure("Validating", "judge", WebhookServer.caBundle(others), "");
 
         assertThatExceptionOfType(KubernetesClientException.class)
                 .isThrownBy(() -> create("distrusted", Map.of()))
@@ -135,7 +135,7 @@ class AdmissionWebhookTest {
     @Test
     void cannotBlockItsOwnDeletion() {
         webhook.close();
-        HasMetadata everything = configure("Validating", "judge", webhook.bundle(), "");
+        HasMetadata everything = configure("Validating", "judge", webhook.caBundle(), "");
         assertThatExceptionOfType(KubernetesClientException.class).isThrownBy(() -> create("refused", Map.of()));
 
         client.resource(everything).delete();
@@ -143,12 +143,12 @@ class AdmissionWebhookTest {
         assertThat(create("taken", Map.of()).getMetadata().getUid()).isNotEmpty();
     }
 
-    private void validating(String more) {
-        configure("Validating", "judge", webhook.bundle(), more);
+    private void registerValidating(String more) {
+        configure("Validating", "judge", webhook.caBundle(), more);
     }
 
-    private void mutating(String name, String reinvocation) {
-        configure("Mutating", name, webhook.bundle(), "\"reinvocationPolicy\":\"" + reinvocation + "\",");
+    private void registerMutating(String name, String reinvocation) {
+        configure("Mutating", name, webhook.caBundle(), "\"reinvocationPolicy\":\"" + reinvocation + "\",");
     }
 
     private HasMetadata configure(String kind, String name, String bundle, String more) {
@@ -164,10 +164,10 @@ class AdmissionWebhookTest {
     }
 
     private ConfigMap create(String name, Map<String, String> data) {
-        return client.resource(map(name, data)).create();
+        return client.resource(configMap(name, data)).create();
     }
 
-    private static ConfigMap map(String name, Map<String, String> data) {
+    private static ConfigMap configMap(String name, Map<String, String> data) {
         return new ConfigMapBuilder()
                 .withNewMetadata()
                 .withNamespace("default")

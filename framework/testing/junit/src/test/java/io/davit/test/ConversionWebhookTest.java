@@ -76,7 +76,7 @@ class ConversionWebhookTest {
 
     @Test
     void convertsWhatIsReadListedWatchedAndWritten() throws InterruptedException {
-        define(url(), bundle());
+        createCrd(url(), caBundle());
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
         try (var watch = routes("v2").watch(watcher(seen))) {
             create("v1", "a", Map.of("hostPort", "h:1"));
@@ -106,7 +106,7 @@ class ConversionWebhookTest {
                  "metadata":{"name":"converter-1","namespace":"default","labels":{"kubernetes.io/service-name":"converter"}},
                  "ports":[{"name":"https","port":%d,"protocol":"TCP"}],
                  "endpoints":[{"addresses":["%s"],"conditions":{"ready":true}}]}""".formatted(webhook.port(), localAddress())).create();
-        define("\"service\":{\"namespace\":\"default\",\"name\":\"converter\",\"path\":\"/convert\"}", bundle());
+        createCrd("\"service\":{\"namespace\":\"default\",\"name\":\"converter\",\"path\":\"/convert\"}", caBundle());
         create("v2", "a", Map.of("host", "h", "port", "1"));
         assertThat(spec("v1", "a")).isEqualTo("{hostPort=h:1}");
     }
@@ -114,7 +114,7 @@ class ConversionWebhookTest {
     @Test
     void trustsOnlyTheCaBundle() {
         Keyring others = Keyring.inMemory(HostNames.of(List.of("127.0.0.1")), Clock.systemUTC());
-        define(url(), WebhookServer.bundle(others));
+        createCrd(url(), WebhookServer.caBundle(others));
         assertThatThrownBy(() -> create("v2", "a", Map.of("host", "h", "port", "1")))
                 .isInstanceOfSatisfying(KubernetesClientException.class, rejection -> {
                     assertThat(rejection.getStatus().getMessage())
@@ -129,7 +129,7 @@ class ConversionWebhookTest {
 
     @Test
     void endsAWatchWhenConversionFails() {
-        define("\"url\":\"https://127.0.0.1:1/convert\"", bundle());
+        createCrd("\"url\":\"https://127.0.0.1:1/convert\"", caBundle());
         create("v1", "a", Map.of("hostPort", "h:1"));
         assertThat(client.raw("/apis/example.com/v2/namespaces/default/routes?watch=true"))
                 .contains("\"type\":\"ERROR\"")
@@ -137,7 +137,7 @@ class ConversionWebhookTest {
         assertThat(spec("v1", "a")).isEqualTo("{hostPort=h:1}");
     }
 
-    private void define(String whom, String bundle) {
+    private void createCrd(String whom, String bundle) {
         HasMetadata crd = client.resource("""
                 {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition",
                  "metadata":{"name":"routes.example.com"},
@@ -177,15 +177,15 @@ class ConversionWebhookTest {
         return "\"url\":\"" + webhook.url() + "\"";
     }
 
-    private String bundle() {
-        return webhook.bundle();
+    private String caBundle() {
+        return webhook.caBundle();
     }
 
     private MixedOperation<
                     GenericKubernetesResource,
                     io.fabric8.kubernetes.api.model.GenericKubernetesResourceList,
                     Resource<GenericKubernetesResource>>
-            all(String version) {
+            allRoutes(String version) {
         return client.genericKubernetesResources(new ResourceDefinitionContext.Builder()
                 .withGroup("example.com")
                 .withVersion(version)
@@ -200,7 +200,7 @@ class ConversionWebhookTest {
                     io.fabric8.kubernetes.api.model.GenericKubernetesResourceList,
                     Resource<GenericKubernetesResource>>
             routes(String version) {
-        return all(version).inNamespace("default");
+        return allRoutes(version).inNamespace("default");
     }
 
     private void create(String version, String name, Map<String, String> spec) {

@@ -53,12 +53,12 @@ class KubernetesClientTest {
     }
 
     @Test
-    void createsReadsChangesAndDeletes() {
+    void createsReadsUpdatesAndDeletes() {
         ConfigMap created = client.resource(configMap("a", "1")).create();
         assertThat(created.getMetadata().getUid()).isNotBlank();
-        assertThat(named("a").getData()).containsEntry("k", "1");
+        assertThat(getConfigMap("a").getData()).containsEntry("k", "1");
 
-        ConfigMap updated = client.resource(named("a"))
+        ConfigMap updated = client.resource(getConfigMap("a"))
                 .edit(existing ->
                         new ConfigMapBuilder(existing).addToData("k", "2").build());
         assertThat(updated.getMetadata().getResourceVersion())
@@ -67,9 +67,9 @@ class KubernetesClientTest {
                 .inNamespace(namespace)
                 .withName("a")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"data\":{\"k\":\"3\"}}");
-        assertThat(named("a").getData()).containsEntry("k", "3");
+        assertThat(getConfigMap("a").getData()).containsEntry("k", "3");
 
-        client.resource(named("a")).delete();
+        client.resource(getConfigMap("a")).delete();
         assertThat(client.configMaps().inNamespace(namespace).withName("a").get())
                 .isNull();
     }
@@ -149,7 +149,7 @@ class KubernetesClientTest {
         client.configMaps().inNamespace(namespace).list();
         long busyUntil = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(500);
         for (int i = 0; i < 4 + Runtime.getRuntime().availableProcessors(); i++) {
-            Workers.SHORT.execute(() -> LockSupport.parkNanos(busyUntil - System.nanoTime()));
+            Workers.SHORT_TASKS.execute(() -> LockSupport.parkNanos(busyUntil - System.nanoTime()));
         }
         try (Watch watch = client.configMaps().inNamespace(namespace).watch(new Watcher<ConfigMap>() {
             @Override
@@ -205,7 +205,7 @@ class KubernetesClientTest {
         }
     }
 
-    private ConfigMap named(String name) {
+    private ConfigMap getConfigMap(String name) {
         return client.configMaps().inNamespace(namespace).withName(name).require();
     }
 

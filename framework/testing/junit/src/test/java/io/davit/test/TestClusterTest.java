@@ -37,7 +37,7 @@ class TestClusterTest {
     TestCluster cluster;
 
     @AfterAll
-    static void end() {
+    static void stopCluster() {
         SharedCluster.stop();
     }
 
@@ -71,7 +71,7 @@ class TestClusterTest {
         TestRun run = new TestRun(
                 TestClusterTest.class,
                 new ObjectAccess(SharedCluster.get().client(), JSON.serialization()),
-                SharedCluster.get().definitions(),
+                SharedCluster.get().crds(),
                 false,
                 false,
                 timeout,

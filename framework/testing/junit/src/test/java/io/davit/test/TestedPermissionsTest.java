@@ -13,12 +13,12 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 
 class TestedPermissionsTest {
 
-    private static final String HOME = "webpagestest-1f3a9c";
+    private static final String TEST_NAMESPACE = "webpagestest-1f3a9c";
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final String CERTIFICATES = "certificates.k8s.io";
 
     private final TestedPermissions permissions =
-            TestedPermissions.of(new DefaultListableBeanFactory(), HOME, RecordedPermissions.NONE);
+            TestedPermissions.of(new DefaultListableBeanFactory(), TEST_NAMESPACE, RecordedPermissions.NONE);
 
     private static Permission recorded(
             PermissionScope scope, String group, String resource, List<String> names, String verb) {
@@ -27,11 +27,13 @@ class TestedPermissionsTest {
 
     @Test
     void recordsBindPermissionForOneRoleOnly() {
-        permissions.requests().allowed(new Action.OnResource("bind", RBAC, "clusterroles", "", HOME, "view"));
         permissions
                 .requests()
-                .allowed(new Action.OnResource("sign", CERTIFICATES, "signers", "", "", "example.com/web"));
-        permissions.requests().allowed(new Action.OnResource("get", "", "secrets", "", HOME, "login"));
+                .recordAllowed(new Action.OnResource("bind", RBAC, "clusterroles", "", TEST_NAMESPACE, "view"));
+        permissions
+                .requests()
+                .recordAllowed(new Action.OnResource("sign", CERTIFICATES, "signers", "", "", "example.com/web"));
+        permissions.requests().recordAllowed(new Action.OnResource("get", "", "secrets", "", TEST_NAMESPACE, "login"));
 
         assertThat(permissions.ungranted())
                 .containsExactlyInAnyOrder(
@@ -43,8 +45,10 @@ class TestedPermissionsTest {
     @Test
     void attributesAnExploredRunToItsTestClass() {
         permissions.requests().addNamespace("webpagestest-2b4d8e");
-        permissions.requests().allowed(new Action.OnResource("get", "", "secrets", "", "webpagestest-2b4d8e", "login"));
-        permissions.requests().allowed(new Action.OnResource("get", "", "services", "", "elsewhere", "web"));
+        permissions
+                .requests()
+                .recordAllowed(new Action.OnResource("get", "", "secrets", "", "webpagestest-2b4d8e", "login"));
+        permissions.requests().recordAllowed(new Action.OnResource("get", "", "services", "", "elsewhere", "web"));
 
         assertThat(permissions.ungranted())
                 .containsExactlyInAnyOrder(

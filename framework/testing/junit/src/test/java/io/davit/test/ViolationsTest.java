@@ -30,7 +30,7 @@ class ViolationsTest {
     }
 
     @Test
-    void violationsMatchTheApiServers() {
+    void reportsTheSameViolationsAsTheApiServer() {
         assertThat(Violations.of(poster("Ahoy", 5))).isEmpty();
         assertThat(Violations.of(poster("Ahoy", 6)))
                 .containsExactly(

@@ -27,17 +27,17 @@ import tools.jackson.databind.node.ObjectNode;
 final class WebhookServer implements AutoCloseable {
 
     private final Keyring keyring;
-    private final Function<ObjectNode, ObjectNode> result;
+    private final Function<ObjectNode, ObjectNode> handler;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpsServer server;
 
     /**
      * @param hosts whom its certificate is for
-     * @param result makes the {@code response} to a review's {@code request}
+     * @param handler makes the {@code response} to a review's {@code request}
      */
-    WebhookServer(List<String> hosts, Function<ObjectNode, ObjectNode> result) {
+    WebhookServer(List<String> hosts, Function<ObjectNode, ObjectNode> handler) {
         this.keyring = Keyring.inMemory(HostNames.of(hosts), Clock.systemUTC());
-        this.result = result;
+        this.handler = handler;
         try {
             server = HttpsServer.create(new InetSocketAddress(0), 0);
             server.setHttpsConfigurator(new HttpsConfigurator(tls()));
@@ -59,11 +59,11 @@ final class WebhookServer implements AutoCloseable {
     }
 
     /** Its authority, as a {@code caBundle}. */
-    String bundle() {
-        return bundle(keyring);
+    String caBundle() {
+        return caBundle(keyring);
     }
 
-    static String bundle(Keyring of) {
+    static String caBundle(Keyring of) {
         return Base64.getEncoder()
                 .encodeToString(Pem.certificates(List.of(of.authority())).getBytes(StandardCharsets.US_ASCII));
     }
@@ -92,7 +92,7 @@ final class WebhookServer implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         ObjectNode review = Json.parseObject(exchange.getRequestBody().readAllBytes());
         ObjectNode request = (ObjectNode) review.path("request");
-        ObjectNode response = result.apply(request);
+        ObjectNode response = handler.apply(request);
         response.put("uid", request.path("uid").asString());
         ObjectNode whole = Json.object()
                 .put("kind", review.path("kind").asString())

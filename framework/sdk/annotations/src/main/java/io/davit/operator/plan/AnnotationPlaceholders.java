@@ -18,7 +18,7 @@ import org.springframework.util.ObjectUtils;
  */
 record AnnotationPlaceholders(@Nullable UnaryOperator<String> resolver, List<String> errors) {
 
-    private static final Set<String> INTERVALS = Set.of("every", "timeout", "deadline");
+    private static final Set<String> INTERVAL_ATTRIBUTES = Set.of("every", "timeout", "deadline");
 
     /** Stands for an interval that is validated at startup. */
     private static final String ANY_INTERVAL = "1m";
@@ -36,7 +36,7 @@ record AnnotationPlaceholders(@Nullable UnaryOperator<String> resolver, List<Str
     }
 
     private Object resolve(String attribute, Object value, String location) {
-        if (!attribute.equals("selector") && !INTERVALS.contains(attribute)) {
+        if (!attribute.equals("selector") && !INTERVAL_ATTRIBUTES.contains(attribute)) {
             errors.add("%s: %s must be a constant; only selectors and intervals can have placeholders"
                     .formatted(location, attribute));
         } else if (resolver != null) {
@@ -46,6 +46,6 @@ record AnnotationPlaceholders(@Nullable UnaryOperator<String> resolver, List<Str
                 errors.add("%s: %s: %s".formatted(location, attribute, e.getMessage()));
             }
         }
-        return INTERVALS.contains(attribute) ? ANY_INTERVAL : value;
+        return INTERVAL_ATTRIBUTES.contains(attribute) ? ANY_INTERVAL : value;
     }
 }

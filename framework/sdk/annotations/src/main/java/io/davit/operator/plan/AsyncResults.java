@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class AsyncResults {
     private static final String MONO = "reactor.core.publisher.Mono";
 
-    private static final Set<String> DEFERRED = Set.of(
+    private static final Set<String> DEFERRED_TYPES = Set.of(
             "java.util.concurrent.Flow$Publisher",
             "org.reactivestreams.Publisher",
             "io.reactivex.rxjava3.core.CompletableSource",
@@ -31,12 +31,12 @@ public final class AsyncResults {
     public static boolean isAwaited(Class<?> type) {
         return Future.class.isAssignableFrom(type)
                 || CompletionStage.class.isAssignableFrom(type)
-                || mono(type).isPresent();
+                || findMonoType(type).isPresent();
     }
 
     /** Returns whether the type stands for work that may not have finished, and that cannot be awaited. */
     static boolean isUnsupported(Class<?> type) {
-        return !isAwaited(type) && supertypes(type).map(Class::getName).anyMatch(DEFERRED::contains);
+        return !isAwaited(type) && supertypes(type).map(Class::getName).anyMatch(DEFERRED_TYPES::contains);
     }
 
     /** Returns the value of an asynchronous result, and any other result as it is. An interrupt cancels the work. */
@@ -48,7 +48,7 @@ public final class AsyncResults {
             case Future<?> plain when !(plain instanceof CompletableFuture) -> plain;
             case CompletionStage<?> stage -> stage.toCompletableFuture();
             default ->
-                (Future<?>) mono(result.getClass())
+                (Future<?>) findMonoType(result.getClass())
                         .orElseThrow()
                         .getMethod("toFuture")
                         .invoke(result);
@@ -63,7 +63,7 @@ public final class AsyncResults {
         }
     }
 
-    private static Optional<Class<?>> mono(Class<?> type) {
+    private static Optional<Class<?>> findMonoType(Class<?> type) {
         return supertypes(type).filter(each -> each.getName().equals(MONO)).findFirst();
     }
 

@@ -35,14 +35,14 @@ public final class ExternalPlan {
     }
 
     /** Returns the name of the Secret, in the operator's namespace, with the keys that encrypt the state. */
-    public String keySecret() {
+    public String keySecretName() {
         return plan.name() + "-state-key";
     }
 
     /** Returns whether the operator stores state in its resources. Otherwise it needs no key and sends no request for it. */
     public boolean storesState() {
         return storesSpec()
-                || credentials().findAny().isPresent()
+                || credentialSteps().findAny().isPresent()
                 || recordedSteps().findAny().isPresent();
     }
 
@@ -66,7 +66,7 @@ public final class ExternalPlan {
     }
 
     /** Returns the methods whose Secrets or ConfigMaps the cleanups need. */
-    public Stream<Step> credentials() {
+    public Stream<Step> credentialSteps() {
         return plan.steps().stream()
                 .filter(step -> step.role() == Role.RELATED || step.role() == Role.DESIRED)
                 .filter(step -> cleanupInputs.contains(step.name()))

@@ -28,10 +28,10 @@ public sealed interface Input {
      * The result of another method.
      *
      * @param step that method's name
-     * @param many the cardinality of the parameter
-     * @param ready whether the result must be ready first
+     * @param cardinality the cardinality of the parameter
+     * @param requiresReady whether the result must be ready first
      */
-    record Result(String step, Shape.Cardinality many, boolean ready) implements Input {}
+    record Result(String step, Shape.Cardinality cardinality, boolean requiresReady) implements Input {}
 
     /**
      * The method's own previous result.

@@ -60,7 +60,7 @@ public record OperatorPlan(
     }
 
     /** Returns the {@code @Ready} method for the objects of a method, if there is one. */
-    public Optional<Step> readinessOf(Step source) {
+    public Optional<Step> readinessStepOf(Step source) {
         return steps(Role.READY)
                 .filter(step -> step.inputNames().anyMatch(source.name()::equals))
                 .findFirst();

@@ -57,19 +57,19 @@ final class PlanReader {
                 .map(each -> placeholders.resolve(each, type.getSimpleName()))
                 .orElse(null);
         methods.forEach(this::validateReadable);
-        stopIfMistaken();
-        Class<? extends HasMetadata> resource = resource();
-        namesAreDistinct();
-        stopIfMistaken();
+        throwIfInvalid();
+        Class<? extends HasMetadata> resource = resolveResourceType();
+        validateUniqueNames();
+        throwIfInvalid();
         methods.stream()
                 .filter(method -> role(method).hasInjectableResult())
                 .forEach(each -> sources.put(each.getName(), each));
-        List<Step> steps = methods.stream().map(this::step).toList();
+        List<Step> steps = methods.stream().map(this::readStep).toList();
         new StepValidator(type, resource, steps, errors).check();
         String name = name(resource);
-        stopIfMistaken();
+        throwIfInvalid();
         List<Step> ordered = StepOrder.of(type, steps, errors);
-        stopIfMistaken();
+        throwIfInvalid();
         return new OperatorPlan(
                 type,
                 name,
@@ -103,41 +103,47 @@ final class PlanReader {
 
     private void validateReadable(Method method) {
         if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
-            errors.add(at(method) + " is private or static; make it a package-private instance method");
+            errors.add(qualifiedName(method) + " is private or static; make it a package-private instance method");
         }
         if (Role.annotations(method).size() > 1) {
             errors.add("%s is annotated with %s; write one method for each"
-                    .formatted(at(method), String.join(" and ", Role.annotations(method))));
+                    .formatted(qualifiedName(method), String.join(" and ", Role.annotations(method))));
         }
         if (method.getParameterCount() == 0) {
-            errors.add(at(method) + " has no parameters; the first one is the resource");
-        } else if (!HasMetadata.class.isAssignableFrom(first(method))) {
+            errors.add(qualifiedName(method) + " has no parameters; the first one is the resource");
+        } else if (!HasMetadata.class.isAssignableFrom(firstParameterType(method))) {
             errors.add("%s: the first parameter must be the resource, not a %s"
-                    .formatted(at(method), first(method).getSimpleName()));
+                    .formatted(qualifiedName(method), firstParameterType(method).getSimpleName()));
         } else if (!method.getParameters()[0].isNamePresent() && errors.isEmpty()) {
             errors.add(type.getSimpleName() + ": no parameter names; compile with -parameters");
         }
     }
 
     /** An inherited method may take a supertype of the resource. */
-    private Class<? extends HasMetadata> resource() {
+    private Class<? extends HasMetadata> resolveResourceType() {
         Method naming = methods.stream()
-                .reduce((one, other) ->
-                        first(one) != first(other) && first(one).isAssignableFrom(first(other)) ? other : one)
+                .reduce((one, other) -> firstParameterType(one) != firstParameterType(other)
+                                && firstParameterType(one).isAssignableFrom(firstParameterType(other))
+                        ? other
+                        : one)
                 .orElseThrow();
-        Class<?> kind = first(naming);
+        Class<?> kind = firstParameterType(naming);
         methods.stream()
-                .filter(method -> !first(method).isAssignableFrom(kind))
+                .filter(method -> !firstParameterType(method).isAssignableFrom(kind))
                 .forEach(method -> errors.add("%s takes a %s first, %s a %s; an operator reconciles only one kind"
-                        .formatted(at(method), first(method).getSimpleName(), dot(naming), kind.getSimpleName())));
+                        .formatted(
+                                qualifiedName(method),
+                                firstParameterType(method).getSimpleName(),
+                                methodSuffix(naming),
+                                kind.getSimpleName())));
         if (!ResultValidator.isKind(kind)) {
             errors.add("%s takes a %s first, which is not a kind; take a class with @Group and @Version"
-                    .formatted(at(naming), kind.getSimpleName()));
+                    .formatted(qualifiedName(naming), kind.getSimpleName()));
         }
         return kind.asSubclass(HasMetadata.class);
     }
 
-    private Class<?> first(Method method) {
+    private Class<?> firstParameterType(Method method) {
         return ResolvableType.forMethodParameter(method, 0, type).toClass();
     }
 
@@ -170,26 +176,26 @@ final class PlanReader {
         return Shape.of(ResolvableType.forMethodParameter(method, index, type));
     }
 
-    private void namesAreDistinct() {
+    private void validateUniqueNames() {
         Set<String> names = new HashSet<>();
         methods.stream()
                 .filter(method -> !names.add(method.getName()))
-                .forEach(method -> errors.add(
-                        at(method) + " is overloaded; parameters are resolved by method name, so rename one"));
+                .forEach(method -> errors.add(qualifiedName(method)
+                        + " is overloaded; parameters are resolved by method name, so rename one"));
     }
 
-    private Step step(Method method) {
+    private Step readStep(Method method) {
         List<Input> inputs = new ArrayList<>();
         inputs.add(new Input.Resource());
-        Stream.of(method.getParameters()).skip(1).forEach(parameter -> inputs.add(input(method, parameter)));
+        Stream.of(method.getParameters()).skip(1).forEach(parameter -> inputs.add(readInput(method, parameter)));
         List<Annotation> annotations = Stream.of(method.getAnnotations())
                 .filter(each -> each.annotationType().getPackageName().equals(Operator.class.getPackageName()))
-                .map(each -> placeholders.resolve(each, at(method)))
+                .map(each -> placeholders.resolve(each, qualifiedName(method)))
                 .toList();
         return new Step(method, role(method), resultShape(method), List.copyOf(inputs), annotations);
     }
 
-    private Input input(Method method, Parameter parameter) {
+    private Input readInput(Method method, Parameter parameter) {
         if (parameter.getType() == Now.class) {
             return new Input.Time();
         }
@@ -205,9 +211,10 @@ final class PlanReader {
         }
         if (parameter.getType() == Admission.class) {
             if (role(method) != Role.CHECK) {
-                errors.add(at(method) + " takes an Admission; only a @Check method receives admission requests");
-            } else if (!shape(method, parameter).type().isAssignableFrom(first(method))) {
-                errors.add(otherKind(at(method), method));
+                errors.add(qualifiedName(method)
+                        + " takes an Admission; only a @Check method receives admission requests");
+            } else if (!shape(method, parameter).type().isAssignableFrom(firstParameterType(method))) {
+                errors.add(kindMismatchMessage(qualifiedName(method), method));
             }
             return new Input.Asked();
         }
@@ -215,30 +222,36 @@ final class PlanReader {
         Method source = sources.get(parameter.getName());
         if (source == null) {
             errors.add("%s: no method named '%s' provides this parameter%s"
-                    .formatted(at(method), parameter.getName(), suggestion(method, parameter.getName(), desired)));
+                    .formatted(
+                            qualifiedName(method),
+                            parameter.getName(),
+                            suggestion(method, parameter.getName(), desired)));
             return new Input.Time();
         }
         Shape shape = resultShape(source);
         if (parameter.getType() == TaskState.class) {
             if (role(source) != Role.TASK || !voidAsDone(desired).type().isAssignableFrom(shape.type())) {
                 errors.add("%s: '%s' is not a @Task method that returns %s"
-                        .formatted(at(method), parameter.getName(), desired));
+                        .formatted(qualifiedName(method), parameter.getName(), desired));
             } else if (role(method) == Role.READY || role(method) == Role.CLEANUP) {
-                errors.add("%s cannot take a TaskState; take the status instead".formatted(at(method)));
+                errors.add("%s cannot take a TaskState; take the status instead".formatted(qualifiedName(method)));
             }
             return new Input.OfTask(parameter.getName());
         }
         if (!desired.type().isAssignableFrom(shape.type())) {
             errors.add("%s: '%s' is a %s, not a %s"
                     .formatted(
-                            at(method),
+                            qualifiedName(method),
                             parameter.getName(),
                             shape.type().getSimpleName(),
                             desired.type().getSimpleName()));
         } else if (role(method) == Role.READY) {
             if (desired.cardinality() != Shape.Cardinality.ONE) {
                 errors.add("%s is called for each object; declare '%s' as %s"
-                        .formatted(at(method), parameter.getName(), shape.type().getSimpleName()));
+                        .formatted(
+                                qualifiedName(method),
+                                parameter.getName(),
+                                shape.type().getSimpleName()));
             }
         } else if (source.equals(method)) {
             validatePrevious(method, parameter, desired, shape);
@@ -250,11 +263,11 @@ final class PlanReader {
     }
 
     /** Returns whether the type argument of the {@code Admission} parameter matches the method's resource parameter. */
-    static boolean isOfTheSameKind(Method method, Parameter admission) {
+    static boolean isSameKind(Method method, Parameter admission) {
         return Shape.of(admission.getParameterizedType()).type().isAssignableFrom(method.getParameterTypes()[0]);
     }
 
-    static String otherKind(String at, Method method) {
+    static String kindMismatchMessage(String at, Method method) {
         String kind = method.getParameterTypes()[0].getSimpleName();
         return "%s takes a %s; declare Admission<%s> as its second parameter".formatted(at, kind, kind);
     }
@@ -263,12 +276,12 @@ final class PlanReader {
         Class<?> type = resultShape(method).type();
         Class<?> returned = type == Done.class ? Void.class : type;
         if (parameter.getType() == TaskContext.class && role(method) != Role.TASK) {
-            errors.add(at(method) + " takes a TaskContext; annotate it with @Task");
+            errors.add(qualifiedName(method) + " takes a TaskContext; annotate it with @Task");
         } else if (role(method) != Role.EXTERNAL && role(method) != Role.TASK) {
-            errors.add(at(method) + " takes a Progress; only an @External method runs in the background");
+            errors.add(qualifiedName(method) + " takes a Progress; only an @External method runs in the background");
         } else if (shape(method, parameter).type() != returned) {
             errors.add("%s reports a different type than it returns; declare %s<%s>"
-                    .formatted(at(method), parameter.getType().getSimpleName(), returned.getSimpleName()));
+                    .formatted(qualifiedName(method), parameter.getType().getSimpleName(), returned.getSimpleName()));
         }
     }
 
@@ -277,7 +290,7 @@ final class PlanReader {
                 shape.cardinality() == Shape.Cardinality.LIST ? Shape.Cardinality.LIST : Shape.Cardinality.OPTIONAL;
         if (desired.cardinality() != cardinality) {
             errors.add("%s: '%s' is the method's previous result, which may not exist yet; declare it as %s"
-                    .formatted(at(method), parameter.getName(), new Shape(cardinality, shape.type())));
+                    .formatted(qualifiedName(method), parameter.getName(), new Shape(cardinality, shape.type())));
         }
     }
 
@@ -285,13 +298,17 @@ final class PlanReader {
         boolean list = shape.cardinality() == Shape.Cardinality.LIST;
         if (list != (desired.cardinality() == Shape.Cardinality.LIST)) {
             errors.add("%s: '%s' returns %s; declare it as %s"
-                    .formatted(at(method), parameter.getName(), list ? "a list" : "one object", shape));
+                    .formatted(qualifiedName(method), parameter.getName(), list ? "a list" : "one object", shape));
         } else if (shape.cardinality() == Shape.Cardinality.OPTIONAL
                 && desired.cardinality() == Shape.Cardinality.ONE) {
-            errors.add("%s: '%s' may be absent; declare it as %s".formatted(at(method), parameter.getName(), shape));
+            errors.add("%s: '%s' may be absent; declare it as %s"
+                    .formatted(qualifiedName(method), parameter.getName(), shape));
         } else if (role(method) == Role.CLEANUP && desired.cardinality() == Shape.Cardinality.ONE) {
             errors.add("%s: '%s' may be missing during cleanup; declare it as %s"
-                    .formatted(at(method), parameter.getName(), new Shape(Shape.Cardinality.OPTIONAL, shape.type())));
+                    .formatted(
+                            qualifiedName(method),
+                            parameter.getName(),
+                            new Shape(Shape.Cardinality.OPTIONAL, shape.type())));
         }
     }
 
@@ -333,11 +350,11 @@ final class PlanReader {
                         .formatted(type.getSimpleName(), kind.getSimpleName()));
             }
         }
-        stopIfMistaken();
+        throwIfInvalid();
         return List.copyOf(kinds);
     }
 
-    private void stopIfMistaken() {
+    private void throwIfInvalid() {
         if (!errors.isEmpty()) {
             throw new InvalidOperatorException(errors);
         }
@@ -347,11 +364,11 @@ final class PlanReader {
         return Role.of(method).orElseThrow();
     }
 
-    private String at(Method method) {
-        return type.getSimpleName() + dot(method);
+    private String qualifiedName(Method method) {
+        return type.getSimpleName() + methodSuffix(method);
     }
 
-    private static String dot(Method method) {
+    private static String methodSuffix(Method method) {
         return "." + method.getName();
     }
 }

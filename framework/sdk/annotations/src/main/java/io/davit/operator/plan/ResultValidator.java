@@ -23,7 +23,8 @@ import org.springframework.core.ResolvableType;
 /** Validates the methods that return or reference Kubernetes objects. */
 final class ResultValidator {
 
-    private static final Set<Class<?>> ROLLING = Set.of(Deployment.class, StatefulSet.class, DaemonSet.class);
+    private static final Set<Class<?>> ROLLING_UPDATE_KINDS =
+            Set.of(Deployment.class, StatefulSet.class, DaemonSet.class);
 
     private final Class<?> type;
     private final List<Step> steps;
@@ -45,39 +46,39 @@ final class ResultValidator {
 
     void validateRelated(Step step) {
         ResolvableType returned = ResolvableType.forMethodReturnType(step.method(), type);
-        if (returned.toClass() != Selection.class && element(returned) != Ref.class) {
-            add(step, " does not return a reference; return a Ref, an Optional or a List of Refs, or a Selection");
+        if (returned.toClass() != Selection.class && elementType(returned) != Ref.class) {
+            addError(step, " does not return a reference; return a Ref, an Optional or a List of Refs, or a Selection");
         } else if (!isKind(step.resultShape().type())) {
-            notAKind(step, step.resultShape().type());
+            reportInvalidKind(step, step.resultShape().type());
         }
         if (step.hasPreviousParameter()) {
-            add(step, " takes its own result; take the resource or the results of other methods");
+            addError(step, " takes its own result; take the resource or the results of other methods");
         }
     }
 
     void validateDesired(Step step) {
         Desired desired = step.desired();
-        Class<?> element = element(ResolvableType.forMethodReturnType(step.method(), type));
+        Class<?> element = elementType(ResolvableType.forMethodReturnType(step.method(), type));
         boolean anyKind = element == HasMetadata.class || element == GenericKubernetesResource.class;
         if (!HasMetadata.class.isAssignableFrom(element)) {
-            add(
+            addError(
                     step,
                     " returns %s; return one kind, such as ConfigMap, an Optional or a List of it",
                     step.resultShape());
             return;
         }
         if (anyKind && desired.kinds().length == 0) {
-            add(
+            addError(
                     step,
                     " returns %s, from which watches and RBAC rules cannot be derived; list the kinds with @Desired(kinds = …)",
                     step.resultShape());
             return;
         }
-        step.kinds().stream().filter(kind -> !isKind(kind)).forEach(kind -> notAKind(step, kind));
+        step.kinds().stream().filter(kind -> !isKind(kind)).forEach(kind -> reportInvalidKind(step, kind));
         if (desired.once() && !step.kinds().equals(List.of(Job.class))) {
-            add(step, ": once applies only to Jobs; to keep a generated value, take the method's previous result");
+            addError(step, ": once applies only to Jobs; to keep a generated value, take the method's previous result");
         } else if (desired.cascade() != Desired.Cascade.AUTO && !desired.recreate()) {
-            add(step, ": cascade applies to recreation only; add recreate = true");
+            addError(step, ": cascade applies to recreation only; add recreate = true");
         }
         if (desired.partial()) {
             validatePartial(step);
@@ -92,15 +93,15 @@ final class ResultValidator {
                 .toList();
         step.kinds().stream()
                 .filter(kind -> !inputs.contains(kind))
-                .forEach(kind -> add(
+                .forEach(kind -> addError(
                         step,
                         " is partial, so it needs the objects that it changes; take a @Related method that references the %s",
                         kind.getSimpleName()));
         if (step.desired().recreate() || step.desired().once()) {
-            add(step, " is partial, so it never creates objects; remove recreate and once");
+            addError(step, " is partial, so it never creates objects; remove recreate and once");
         }
         if (step.hasPreviousParameter()) {
-            add(step, " is partial, so it has no previous result; read the objects from its @Related parameter");
+            addError(step, " is partial, so it has no previous result; read the objects from its @Related parameter");
         }
     }
 
@@ -111,7 +112,7 @@ final class ResultValidator {
                         .anyMatch(source ->
                                 source.role().hasObjects() || (source.role() == Role.TASK && !source.isVoid()));
         if (!ofObjects || step.method().getReturnType() != boolean.class) {
-            add(
+            addError(
                     step,
                     " defines readiness; return a boolean, and take the resource and one object, named after its @Desired or @Related method");
         }
@@ -126,29 +127,29 @@ final class ResultValidator {
             Class<?> parameterType = Shape.of(ResolvableType.forMethodParameter(step.method(), i, type))
                     .type();
             if (parameterType != Secret.class && parameterType != ConfigMap.class) {
-                add(
+                addError(
                         step,
                         ": @RestartOnChange applies only to Secrets and ConfigMaps, not to '%s'",
                         parameters[i].getName());
             } else if (step.role() != Role.DESIRED
-                    || (step.kinds().stream().noneMatch(ROLLING::contains)
+                    || (step.kinds().stream().noneMatch(ROLLING_UPDATE_KINDS::contains)
                             && !step.desired().once())) {
-                add(
+                addError(
                         step,
                         " has no pods to restart; move @RestartOnChange to the method that returns the Deployment, StatefulSet, DaemonSet, or Job with once = true");
             }
         }
     }
 
-    private void notAKind(Step step, Class<?> kind) {
+    private void reportInvalidKind(Step step, Class<?> kind) {
         if (kind == GenericKubernetesResource.class) {
-            add(
+            addError(
                     step,
                     ": GenericKubernetesResource names no kind; use an empty subclass of it with @Group and @Version");
         } else if (HasMetadata.class.isAssignableFrom(kind) && !Modifier.isAbstract(kind.getModifiers())) {
-            add(step, ": %s names no API version; annotate it with @Group and @Version", kind.getSimpleName());
+            addError(step, ": %s names no API version; annotate it with @Group and @Version", kind.getSimpleName());
         } else {
-            add(
+            addError(
                     step,
                     " returns %s; return one kind, such as ConfigMap, an Optional or a List of it",
                     step.resultShape());
@@ -156,7 +157,7 @@ final class ResultValidator {
     }
 
     /** Returns the type inside one {@code Optional} or {@code List}. */
-    private static Class<?> element(ResolvableType returned) {
+    private static Class<?> elementType(ResolvableType returned) {
         Class<?> outer = returned.toClass();
         return outer == Optional.class || outer == List.class
                 ? returned.getGeneric(0).toClass()
@@ -167,7 +168,7 @@ final class ResultValidator {
         return steps.stream().filter(step -> step.name().equals(name));
     }
 
-    private void add(Step step, String format, Object... arguments) {
+    private void addError(Step step, String format, Object... arguments) {
         errors.add(type.getSimpleName() + "." + step.name() + format.formatted(arguments));
     }
 }

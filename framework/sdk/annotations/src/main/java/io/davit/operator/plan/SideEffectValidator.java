@@ -25,11 +25,12 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
         boolean hasIdentity = step.role() == Role.EXTERNAL
                 || (step.role() == Role.CLEANUP && !step.cleanup().value().isEmpty());
         if (step.hasIdentityParameter() && !hasIdentity) {
-            add(step, " takes an ExternalIdentity; only an @External method, or a @Cleanup that names one, has it");
+            addError(
+                    step, " takes an ExternalIdentity; only an @External method, or a @Cleanup that names one, has it");
         }
         Class<?> result = step.resultShape().type();
         if (step.role().hasSideEffects() && (AsyncResults.isUnsupported(result) || AsyncResults.isAwaited(result))) {
-            add(
+            addError(
                     step,
                     " returns a %s, which cannot be awaited; return a value, or one Future, CompletionStage or Mono"
                             .formatted(step.resultShape()));
@@ -39,7 +40,7 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
                                 .filter(other -> other.storedName().equals(step.storedName()))
                                 .count()
                         > 1) {
-            add(step, ": another method has the name '%s'".formatted(step.storedName()));
+            addError(step, ": another method has the name '%s'".formatted(step.storedName()));
         }
     }
 
@@ -49,14 +50,14 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
                 && steps(Role.CLEANUP)
                         .map(other -> other.cleanup().value())
                         .noneMatch(name -> name.isEmpty() || name.equals(step.name()))) {
-            add(step, " manages an external resource; add a @Cleanup method or set keep = true");
+            addError(step, " manages an external resource; add a @Cleanup method or set keep = true");
         }
         validateInterval(step, "every", external.every());
         if (!external.timeout().isEmpty()) {
             validateInterval(step, "timeout", external.timeout());
         }
         if (external.endless() && !step.runsInBackground()) {
-            add(step, " is endless; add a Progress parameter to report its result");
+            addError(step, " is endless; add a Progress parameter to report its result");
         }
     }
 
@@ -66,7 +67,7 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
                 && steps(Role.EXTERNAL)
                         .noneMatch(other ->
                                 other.name().equals(name) && !other.external().keep())) {
-            add(step, ": '%s' is not an @External method with keep = false".formatted(name));
+            addError(step, ": '%s' is not an @External method with keep = false".formatted(name));
         }
         validateInterval(step, "timeout", step.cleanup().timeout());
     }
@@ -74,37 +75,40 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
     private void validateTask(Step step) {
         Task task = step.task();
         if (!CustomResource.class.isAssignableFrom(resource)) {
-            add(step, " stores its outcome in the status, so it needs a custom resource");
+            addError(step, " stores its outcome in the status, so it needs a custom resource");
         } else if (!step.isVoid()) {
             if (step.resultShape().cardinality() != Shape.Cardinality.ONE
-                    || step.resultShape().type() != StepValidator.argument(resource, StepValidator.STATUS_ARGUMENT)) {
-                add(step, " returns %s; a task returns the resource's status or nothing".formatted(step.resultShape()));
+                    || step.resultShape().type()
+                            != StepValidator.typeArgument(resource, StepValidator.STATUS_ARGUMENT)) {
+                addError(
+                        step,
+                        " returns %s; a task returns the resource's status or nothing".formatted(step.resultShape()));
             }
             steps(Role.REPORTED)
                     .filter(other ->
                             other.resultShape().type() == step.resultShape().type()
                                     && other.inputNames().noneMatch(step.name()::equals))
-                    .forEach(other -> add(
+                    .forEach(other -> addError(
                             other,
                             " would overwrite the status of a task; take '%s' as a parameter".formatted(step.name())));
         }
         if (step.hasPreviousParameter()) {
-            add(step, " takes its own result; read the last checkpoint from the resource's status");
+            addError(step, " takes its own result; read the last checkpoint from the resource's status");
         }
         if (!TASK_NAME.matcher(step.storedName()).matches()) {
-            add(
+            addError(
                     step,
                     ": '%s' cannot be part of a condition type; set a name of at most 50 letters and digits"
                             .formatted(step.storedName()));
         }
         if (task.attempts() < 1) {
-            add(step, ": attempts must be at least 1");
+            addError(step, ": attempts must be at least 1");
         }
         if (!task.deadline().isEmpty()) {
             validateInterval(step, "deadline", task.deadline());
         }
         if (!task.cancelledBy().isEmpty() && !isBooleanField(task.cancelledBy())) {
-            add(
+            addError(
                     step,
                     ": cancelledBy = '%s' is not a boolean field of %s"
                             .formatted(task.cancelledBy(), resource.getSimpleName()));
@@ -125,7 +129,7 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
 
     private void validateInterval(Step step, String attribute, String value) {
         if (Interval.parse(value).isEmpty()) {
-            add(
+            addError(
                     step,
                     ": %s = '%s' is not a valid interval; use a value such as 30s, 10m or 1h"
                             .formatted(attribute, value));
@@ -136,7 +140,7 @@ record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, L
         return steps.stream().filter(step -> step.role() == role);
     }
 
-    private void add(Step step, String message) {
+    private void addError(Step step, String message) {
         errors.add(type.getSimpleName() + "." + step.name() + message);
     }
 }

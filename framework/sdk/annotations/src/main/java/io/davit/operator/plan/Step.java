@@ -105,7 +105,7 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
     }
 
     /** Returns the resync interval of an {@link Role#EXTERNAL} method. */
-    public Duration every() {
+    public Duration resyncInterval() {
         return Interval.parse(external().every()).orElseThrow();
     }
 

@@ -25,7 +25,7 @@ final class StepOrder {
                     .filter(step -> step.inputNames().noneMatch(open::containsKey))
                     .findFirst();
             if (next.isEmpty()) {
-                errors.add(type.getSimpleName() + "." + circle(open) + " form a dependency cycle");
+                errors.add(type.getSimpleName() + "." + describeCycle(open) + " form a dependency cycle");
                 return List.of();
             }
             ordered.add(next.get());
@@ -35,7 +35,7 @@ final class StepOrder {
     }
 
     /** Follows unresolved dependencies until a method repeats, and describes that cycle. */
-    private static String circle(Map<String, Step> open) {
+    private static String describeCycle(Map<String, Step> open) {
         List<String> path = new ArrayList<>();
         Step at = open.values().iterator().next();
         while (!path.contains(at.name())) {

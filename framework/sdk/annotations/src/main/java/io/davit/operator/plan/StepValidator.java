@@ -19,7 +19,7 @@ import org.springframework.core.ResolvableType;
 /** Validates the methods of an operator, apart from parameter resolution. */
 final class StepValidator {
 
-    private static final Pattern PART = Pattern.compile("[a-z0-9]([-a-z0-9]{0,28}[a-z0-9])?");
+    private static final Pattern PART_NAME_PATTERN = Pattern.compile("[a-z0-9]([-a-z0-9]{0,28}[a-z0-9])?");
     static final int SPEC_ARGUMENT = 0;
     static final int STATUS_ARGUMENT = 1;
 
@@ -27,19 +27,19 @@ final class StepValidator {
     private final Class<? extends HasMetadata> resource;
     private final List<Step> steps;
     private final List<String> errors;
-    private final ResultValidator results;
+    private final ResultValidator resultValidator;
 
     StepValidator(Class<?> type, Class<? extends HasMetadata> resource, List<Step> steps, List<String> errors) {
         this.type = type;
         this.resource = resource;
         this.steps = steps;
         this.errors = errors;
-        this.results = new ResultValidator(type, steps, errors);
+        this.resultValidator = new ResultValidator(type, steps, errors);
     }
 
     void check() {
         steps.forEach(this::check);
-        partsAreDistinct();
+        validateUniqueParts();
         steps.forEach(source -> requireAtMostOne(
                 Role.READY,
                 step -> step.inputNames().anyMatch(source.name()::equals),
@@ -56,50 +56,50 @@ final class StepValidator {
         switch (step.role()) {
             case DEFAULTS -> {
                 requireOnlyResourceParameter(step);
-                returns(step, SPEC_ARGUMENT, "the spec");
+                validateReturnType(step, SPEC_ARGUMENT, "the spec");
             }
             case CHECK -> requireOnlyResourceParameter(step);
-            case RELATED -> results.validateRelated(step);
+            case RELATED -> resultValidator.validateRelated(step);
             case DESIRED, PARTIAL -> {
-                results.validateDesired(step);
+                resultValidator.validateDesired(step);
                 validatePart(step);
             }
-            case READY -> results.validateReadiness(step);
+            case READY -> resultValidator.validateReadiness(step);
 
             case REPORTED -> {
                 if (step.resultShape().type() != Condition.class) {
-                    returns(step, STATUS_ARGUMENT, "the status or a Condition");
+                    validateReturnType(step, STATUS_ARGUMENT, "the status or a Condition");
                 }
             }
             case EXTERNAL, TASK, CLEANUP -> {}
         }
         new SideEffectValidator(type, resource, steps, errors).check(step);
         IntStream.range(0, step.method().getParameterCount()).forEach(index -> validateReadiness(step, index));
-        results.restarts(step);
+        resultValidator.restarts(step);
     }
 
     private void requireOnlyResourceParameter(Step step) {
         if (step.inputs().stream().skip(1).anyMatch(input -> !(input instanceof Input.Asked))) {
-            errors.add(at(step) + " must take only the resource; it runs before all other methods");
+            errors.add(qualifiedName(step) + " must take only the resource; it runs before all other methods");
         }
     }
 
     private void validatePart(Step step) {
         String part = step.desired().value();
-        if (!part.isEmpty() && !PART.matcher(part).matches()) {
+        if (!part.isEmpty() && !PART_NAME_PATTERN.matcher(part).matches()) {
             errors.add("%s: '%s' is not a valid name suffix; use at most 30 lower case letters, digits and '-'"
-                    .formatted(at(step), part));
+                    .formatted(qualifiedName(step), part));
         }
     }
 
     /** Checks that a method returning the spec or status uses the type that the resource class declares. */
-    private void returns(Step step, int argument, String description) {
+    private void validateReturnType(Step step, int argument, String description) {
         if (!CustomResource.class.isAssignableFrom(resource)) {
             errors.add("%s: %s is not a custom resource, so the operator cannot return %s"
-                    .formatted(at(step), resource.getSimpleName(), description));
+                    .formatted(qualifiedName(step), resource.getSimpleName(), description));
             return;
         }
-        Type declared = argument(resource, argument);
+        Type declared = typeArgument(resource, argument);
         boolean optional =
                 argument == STATUS_ARGUMENT && step.resultShape().cardinality() == Shape.Cardinality.OPTIONAL;
         Class<?> actual = optional
@@ -108,7 +108,7 @@ final class StepValidator {
         if (declared != null && declared != actual) {
             errors.add("%s returns %s; %s of %s is %s"
                     .formatted(
-                            at(step),
+                            qualifiedName(step),
                             step.resultShape(),
                             description,
                             resource.getSimpleName(),
@@ -117,7 +117,7 @@ final class StepValidator {
     }
 
     /** Returns the spec or status type argument of a custom resource class. */
-    static @Nullable Type argument(Class<?> resource, int index) {
+    static @Nullable Type typeArgument(Class<?> resource, int index) {
         return ResolvableType.forClass(resource).as(CustomResource.class).resolveGeneric(index);
     }
 
@@ -128,11 +128,11 @@ final class StepValidator {
                         Shape.of(ResolvableType.forMethodParameter(step.method(), index, type))
                                 .type())) {
             errors.add("%s: @Ready applies only to Kubernetes objects, not to '%s'"
-                    .formatted(at(step), parameter.getName()));
+                    .formatted(qualifiedName(step), parameter.getName()));
         }
     }
 
-    private void partsAreDistinct() {
+    private void validateUniqueParts() {
         record Part(Role role, Class<?> kind, String name) {}
         Map<Part, List<String>> parts = new LinkedHashMap<>();
         steps.stream()
@@ -170,7 +170,7 @@ final class StepValidator {
         }
     }
 
-    private String at(Step step) {
+    private String qualifiedName(Step step) {
         return type.getSimpleName() + "." + step.name();
     }
 }

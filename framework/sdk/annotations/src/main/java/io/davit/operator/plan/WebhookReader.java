@@ -21,10 +21,10 @@ final class WebhookReader {
      * Reviews in these groups authenticate and authorize requests, so a slow or faulty webhook for them would lock out
      * all users.
      */
-    private static final Set<String> NEVER = Set.of("authentication.k8s.io", "authorization.k8s.io");
+    private static final Set<String> FORBIDDEN_GROUPS = Set.of("authentication.k8s.io", "authorization.k8s.io");
 
     /** Excluded because a webhook could otherwise block its own removal. */
-    private static final String UNASKED = "admissionregistration.k8s.io";
+    private static final String ADMISSION_REGISTRATION_GROUP = "admissionregistration.k8s.io";
 
     private final Class<?> type;
     private final List<String> errors = new ArrayList<>();
@@ -43,23 +43,23 @@ final class WebhookReader {
             errors.add("%s: '%s' is not a valid webhook name; use at most 120 lower case letters, digits, '-' and '.'"
                     .formatted(type.getSimpleName(), settings.name()));
         }
-        List<Step> steps = methods.stream().map(this::step).toList();
+        List<Step> steps = methods.stream().map(this::readStep).toList();
         if (!errors.isEmpty()) {
             throw new InvalidOperatorException(errors);
         }
         return new WebhookPlan(type, settings, steps);
     }
 
-    private Step step(Method method) {
+    private Step readStep(Method method) {
         Role role = Role.of(method).orElseThrow();
         Shape resultShape = Shape.of(method.getGenericReturnType());
         if (role != Role.CHECK && role != Role.DEFAULTS) {
-            errors.add(
-                    at(method) + " is allowed only in an @Operator; a webhook has only @Check and @Defaults methods");
+            errors.add(qualifiedName(method)
+                    + " is allowed only in an @Operator; a webhook has only @Check and @Defaults methods");
         } else if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
-            errors.add(at(method) + " is private or static; make it a package-private instance method");
-        } else if (isOfOneKind(method) && role == Role.DEFAULTS) {
-            returnsTheObject(method);
+            errors.add(qualifiedName(method) + " is private or static; make it a package-private instance method");
+        } else if (isSingleKind(method) && role == Role.DEFAULTS) {
+            validateReturnType(method);
         }
         List<Input> inputs = new ArrayList<>();
         inputs.add(new Input.Resource());
@@ -69,33 +69,33 @@ final class WebhookReader {
         return new Step(method, role, resultShape, List.copyOf(inputs));
     }
 
-    private boolean isOfOneKind(Method method) {
+    private boolean isSingleKind(Method method) {
         Class<?> kind = method.getParameterCount() == 0 ? Void.class : method.getParameterTypes()[0];
         if (!HasMetadata.class.isAssignableFrom(kind)
                 || Modifier.isAbstract(kind.getModifiers())
                 || HasMetadata.getVersion(kind) == null) {
             errors.add("%s: the first parameter must be a concrete kind, such as Pod; a webhook cannot match all kinds"
-                    .formatted(at(method)));
+                    .formatted(qualifiedName(method)));
             return false;
         }
         String group = HasMetadata.getGroup(kind);
-        if (NEVER.contains(group) || UNASKED.equals(group)) {
+        if (FORBIDDEN_GROUPS.contains(group) || ADMISSION_REGISTRATION_GROUP.equals(group)) {
             errors.add("%s: webhooks cannot intercept %s, because a failing one would lock out all users"
-                    .formatted(at(method), kind.getSimpleName()));
+                    .formatted(qualifiedName(method), kind.getSimpleName()));
             return false;
         }
         return true;
     }
 
-    private void returnsTheObject(Method method) {
+    private void validateReturnType(Method method) {
         Class<?> kind = method.getParameterTypes()[0];
         Type spec = CustomResource.class.isAssignableFrom(kind)
-                ? StepValidator.argument(kind, StepValidator.SPEC_ARGUMENT)
+                ? StepValidator.typeArgument(kind, StepValidator.SPEC_ARGUMENT)
                 : null;
         Type type = method.getGenericReturnType();
         if (type != kind && method.getReturnType() != spec) {
             errors.add("%s returns %s; return the %s with its defaults"
-                    .formatted(at(method), Shape.of(type), kind.getSimpleName()));
+                    .formatted(qualifiedName(method), Shape.of(type), kind.getSimpleName()));
         }
     }
 
@@ -103,18 +103,18 @@ final class WebhookReader {
         if (role != Role.CHECK || parameter.getType() != Admission.class) {
             errors.add("%s: '%s' is not a supported parameter; %s"
                     .formatted(
-                            at(method),
+                            qualifiedName(method),
                             parameter.getName(),
                             role == Role.CHECK
                                     ? "a @Check method takes the object and an Admission"
                                     : "a @Defaults method takes only the object"));
-        } else if (!PlanReader.isOfTheSameKind(method, parameter)) {
-            errors.add(PlanReader.otherKind(at(method), method));
+        } else if (!PlanReader.isSameKind(method, parameter)) {
+            errors.add(PlanReader.kindMismatchMessage(qualifiedName(method), method));
         }
         return new Input.Asked();
     }
 
-    private String at(Method method) {
+    private String qualifiedName(Method method) {
         return type.getSimpleName() + "." + method.getName();
     }
 }

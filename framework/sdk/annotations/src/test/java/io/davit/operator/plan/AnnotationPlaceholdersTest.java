@@ -35,7 +35,7 @@ class AnnotationPlaceholdersTest {
         OperatorPlan plan = plan(Map.of("shop.team", "red"));
 
         assertThat(plan.selector()).isEqualTo("team=red");
-        assertThat(plan.step("upload").every()).hasSeconds(30);
+        assertThat(plan.step("upload").resyncInterval()).hasSeconds(30);
     }
 
     @Test

@@ -40,7 +40,7 @@ class SideEffectValidatorTest {
     }
 
     @Test
-    void reportsEachMistake() {
+    void reportsEachError() {
         assertThatThrownBy(() -> OperatorPlan.of(Exports.class))
                 .hasMessageContainingAll(
                         "Exports.stream returns a Publisher, which cannot be awaited",

@@ -51,7 +51,8 @@ final class ApplicationProperties {
 
     private void read(Path file) {
         if (!file.toString().endsWith(".properties")) {
-            YamlDocuments.parse(file.toString(), TextFileDirectory.text(file)).forEach(this::add);
+            YamlDocuments.parse(file.toString(), TextFileDirectory.readText(file))
+                    .forEach(this::add);
             return;
         }
         try {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The output directory of a chart. It is regenerated on every build, so it must contain nothing else. */
 final class ChartFolder {
 
-    private static final String MAIN = "Chart.yaml";
+    private static final String CHART_FILE = "Chart.yaml";
     private static final String GENERATED_HEADER =
             "# Made from classes by Davit: change those, or add files of your own.\n";
 
@@ -28,18 +28,20 @@ final class ChartFolder {
             chart.putAll(new TextFileDirectory(additions).read());
             ChartValues.mergeExtra(chart);
         }
-        chart.merge(MAIN, GENERATED_HEADER, (text, created) -> created + text);
+        chart.merge(CHART_FILE, GENERATED_HEADER, (text, created) -> created + text);
     }
 
     static void write(Path folder, Map<String, String> chart) {
-        rejectOthers(folder);
+        rejectForeignFiles(folder);
         new TextFileDirectory(folder).write(chart, (file, text) -> true);
     }
 
-    private static void rejectOthers(Path folder) {
-        Path main = folder.resolve(MAIN);
+    private static void rejectForeignFiles(Path folder) {
+        Path main = folder.resolve(CHART_FILE);
         try {
-            if (Files.exists(main) ? !TextFileDirectory.text(main).startsWith(GENERATED_HEADER) : !isEmpty(folder)) {
+            if (Files.exists(main)
+                    ? !TextFileDirectory.readText(main).startsWith(GENERATED_HEADER)
+                    : !isEmpty(folder)) {
                 throw new IllegalArgumentException(
                         "chart: %s contains files that Davit did not generate; use a dedicated directory"
                                 .formatted(folder));

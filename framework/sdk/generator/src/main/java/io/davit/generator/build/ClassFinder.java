@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  */
 final class ClassFinder {
 
-    private static final String END = ".class";
+    private static final String CLASS_SUFFIX = ".class";
 
     /** Every relevant class file contains one of these: an annotation or a supertype. */
-    private static final List<String> NAMES = List.of(
+    private static final List<String> MARKER_NAMES = List.of(
             "Lio/davit/operator/Operator;",
             "Lio/davit/operator/Webhook;",
             "Lio/davit/operator/ControllerFor;",
@@ -70,8 +70,9 @@ final class ClassFinder {
 
     private void scanFolder(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(END)).sorted().toList()) {
+            for (Path file : files.filter(each -> each.toString().endsWith(CLASS_SUFFIX))
+                    .sorted()
+                    .toList()) {
                 add(folder.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));
             }
         }
@@ -79,8 +80,9 @@ final class ClassFinder {
 
     private void scanJar(Path path) throws IOException {
         try (JarFile jar = new JarFile(path.toFile())) {
-            for (JarEntry entry :
-                    jar.stream().filter(each -> each.getName().endsWith(END)).toList()) {
+            for (JarEntry entry : jar.stream()
+                    .filter(each -> each.getName().endsWith(CLASS_SUFFIX))
+                    .toList()) {
                 try (InputStream in = jar.getInputStream(entry)) {
                     add(entry.getName(), in.readAllBytes());
                 }
@@ -92,10 +94,10 @@ final class ClassFinder {
         String text = new String(content, StandardCharsets.ISO_8859_1);
         if (file.endsWith("-info.class")
                 || file.startsWith("META-INF/")
-                || NAMES.stream().noneMatch(text::contains)) {
+                || MARKER_NAMES.stream().noneMatch(text::contains)) {
             return;
         }
-        String name = file.substring(0, file.length() - END.length()).replace('/', '.');
+        String name = file.substring(0, file.length() - CLASS_SUFFIX.length()).replace('/', '.');
         try {
             classes.add(Class.forName(name, false, loader));
         } catch (ClassNotFoundException | LinkageError e) {

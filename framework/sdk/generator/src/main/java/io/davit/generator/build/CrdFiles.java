@@ -15,7 +15,7 @@ import java.util.TreeMap;
 final class CrdFiles {
 
     private static final String GENERATED_HEADER = "# Made from classes by Davit: change those.\n";
-    private static final String END = "-v1.yml";
+    private static final String FILE_SUFFIX = "-v1.yml";
 
     private CrdFiles() {}
 
@@ -24,7 +24,7 @@ final class CrdFiles {
         for (CustomResourceDefinition definition : definitions) {
             String name = definition.getMetadata().getName();
             files.put(
-                    name + END,
+                    name + FILE_SUFFIX,
                     sources.find(name).map(SourceCrd::text).orElseGet(() -> GENERATED_HEADER + Yaml.of(definition)));
         }
         return files;
@@ -32,7 +32,7 @@ final class CrdFiles {
 
     /** Returns whether a file was written by an earlier run of the generator. */
     static boolean isGenerated(String name, String text) {
-        return name.endsWith(END) && (text.startsWith(GENERATED_HEADER) || text.startsWith(SourceCrd.HEADER));
+        return name.endsWith(FILE_SUFFIX) && (text.startsWith(GENERATED_HEADER) || text.startsWith(SourceCrd.HEADER));
     }
 
     /**

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 /** The existing CRDs of a contract-first project. */
 final class CrdSources {
 
-    private final List<SourceCrd> all = new ArrayList<>();
-    private final Map<String, SourceCrd> used = new HashMap<>();
+    private final List<SourceCrd> sourceCrds = new ArrayList<>();
+    private final Map<String, SourceCrd> usedCrds = new HashMap<>();
     private final Collection<Class<?>> projectClasses;
     private final Consumer<String> warnings;
 
@@ -42,7 +42,7 @@ final class CrdSources {
     private void read(Path source) {
         List<SourceCrd> crds = new ArrayList<>();
         if (Files.isRegularFile(source)) {
-            crds.addAll(SourceCrd.parse(source.toString(), TextFileDirectory.text(source)));
+            crds.addAll(SourceCrd.parse(source.toString(), TextFileDirectory.readText(source)));
         }
         new TextFileDirectory(source)
                 .read(name -> name.endsWith(".yaml") || name.endsWith(".yml") || name.endsWith(".json"))
@@ -51,13 +51,13 @@ final class CrdSources {
             throw new IllegalArgumentException("crdSources: %s %s"
                     .formatted(source, Files.exists(source) ? "has no CustomResourceDefinition" : "does not exist"));
         }
-        all.addAll(crds);
+        sourceCrds.addAll(crds);
     }
 
     /** Returns the source of a kind's CRD, or nothing if the CRD is to be generated. */
     Optional<SourceCrd> of(Class<?> kind) {
         List<SourceCrd> matching =
-                all.stream().filter(each -> each.defines(kind)).toList();
+                sourceCrds.stream().filter(each -> each.defines(kind)).toList();
         if (matching.stream().map(SourceCrd::text).distinct().count() > 1) {
             throw new IllegalArgumentException("crdSources: %s define %s differently; keep one"
                     .formatted(
@@ -70,7 +70,7 @@ final class CrdSources {
         Optional<SourceCrd> source = matching.stream()
                 .findFirst()
                 .or(() -> projectClasses.contains(kind) ? Optional.empty() : SourceCrd.onClassPath(kind));
-        source.ifPresent(crd -> used.put(crd.name(), crd));
+        source.ifPresent(crd -> usedCrds.put(crd.name(), crd));
         if (source.isEmpty() && isGenerated(kind)) {
             warnings.accept(
                     ("%s appears to be generated from a CRD, but that CRD is not in crdSources. The CRD that is generated from the"
@@ -82,7 +82,7 @@ final class CrdSources {
 
     /** Returns the source that {@link #of} has found for a CRD name. */
     Optional<SourceCrd> find(String name) {
-        return Optional.ofNullable(used.get(name));
+        return Optional.ofNullable(usedCrds.get(name));
     }
 
     /** Recognizes the output of fabric8's java-generator by its annotations; class files lack {@code @Generated}. */

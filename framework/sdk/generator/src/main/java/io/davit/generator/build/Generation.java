@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /** Generates CRDs, a Helm chart, plain manifests and an OLM bundle from an application's classes. */
 public final class Generation {
 
-    private static final String MIGRATED = "multi-version-crds.txt";
+    private static final String MULTI_VERSION_CRDS_FILE = "multi-version-crds.txt";
 
     private Generation() {}
 
@@ -77,23 +77,23 @@ public final class Generation {
         List<CustomResourceDefinition> definitions =
                 CrdGenerator.of(OwnKinds.of(classes), sources::of, descriptions, warnings);
         List<Permission> permissions = new ArrayList<>(permissions(generatorSettings, classes, warnings));
-        WebhookClasses webhooks = WebhookClasses.in(classes, loader);
-        boolean isLibrary = permissions.isEmpty() && !webhooks.any();
+        WebhookClasses webhooks = WebhookClasses.scan(classes, loader);
+        boolean isLibrary = permissions.isEmpty() && !webhooks.hasWebhooks();
         List<CustomResourceDefinition> migrated = definitions.stream()
                 .filter(each -> !isLibrary && each.getSpec().getVersions().size() > 1)
                 .toList();
         migrated.stream().flatMap(StorageMigrationPermissions::of).forEach(permissions::add);
         Map<String, String> files = CrdFiles.of(definitions, sources);
-        if (generatorSettings.definitions() != null) {
-            new TextFileDirectory(generatorSettings.definitions()).write(files, CrdFiles::isGenerated);
-            writeResources(generatorSettings.definitions(), descriptions, migrated);
+        if (generatorSettings.crdDirectory() != null) {
+            new TextFileDirectory(generatorSettings.crdDirectory()).write(files, CrdFiles::isGenerated);
+            writeResources(generatorSettings.crdDirectory(), descriptions, migrated);
         }
         List<CustomResourceDefinition> shipped = definitions.stream()
                 .map(each -> sources.find(each.getMetadata().getName())
                         .map(SourceCrd::verbatim)
                         .orElse(each))
                 .toList();
-        chart(generatorSettings, shipped, RbacGenerator.merge(permissions), webhooks, warnings)
+        generateChart(generatorSettings, shipped, RbacGenerator.merge(permissions), webhooks, warnings)
                 .ifPresent(chart -> {
                     if (generatorSettings.chart() != null) {
                         ChartFolder.write(generatorSettings.chart(), chart);
@@ -101,7 +101,7 @@ public final class Generation {
                     new RenderedFormats(generatorSettings, chart, warnings)
                             .write(() -> WebhookClasses.entries(classes, loader));
                 });
-        return changes(generatorSettings, classes, definitions, files);
+        return findBreakingChanges(generatorSettings, classes, definitions, files);
     }
 
     /** Writes what the application reads at run time, if the CRDs are written to its class path. */
@@ -114,13 +114,13 @@ public final class Generation {
         descriptions.text().ifPresent(text -> files.put(Descriptions.FILE, text));
         if (!migrated.isEmpty()) {
             files.put(
-                    MIGRATED,
+                    MULTI_VERSION_CRDS_FILE,
                     migrated.stream()
                             .map(each -> each.getMetadata().getName() + "\n")
                             .collect(Collectors.joining()));
         }
         new TextFileDirectory(definitions.resolveSibling("davit"))
-                .write(files, (name, text) -> name.equals(MIGRATED) || name.equals(Descriptions.FILE));
+                .write(files, (name, text) -> name.equals(MULTI_VERSION_CRDS_FILE) || name.equals(Descriptions.FILE));
     }
 
     private static List<Permission> permissions(
@@ -137,7 +137,7 @@ public final class Generation {
                                         permission.resource(),
                                         String.join("; ", permission.reasons()),
                                         settings.permissions())));
-        return permissions.applyTo(RbacGenerator.each(classes, warnings));
+        return permissions.applyTo(RbacGenerator.unmergedRules(classes, warnings));
     }
 
     private static List<Class<?>> withLibraries(
@@ -172,16 +172,16 @@ public final class Generation {
     }
 
     /** A project that needs no permissions and has no webhooks is a library of types and gets no chart. */
-    private static Optional<Map<String, String>> chart(
+    private static Optional<Map<String, String>> generateChart(
             GeneratorSettings settings,
             List<CustomResourceDefinition> definitions,
             List<Permission> permissions,
             WebhookClasses webhooks,
             Consumer<String> warnings) {
-        if (permissions.isEmpty() && !webhooks.any()) {
+        if (permissions.isEmpty() && !webhooks.hasWebhooks()) {
             return Optional.empty();
         }
-        Map<String, String> chart = webhooks.any()
+        Map<String, String> chart = webhooks.hasWebhooks()
                 ? ChartWebhooks.of(settings.application(), definitions, permissions, webhooks.convertedCrds())
                 : Chart.of(settings.application(), definitions, permissions);
         try {
@@ -191,11 +191,11 @@ public final class Generation {
         } catch (IllegalArgumentException e) {
             warnings.accept("the chart's probes use the default paths: " + e.getMessage());
         }
-        ChartFolder.customize(chart, settings.additions());
+        ChartFolder.customize(chart, settings.chartFiles());
         return Optional.of(chart);
     }
 
-    private static List<String> changes(
+    private static List<String> findBreakingChanges(
             GeneratorSettings settings,
             List<Class<?>> classes,
             List<CustomResourceDefinition> definitions,
@@ -215,7 +215,7 @@ public final class Generation {
         }
         if (settings.update()) {
             Map<String, String> release = new HashMap<>(files);
-            release.put(OperatorBaseline.FILE, OperatorBaseline.text(operators));
+            release.put(OperatorBaseline.FILE, OperatorBaseline.serialize(operators));
             baseline.write(release, CrdFiles::isGenerated);
         }
         return changes.stream().map(BreakingChange::toString).toList();

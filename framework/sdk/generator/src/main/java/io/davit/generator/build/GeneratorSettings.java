@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  *     the application
  * @param sources the source and resource directories, for Javadoc and application properties
  * @param crdSources files and directories with existing CRDs, which replace generated ones
- * @param definitions the output directory for CRDs, one file each
+ * @param crdDirectory the output directory for CRDs, one file each
  * @param chart the output directory for the Helm chart
- * @param additions the project's own chart files, which may replace generated ones
+ * @param chartFiles the project's own chart files, which may replace generated ones
  * @param manifests the output directory for plain manifests and their kustomization
  * @param namespace the namespace of the plain manifests
  * @param manifestValues the file of chart values for the plain manifests and the OLM bundle
@@ -37,9 +37,9 @@ record GeneratorSettings(
         List<Path> libraries,
         List<Path> sources,
         List<Path> crdSources,
-        @Nullable Path definitions,
+        @Nullable Path crdDirectory,
         @Nullable Path chart,
-        @Nullable Path additions,
+        @Nullable Path chartFiles,
         @Nullable Path manifests,
         @Nullable String namespace,
         @Nullable Path manifestValues,

@@ -3,19 +3,19 @@ package io.davit.generator.build;
 import java.util.Map;
 
 /** The port and the paths at which an application serves Spring Boot Actuator's endpoints when its chart runs it. */
-record ManagementEndpoints(String port, String health, String prometheus) {
+record ManagementEndpoints(String port, String healthPath, String prometheusPath) {
 
-    private static final String PORT = "management.server.port";
+    private static final String PORT_PROPERTY = "management.server.port";
     private static final String DEFAULT_PORT = "8081";
 
     /** @throws IllegalArgumentException if a path is unknown at build time */
     static ManagementEndpoints of(ApplicationProperties properties) {
-        String port = properties.get(PORT, "");
+        String port = properties.get(PORT_PROPERTY, "");
         if (!port.matches("[1-9][0-9]*")) {
-            properties.set(PORT, ""); // server.port may refer to it
+            properties.set(PORT_PROPERTY, ""); // server.port may refer to it
             port = properties.get("server.port", "").equals(DEFAULT_PORT) ? "8082" : DEFAULT_PORT;
         }
-        properties.set(PORT, port); // as the chart does
+        properties.set(PORT_PROPERTY, port); // as the chart does
         String root = properties.get("server.port", "8080").equals(port)
                 ? path(properties, "server.servlet.context-path", "")
                         + path(properties, "spring.mvc.servlet.path", "")
@@ -41,8 +41,8 @@ record ManagementEndpoints(String port, String health, String prometheus) {
     void applyTo(Map<String, String> chart) {
         chart.replaceAll((file, text) -> file.startsWith("files/")
                 ? text
-                : text.replace("/actuator/health", health)
-                        .replace("/actuator/prometheus", prometheus)
+                : text.replace("/actuator/health", healthPath)
+                        .replace("/actuator/prometheus", prometheusPath)
                         .replace("managementPort: " + DEFAULT_PORT, "managementPort: " + port));
     }
 }

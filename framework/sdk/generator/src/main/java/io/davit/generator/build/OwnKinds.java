@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 final class OwnKinds {
 
-    private final Set<Class<?>> used = new HashSet<>();
+    private final Set<Class<?>> usedKinds = new HashSet<>();
     private final Set<String> groups = new HashSet<>();
 
     private OwnKinds(Collection<Class<?>> classes) {
@@ -25,10 +25,10 @@ final class OwnKinds {
             if (type.isAnnotationPresent(Operator.class)) {
                 OperatorPlan plan = OperatorPlan.of(type);
                 groups.add(HasMetadata.getGroup(plan.resource()));
-                plan.steps().forEach(step -> used.addAll(step.kinds()));
+                plan.steps().forEach(step -> usedKinds.addAll(step.kinds()));
             }
             Reconcilers.resourceOf(type).ifPresent(kind -> groups.add(HasMetadata.getGroup(kind)));
-            Reconcilers.dependentsOf(type).forEach(dependent -> used.add(dependent.kind()));
+            Reconcilers.dependentsOf(type).forEach(dependent -> usedKinds.add(dependent.kind()));
         });
     }
 
@@ -40,7 +40,7 @@ final class OwnKinds {
 
     private boolean isForeign(Class<?> type) {
         return CustomResource.class.isAssignableFrom(type)
-                && used.contains(type)
+                && usedKinds.contains(type)
                 && !groups.contains(HasMetadata.getGroup(type));
     }
 }

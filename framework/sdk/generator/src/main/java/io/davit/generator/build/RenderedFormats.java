@@ -35,7 +35,7 @@ final class RenderedFormats {
     /** @param webhooks returns the admission webhooks, as {@link OlmBundle} takes them */
     void write(Supplier<List<?>> webhooks) {
         Path file = settings.manifestValues();
-        String values = file != null && Files.exists(file) ? TextFileDirectory.text(file) : "";
+        String values = file != null && Files.exists(file) ? TextFileDirectory.readText(file) : "";
         Map<String, String> projectFiles =
                 settings.bundleFiles() == null ? Map.of() : new TextFileDirectory(settings.bundleFiles()).read();
         write(

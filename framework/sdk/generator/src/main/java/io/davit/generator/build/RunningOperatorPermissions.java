@@ -40,7 +40,7 @@ public final class RunningOperatorPermissions {
                         codeLocation(type).stream().flatMap(location -> classesIn(location, type.getClassLoader())))
                 .filter(type -> !isOperator(type))
                 .forEach(classes::add);
-        return RbacGenerator.each(classes, warning -> {});
+        return RbacGenerator.unmergedRules(classes, warning -> {});
     }
 
     private static boolean isOperator(Class<?> type) {

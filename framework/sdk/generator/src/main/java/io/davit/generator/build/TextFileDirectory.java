@@ -33,7 +33,7 @@ record TextFileDirectory(Path path) {
                 String name = path.relativize(file).toString().replace('\\', '/');
                 if (selected.test(name)
                         && !FILE_MANAGER_METADATA.contains(file.getFileName().toString())) {
-                    texts.put(name, text(file));
+                    texts.put(name, readText(file));
                 }
             }
         } catch (IOException e) {
@@ -43,7 +43,7 @@ record TextFileDirectory(Path path) {
     }
 
     /** Reads a file as LF-terminated lines without a byte order mark, however Git or an editor saved it. */
-    static String text(Path file) {
+    static String readText(Path file) {
         try {
             return Files.readString(file).replaceFirst("\\A\uFEFF", "").replace("\r\n", "\n");
         } catch (CharacterCodingException e) {

@@ -7,19 +7,20 @@ import java.util.stream.Stream;
 /** Detects whether an application serves Spring Boot's health and Prometheus endpoints. */
 final class WebServer {
 
-    private static final String ACTUATOR = "org/springframework/boot/actuate/endpoint/web/WebEndpointResponse.class";
+    private static final String ACTUATOR_CLASS =
+            "org/springframework/boot/actuate/endpoint/web/WebEndpointResponse.class";
 
-    private static final String PROMETHEUS = "io/micrometer/prometheusmetrics/PrometheusMeterRegistry.class";
+    private static final String PROMETHEUS_CLASS = "io/micrometer/prometheusmetrics/PrometheusMeterRegistry.class";
 
     private WebServer() {}
 
     static boolean hasPrometheus(ClassLoader loader) {
-        return loader.getResource(PROMETHEUS) != null;
+        return loader.getResource(PROMETHEUS_CLASS) != null;
     }
 
     /** @param roots the directories of the application's configuration files */
     static boolean isPresent(ClassLoader loader, List<Path> roots) {
-        return loader.getResource(ACTUATOR) != null && (hasWebFramework(loader) || hasManagementServer(roots));
+        return loader.getResource(ACTUATOR_CLASS) != null && (hasWebFramework(loader) || hasManagementServer(roots));
     }
 
     private static boolean hasManagementServer(List<Path> roots) {

@@ -20,23 +20,23 @@ import java.util.stream.Stream;
 /**
  * The admission and conversion webhooks of an application.
  *
- * @param any whether it has any
+ * @param hasWebhooks whether it has any
  * @param convertedCrds the names of the CRDs that have a conversion webhook
  */
-record WebhookClasses(boolean any, Set<String> convertedCrds) {
+record WebhookClasses(boolean hasWebhooks, Set<String> convertedCrds) {
 
-    private static final String LIBRARY = "io/davit/webhook/Webhooks.class";
-    private static final String ENDPOINT = "io.davit.webhook.review.ReviewEndpoint";
+    private static final String LIBRARY_CLASS = "io/davit/webhook/Webhooks.class";
+    private static final String ENDPOINT_CLASS = "io.davit.webhook.review.ReviewEndpoint";
 
     /** Finds the webhooks among the classes. There are none unless {@code davit-webhook} is on the class path. */
-    static WebhookClasses in(Collection<Class<?>> classes, ClassLoader loader) {
-        if (loader.getResource(LIBRARY) == null) {
+    static WebhookClasses scan(Collection<Class<?>> classes, ClassLoader loader) {
+        if (loader.getResource(LIBRARY_CLASS) == null) {
             return new WebhookClasses(false, Set.of());
         }
         Set<String> convertedCrds = new TreeSet<>();
-        classes.stream().flatMap(WebhookClasses::convert).forEach(convertedCrds::add);
+        classes.stream().flatMap(WebhookClasses::convertedCrdNames).forEach(convertedCrds::add);
         return new WebhookClasses(
-                !convertedCrds.isEmpty() || classes.stream().anyMatch(WebhookClasses::checksOrCompletes),
+                !convertedCrds.isEmpty() || classes.stream().anyMatch(WebhookClasses::hasCheckOrDefaults),
                 convertedCrds);
     }
 
@@ -45,14 +45,14 @@ record WebhookClasses(boolean any, Set<String> convertedCrds) {
      * davit-webhook} is missing, because they would never be called.
      */
     static List<String> errors(Collection<Class<?>> classes, ClassLoader loader) {
-        return loader.getResource(LIBRARY) == null
+        return loader.getResource(LIBRARY_CLASS) == null
                 ? classes.stream().flatMap(WebhookClasses::unregisteredWebhooks).toList()
                 : List.of();
     }
 
     /** Returns the admission webhooks as {@code davit-webhook} would register them. That library is optional. */
     static List<?> entries(Collection<Class<?>> classes, ClassLoader loader) {
-        if (loader.getResource(LIBRARY) == null) {
+        if (loader.getResource(LIBRARY_CLASS) == null) {
             return List.of();
         }
         try {
@@ -81,16 +81,16 @@ record WebhookClasses(boolean any, Set<String> convertedCrds) {
                 : Stream.empty();
     }
 
-    private static boolean checksOrCompletes(Class<?> type) {
+    private static boolean hasCheckOrDefaults(Class<?> type) {
         return type.isAnnotationPresent(Webhook.class)
                 || Stream.of(type.getInterfaces())
-                        .anyMatch(each -> each.getName().equals(ENDPOINT))
+                        .anyMatch(each -> each.getName().equals(ENDPOINT_CLASS))
                 || (type.isAnnotationPresent(Operator.class)
                         && OperatorPlan.of(type).steps().stream()
                                 .anyMatch(step -> step.role() == Role.CHECK || step.role() == Role.DEFAULTS));
     }
 
-    private static Stream<String> convert(Class<?> type) {
+    private static Stream<String> convertedCrdNames(Class<?> type) {
         if (!Conversion.class.isAssignableFrom(type) || Modifier.isAbstract(type.getModifiers())) {
             return Stream.empty();
         }

@@ -48,7 +48,7 @@ public final class OperatorBaseline {
     private OperatorBaseline() {}
 
     /** Returns the content of the file. */
-    public static String text(List<OperatorPlan> operators) {
+    public static String serialize(List<OperatorPlan> operators) {
         List<Released> released = operators.stream()
                 .sorted(Comparator.comparing(OperatorPlan::name))
                 .map(plan ->

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 /** Finds values that a new schema rejects or prunes but the old one accepted. */
 final class SchemaComparison {
 
-    private static final String RENAME = "add a field with a different name, or add a version";
-    private static final String KEEP = "keep it, or add a version";
-    private static final String CORRECT = "fix the stored objects first, or add a version";
+    private static final String RENAME_REMEDY = "add a field with a different name, or add a version";
+    private static final String KEEP_REMEDY = "keep it, or add a version";
+    private static final String FIX_OBJECTS_REMEDY = "fix the stored objects first, or add a version";
 
     /** The types and formats to which each one can be widened without rejecting stored values. */
-    private static final Map<String, Set<String>> WIDER = Map.of(
+    private static final Map<String, Set<String>> WIDER_TYPES = Map.of(
             "integer", Set.of("number", "int-or-string"),
             "string", Set.of("int-or-string"),
             "int32", Set.of("int64"),
@@ -44,7 +44,7 @@ final class SchemaComparison {
         String from = type(before);
         String to = type(after);
         if (!to.equals("any") && !isWider(from, to)) {
-            add(path, "changes from %s to %s".formatted(from, to), RENAME);
+            add(path, "changes from %s to %s".formatted(from, to), RENAME_REMEDY);
             return;
         }
         compareFields(path, before, after);
@@ -65,7 +65,7 @@ final class SchemaComparison {
     }
 
     private static boolean isWider(String from, String to) {
-        return from.equals(to) || WIDER.getOrDefault(from, Set.of()).contains(to);
+        return from.equals(to) || WIDER_TYPES.getOrDefault(from, Set.of()).contains(to);
     }
 
     private void compareFields(String path, JSONSchemaProps before, JSONSchemaProps after) {
@@ -74,8 +74,8 @@ final class SchemaComparison {
             String field = path + "." + name;
             if (existing.containsKey(name)) {
                 compare(field, schema, existing.get(name));
-            } else if (!keepsUnknown(after) && after.getAdditionalProperties() == null && !isStatus(field)) {
-                add(field, "was removed, so its stored values are pruned", KEEP);
+            } else if (!preservesUnknownFields(after) && after.getAdditionalProperties() == null && !isStatus(field)) {
+                add(field, "was removed, so its stored values are pruned", KEEP_REMEDY);
             }
         });
         after.getRequired().stream()
@@ -86,8 +86,8 @@ final class SchemaComparison {
                         path + "." + name,
                         "is now required, so objects without it can no longer be updated",
                         "give it a @Default"));
-        if (keepsUnknown(before) && !keepsUnknown(after)) {
-            add(path, "no longer preserves unknown fields", KEEP);
+        if (preservesUnknownFields(before) && !preservesUnknownFields(after)) {
+            add(path, "no longer preserves unknown fields", KEEP_REMEDY);
         }
     }
 
@@ -96,7 +96,7 @@ final class SchemaComparison {
         return path.startsWith(".status.");
     }
 
-    private static boolean keepsUnknown(JSONSchemaProps schema) {
+    private static boolean preservesUnknownFields(JSONSchemaProps schema) {
         return Boolean.TRUE.equals(schema.getXKubernetesPreserveUnknownFields());
     }
 
@@ -111,8 +111,8 @@ final class SchemaComparison {
                     path + "[*]",
                     before.getAdditionalProperties().getSchema(),
                     after.getAdditionalProperties().getSchema());
-        } else if (!keepsUnknown(after)) {
-            add(path, "no longer accepts arbitrary keys", RENAME);
+        } else if (!preservesUnknownFields(after)) {
+            add(path, "no longer accepts arbitrary keys", RENAME_REMEDY);
         }
     }
 
@@ -128,57 +128,63 @@ final class SchemaComparison {
         compareMaximum(path, "number of keys", before.getMaxProperties(), after.getMaxProperties());
         compareFormat(path, before.getFormat(), after);
         patterns(after)
-                .filter(pattern -> !TypeLimits.isOfAType(pattern))
+                .filter(pattern -> !TypeLimits.isImpliedByType(pattern))
                 .filter(pattern -> patterns(before).noneMatch(pattern::equals))
-                .forEach(pattern -> add(path, "must now match %s".formatted(pattern), CORRECT));
+                .forEach(pattern -> add(path, "must now match %s".formatted(pattern), FIX_OBJECTS_REMEDY));
         after.getXKubernetesValidations().stream()
                 .filter(rule -> before.getXKubernetesValidations().stream()
                         .noneMatch(other -> other.getRule().equals(rule.getRule())))
-                .forEach(rule -> add(path, "has a new rule: " + text(rule), CORRECT));
+                .forEach(rule -> add(path, "has a new rule: " + formatValues(rule), FIX_OBJECTS_REMEDY));
         if (Boolean.TRUE.equals(before.getNullable()) && !Boolean.TRUE.equals(after.getNullable())) {
-            add(path, "no longer accepts null", CORRECT);
+            add(path, "no longer accepts null", FIX_OBJECTS_REMEDY);
         }
-        unique(path, before, after);
+        compareListType(path, before, after);
     }
 
     /** Returns null for a bound implied by the Java type, because the operator could never read a value beyond it. */
     private static @Nullable Double explicitBound(@Nullable Double bound) {
-        return bound == null || TypeLimits.isOfAType(bound) ? null : bound;
+        return bound == null || TypeLimits.isImpliedByType(bound) ? null : bound;
     }
 
     private void compareValues(String path, List<JsonNode> before, List<JsonNode> after) {
         if (before.isEmpty() && !after.isEmpty()) {
-            add(path, "now accepts only %s".formatted(text(after)), CORRECT);
+            add(path, "now accepts only %s".formatted(formatValues(after)), FIX_OBJECTS_REMEDY);
             return;
         }
         List<JsonNode> removed = new ArrayList<>(before);
         removed.removeAll(after);
         if (!removed.isEmpty() && !after.isEmpty()) {
-            add(path, "no longer accepts " + text(removed), KEEP);
+            add(path, "no longer accepts " + formatValues(removed), KEEP_REMEDY);
         }
     }
 
-    private static String text(List<JsonNode> values) {
+    private static String formatValues(List<JsonNode> values) {
         return values.stream().map(JsonNode::asText).collect(Collectors.joining(", "));
     }
 
-    private static String text(ValidationRule rule) {
+    private static String formatValues(ValidationRule rule) {
         return Objects.requireNonNullElse(rule.getMessage(), rule.getRule());
     }
 
     private void compareMinimum(String path, String description, @Nullable Number before, @Nullable Number after) {
         if (after != null && (before == null || after.doubleValue() > before.doubleValue())) {
-            add(path, "now requires a %s of at least %s".formatted(description, text(after)), CORRECT);
+            add(
+                    path,
+                    "now requires a %s of at least %s".formatted(description, formatValues(after)),
+                    FIX_OBJECTS_REMEDY);
         }
     }
 
     private void compareMaximum(String path, String description, @Nullable Number before, @Nullable Number after) {
         if (after != null && (before == null || after.doubleValue() < before.doubleValue())) {
-            add(path, "now requires a %s of at most %s".formatted(description, text(after)), CORRECT);
+            add(
+                    path,
+                    "now requires a %s of at most %s".formatted(description, formatValues(after)),
+                    FIX_OBJECTS_REMEDY);
         }
     }
 
-    private static String text(Number number) {
+    private static String formatValues(Number number) {
         return new BigDecimal(number.toString()).stripTrailingZeros().toPlainString();
     }
 
@@ -187,7 +193,7 @@ final class SchemaComparison {
         String format = after.getFormat();
         boolean unnamed = before == null && "integer".equals(after.getType());
         if (format != null && !unnamed && !isWider(Objects.requireNonNullElse(before, ""), format)) {
-            add(path, "now requires the format %s".formatted(format), CORRECT);
+            add(path, "now requires the format %s".formatted(format), FIX_OBJECTS_REMEDY);
         }
     }
 
@@ -196,7 +202,7 @@ final class SchemaComparison {
                 .flatMap(part -> Stream.ofNullable(part.getPattern()));
     }
 
-    private void unique(String path, JSONSchemaProps before, JSONSchemaProps after) {
+    private void compareListType(String path, JSONSchemaProps before, JSONSchemaProps after) {
         String type = after.getXKubernetesListType();
         boolean same = Objects.equals(before.getXKubernetesListType(), type)
                 && before.getXKubernetesListMapKeys().equals(after.getXKubernetesListMapKeys());
@@ -204,7 +210,7 @@ final class SchemaComparison {
             String description = type.equals("map")
                     ? "element with the same " + String.join(" and ", after.getXKubernetesListMapKeys())
                     : "element";
-            add(path, "now rejects a duplicate %s".formatted(description), CORRECT);
+            add(path, "now rejects a duplicate %s".formatted(description), FIX_OBJECTS_REMEDY);
         }
     }
 

@@ -28,7 +28,7 @@ public record Application(
         this(name, version, description, image, hasActuator, hasActuator, KubeVersion.OLDEST);
     }
 
-    Application requiring(KubeVersion required) {
+    Application withMinKubeVersion(KubeVersion required) {
         return new Application(
                 name, version, description, image, servesProbes, servesMetrics, kubeVersion.max(required));
     }

@@ -54,12 +54,12 @@ public final class Chart {
             Collection<CustomResourceDefinition> definitions,
             Collection<Permission> permissions) {
         SortedMap<String, String> files = new TreeMap<>();
-        TEMPLATES.forEach(path -> files.put(path, resource(path)));
-        files.put("Chart.yaml", Yaml.of(chart(application.requiring(KubeVersion.of(definitions)))));
+        TEMPLATES.forEach(path -> files.put(path, readResource(path)));
+        files.put("Chart.yaml", Yaml.of(chartMetadata(application.withMinKubeVersion(KubeVersion.of(definitions)))));
         files.put(
                 "values.yaml",
-                resource("values.yaml")
-                        .replace("${image}", Yaml.text(application.image()))
+                readResource("values.yaml")
+                        .replace("${image}", Yaml.formatString(application.image()))
                         .replace("${probes}", String.valueOf(application.servesProbes()))
                         .replace("${metrics}", String.valueOf(application.servesMetrics())));
         files.put("files/rbac/aggregated.yaml", aggregatedRoles(definitions));
@@ -68,18 +68,18 @@ public final class Chart {
         String ownNamespaceRules = RoleRules.of(permissions, PermissionScope.OWN);
         if (!ownNamespaceRules.isEmpty()) {
             files.put("files/rbac/own.yaml", ownNamespaceRules);
-            files.put("templates/rbac-own.yaml", resource("templates/rbac-own.yaml"));
+            files.put("templates/rbac-own.yaml", readResource("templates/rbac-own.yaml"));
         }
         definitions.forEach(definition -> files.put(
                 "files/crds/" + definition.getMetadata().getName() + ".yaml", Yaml.of(withKeepPolicy(definition))));
         return files;
     }
 
-    private static Map<String, String> chart(Application application) {
+    private static Map<String, String> chartMetadata(Application application) {
         Map<String, String> chart = new LinkedHashMap<>();
         chart.put("apiVersion", "v2");
         chart.put("name", ChartNames.name(application.name()));
-        chart.put("version", ChartNames.version(application.version()));
+        chart.put("version", ChartNames.toSemanticVersion(application.version()));
         chart.put("appVersion", application.version());
         chart.put("kubeVersion", application.kubeVersion().constraint());
         if (!application.description().isBlank()) {
@@ -128,7 +128,7 @@ public final class Chart {
                 .collect(Collectors.joining(","));
     }
 
-    static String resource(String path) {
+    static String readResource(String path) {
         try (InputStream in = Chart.class.getResourceAsStream(path)) {
             if (in == null) {
                 throw new IllegalStateException("no " + path + " beside " + Chart.class.getName());

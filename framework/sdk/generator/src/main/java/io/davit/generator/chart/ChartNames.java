@@ -22,16 +22,16 @@ final class ChartNames {
      * Returns a semantic version: {@code 1.2} becomes {@code 1.2.0}, and {@code 1.2.3.Final} becomes {@code
      * 1.2.3-Final}.
      */
-    static String version(String rawName) {
+    static String toSemanticVersion(String rawName) {
         Matcher parts = VERSION.matcher(rawName);
         if (!parts.matches()) {
             return "0.0.0" + suffix(rawName);
         }
-        return number(parts.group(1)) + "." + number(parts.group(2)) + "." + number(parts.group(3))
+        return parseNumber(parts.group(1)) + "." + parseNumber(parts.group(2)) + "." + parseNumber(parts.group(3))
                 + suffix(parts.group(4));
     }
 
-    private static int number(@org.jspecify.annotations.Nullable String digits) {
+    private static int parseNumber(@org.jspecify.annotations.Nullable String digits) {
         return digits == null ? 0 : Integer.parseInt(digits);
     }
 

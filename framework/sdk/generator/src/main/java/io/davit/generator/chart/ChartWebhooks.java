@@ -28,12 +28,12 @@ public final class ChartWebhooks {
                 .map(each -> converted.contains(each.getMetadata().getName()) ? withWebhookConversion(each) : each)
                 .toList();
         SortedMap<String, String> files =
-                Chart.of(application.requiring(KubeVersion.WEBHOOKS), convertedCrds, permissions);
-        files.put("templates/webhooks.yaml", Chart.resource("templates/webhooks.yaml"));
+                Chart.of(application.withMinKubeVersion(KubeVersion.WEBHOOKS), convertedCrds, permissions);
+        files.put("templates/webhooks.yaml", Chart.readResource("templates/webhooks.yaml"));
         files.put(
                 "files/webhooks/converted.yaml",
                 Yaml.of(converted.stream().sorted().toList()));
-        ChartValues.add(files, Chart.resource("webhooks.values.yaml"), Chart.resource("webhooks.schema.json"));
+        ChartValues.add(files, Chart.readResource("webhooks.values.yaml"), Chart.readResource("webhooks.schema.json"));
         return files;
     }
 

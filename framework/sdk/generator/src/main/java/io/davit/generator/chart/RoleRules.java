@@ -15,11 +15,11 @@ final class RoleRules {
     static String of(Collection<Permission> permissions, PermissionScope scope) {
         return permissions.stream()
                 .filter(permission -> permission.scope() == scope)
-                .map(RoleRules::rule)
+                .map(RoleRules::renderRule)
                 .collect(Collectors.joining());
     }
 
-    private static String rule(Permission permission) {
+    private static String renderRule(Permission permission) {
         return "# " + String.join("; ", permission.reasons()) + "\n- apiGroups: " + list(List.of(permission.group()))
                 + "  resources: " + list(List.of(permission.resource()))
                 + (permission.names().isEmpty() ? "" : "  resourceNames: " + list(permission.names()))
@@ -28,7 +28,7 @@ final class RoleRules {
 
     private static String list(List<String> texts) {
         return texts.stream()
-                .map(text -> text.matches("[-a-z0-9./]*[a-z][-a-z0-9./]*") ? Yaml.text(text) : quote(text))
+                .map(text -> text.matches("[-a-z0-9./]*[a-z][-a-z0-9./]*") ? Yaml.formatString(text) : quote(text))
                 .collect(Collectors.joining(", ", "[", "]\n"));
     }
 

@@ -38,19 +38,19 @@ record AnnotationAttributes(Class<? extends Annotation> type, Map<String, Object
         return new AnnotationAttributes(type, changed);
     }
 
-    String text(String name) {
+    String getString(String name) {
         return String.valueOf(values.get(name));
     }
 
-    long number(String name) {
+    long getLong(String name) {
         return values.get(name) instanceof Number number ? number.longValue() : 0;
     }
 
-    BigDecimal decimal(String name) {
-        return new BigDecimal(text(name));
+    BigDecimal getDecimal(String name) {
+        return new BigDecimal(getString(name));
     }
 
-    boolean is(String name) {
+    boolean isTrue(String name) {
         return !Boolean.FALSE.equals(values.get(name));
     }
 }

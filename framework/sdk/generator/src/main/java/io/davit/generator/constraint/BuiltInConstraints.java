@@ -22,7 +22,7 @@ final class BuiltInConstraints {
     /**
      * The syntax that all validators require of an address; they differ in the details. They accept an empty string.
      */
-    private static final String EMAIL = "^$|^.+@[^@\\s]+$";
+    private static final String EMAIL_PATTERN = "^$|^.+@[^@\\s]+$";
 
     private static final long UNBOUNDED = Long.MAX_VALUE;
 
@@ -33,20 +33,20 @@ final class BuiltInConstraints {
             case "Required", "NotNull" -> Stream.of(new Limit.Required());
             case "NotEmpty" -> Stream.of(new Limit.Required(), new Limit.Size(1, UNBOUNDED));
             case "NotBlank" -> Stream.of(new Limit.Required(), new Limit.Matches("\\S"));
-            case "Size" -> Stream.of(new Limit.Size(attributes.number("min"), max(attributes.number("max"))));
+            case "Size" -> Stream.of(new Limit.Size(attributes.getLong("min"), max(attributes.getLong("max"))));
             case "Min", "DecimalMin" ->
-                Stream.of(new Limit.Minimum(attributes.decimal("value"), attributes.is("inclusive")));
+                Stream.of(new Limit.Minimum(attributes.getDecimal("value"), attributes.isTrue("inclusive")));
             case "Max", "DecimalMax" ->
-                Stream.of(new Limit.Maximum(attributes.decimal("value"), attributes.is("inclusive")));
+                Stream.of(new Limit.Maximum(attributes.getDecimal("value"), attributes.isTrue("inclusive")));
             case "Positive" -> Stream.of(new Limit.Minimum(BigDecimal.ZERO, false));
             case "PositiveOrZero" -> Stream.of(new Limit.Minimum(BigDecimal.ZERO, true));
             case "Negative" -> Stream.of(new Limit.Maximum(BigDecimal.ZERO, false));
             case "NegativeOrZero" -> Stream.of(new Limit.Maximum(BigDecimal.ZERO, true));
-            case "Digits" -> digits(BigDecimal.TEN.pow((int) attributes.number("integer")));
+            case "Digits" -> digitsLimits(BigDecimal.TEN.pow((int) attributes.getLong("integer")));
             case "AssertTrue" -> Stream.of(new Limit.Equal(true));
             case "AssertFalse" -> Stream.of(new Limit.Equal(false));
             case "Pattern" -> Stream.of(pattern(attributes));
-            case "Email" -> Stream.concat(Stream.of(new Limit.Matches(EMAIL)), additionalPattern(attributes));
+            case "Email" -> Stream.concat(Stream.of(new Limit.Matches(EMAIL_PATTERN)), additionalPattern(attributes));
             default -> Stream.empty();
         };
     }
@@ -56,18 +56,18 @@ final class BuiltInConstraints {
         return value >= Integer.MAX_VALUE ? UNBOUNDED : value;
     }
 
-    private static Stream<Limit> digits(BigDecimal exclusiveBound) {
+    private static Stream<Limit> digitsLimits(BigDecimal exclusiveBound) {
         return Stream.of(new Limit.Minimum(exclusiveBound.negate(), false), new Limit.Maximum(exclusiveBound, false));
     }
 
     private static Limit pattern(AnnotationAttributes attributes) {
         return attributes.values().containsKey("regexp")
-                ? Re2Pattern.fullMatch(attributes.text("regexp"), flags(attributes))
-                : new Limit.Matches(attributes.text("value"));
+                ? Re2Pattern.fullMatch(attributes.getString("regexp"), flags(attributes))
+                : new Limit.Matches(attributes.getString("value"));
     }
 
     private static Stream<Limit> additionalPattern(AnnotationAttributes attributes) {
-        return attributes.text("regexp").equals(".*") ? Stream.empty() : Stream.of(pattern(attributes));
+        return attributes.getString("regexp").equals(".*") ? Stream.empty() : Stream.of(pattern(attributes));
     }
 
     private static Set<String> flags(AnnotationAttributes attributes) {

@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
 /** Extracts constraints from annotations, expanding composed constraints. */
 final class ConstraintReader {
 
-    private static final Set<String> LIBRARIES = Set.of("jakarta.validation.", "javax.validation.");
-    private static final String FABRIC8 = "io.fabric8.generator.annotation.";
+    private static final Set<String> CONSTRAINT_PACKAGES = Set.of("jakarta.validation.", "javax.validation.");
+    private static final String FABRIC8_PACKAGE = "io.fabric8.generator.annotation.";
 
     /** Caches which annotation types are constraints, because most are not and inspecting them is slow. */
-    private static final ClassValue<Boolean> RELEVANT = new ClassValue<>() {
+    private static final ClassValue<Boolean> IS_CONSTRAINT = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-            return type.getName().startsWith(FABRIC8)
+            return type.getName().startsWith(FABRIC8_PACKAGE)
                     || isConstraint(type)
                     || Arrays.stream(type.getDeclaredMethods())
                             .map(attribute -> attribute.getReturnType().getComponentType())
-                            .anyMatch(part -> part != null && part.isAnnotation() && RELEVANT.get(part));
+                            .anyMatch(part -> part != null && part.isAnnotation() && IS_CONSTRAINT.get(part));
         }
     };
 
@@ -33,7 +33,7 @@ final class ConstraintReader {
     /** Returns the constraints sorted by name, because the order of the annotations is not deterministic. */
     static List<Constraint> read(Iterable<? extends Annotation> annotations) {
         return StreamSupport.stream(annotations.spliterator(), false)
-                .filter(each -> RELEVANT.get(each.annotationType()))
+                .filter(each -> IS_CONSTRAINT.get(each.annotationType()))
                 .sorted(Comparator.comparing(each -> each.annotationType().getName()))
                 .flatMap(each -> read(AnnotationAttributes.of(each)))
                 .distinct()
@@ -45,48 +45,49 @@ final class ConstraintReader {
             return Arrays.stream(several).map(AnnotationAttributes::of).flatMap(ConstraintReader::read);
         }
         String name = constraint.type().getName();
-        if (name.startsWith(FABRIC8)) {
-            return BuiltInConstraints.limits(name.substring(FABRIC8.length()), constraint)
+        if (name.startsWith(FABRIC8_PACKAGE)) {
+            return BuiltInConstraints.limits(name.substring(FABRIC8_PACKAGE.length()), constraint)
                     .map(limit -> new Constraint(limit, null));
         }
         if (!isConstraint(constraint.type()) || !isInDefaultGroup(constraint)) {
             return Stream.empty();
         }
-        Stream<Constraint> direct = LIBRARIES.stream()
+        Stream<Constraint> direct = CONSTRAINT_PACKAGES.stream()
                 .map(library -> library + "constraints.")
                 .filter(name::startsWith)
                 .flatMap(start -> BuiltInConstraints.limits(name.substring(start.length()), constraint))
                 .map(limit -> new Constraint(limit, ConstraintMessage.of(constraint)));
-        return Stream.concat(direct, parts(constraint));
+        return Stream.concat(direct, composingConstraints(constraint));
     }
 
     private static boolean isConstraint(Class<?> type) {
-        return Arrays.stream(type.getAnnotations()).anyMatch(each -> isOf(each.annotationType(), "Constraint"));
+        return Arrays.stream(type.getAnnotations())
+                .anyMatch(each -> isLibraryType(each.annotationType(), "Constraint"));
     }
 
-    private static boolean isOf(Class<?> type, String name) {
-        return LIBRARIES.stream().anyMatch(library -> type.getName().equals(library + name));
+    private static boolean isLibraryType(Class<?> type, String name) {
+        return CONSTRAINT_PACKAGES.stream().anyMatch(library -> type.getName().equals(library + name));
     }
 
     /** Returns whether the constraint is in the default validation group. Other groups are not always validated. */
     private static boolean isInDefaultGroup(AnnotationAttributes constraint) {
         return !(constraint.values().get("groups") instanceof Class<?>[] groups)
                 || groups.length == 0
-                || Arrays.stream(groups).anyMatch(group -> isOf(group, "groups.Default"));
+                || Arrays.stream(groups).anyMatch(group -> isLibraryType(group, "groups.Default"));
     }
 
     /** Returns the composing constraints of a constraint, with its attribute overrides applied. */
-    private static Stream<Constraint> parts(AnnotationAttributes composed) {
+    private static Stream<Constraint> composingConstraints(AnnotationAttributes composed) {
         return Arrays.stream(composed.type().getAnnotations())
                 .map(AnnotationAttributes::of)
-                .map(part -> overridden(part, composed))
+                .map(part -> applyOverrides(part, composed))
                 .flatMap(ConstraintReader::read);
     }
 
-    private static AnnotationAttributes overridden(AnnotationAttributes part, AnnotationAttributes composed) {
+    private static AnnotationAttributes applyOverrides(AnnotationAttributes part, AnnotationAttributes composed) {
         AnnotationAttributes result = part;
         for (Method attribute : composed.type().getDeclaredMethods()) {
-            String name = overrides(attribute, part.type());
+            String name = overriddenAttribute(attribute, part.type());
             Object value = composed.values().get(attribute.getName());
             if (name != null && value != null) {
                 result = result.with(name, value);
@@ -96,12 +97,12 @@ final class ConstraintReader {
     }
 
     /** Returns the attribute of a composing constraint that this attribute overrides. */
-    private static @Nullable String overrides(Method attribute, Class<?> part) {
+    private static @Nullable String overriddenAttribute(Method attribute, Class<?> part) {
         return Arrays.stream(attribute.getAnnotations())
-                .filter(each -> isOf(each.annotationType(), "OverridesAttribute"))
+                .filter(each -> isLibraryType(each.annotationType(), "OverridesAttribute"))
                 .map(AnnotationAttributes::of)
                 .filter(each -> part.equals(each.values().get("constraint")))
-                .map(each -> each.text("name").isEmpty() ? attribute.getName() : each.text("name"))
+                .map(each -> each.getString("name").isEmpty() ? attribute.getName() : each.getString("name"))
                 .findFirst()
                 .orElse(null);
     }

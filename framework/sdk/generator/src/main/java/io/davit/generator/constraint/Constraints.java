@@ -13,10 +13,10 @@ import java.util.List;
  */
 public final class Constraints {
 
-    private final List<Constraint> all;
+    private final List<Constraint> constraints;
 
-    private Constraints(List<Constraint> all) {
-        this.all = all;
+    private Constraints(List<Constraint> constraints) {
+        this.constraints = constraints;
     }
 
     /** Returns the constraints among the annotations, ignoring other annotations. */
@@ -25,13 +25,13 @@ public final class Constraints {
     }
 
     /** Returns whether the constraints reject null. */
-    public boolean needValue() {
-        return all.stream().anyMatch(each -> each.limit() instanceof Limit.Required);
+    public boolean requiresValue() {
+        return constraints.stream().anyMatch(each -> each.limit() instanceof Limit.Required);
     }
 
     /** Returns whether the constraints reject the default value of a primitive field. */
-    public boolean rejectZero() {
-        return all.stream().anyMatch(each -> switch (each.limit()) {
+    public boolean rejectsZero() {
+        return constraints.stream().anyMatch(each -> switch (each.limit()) {
             case Limit.Minimum(BigDecimal value, boolean inclusive) ->
                 value.signum() > 0 || (value.signum() == 0 && !inclusive);
             case Limit.Maximum(BigDecimal value, boolean inclusive) ->
@@ -51,7 +51,7 @@ public final class Constraints {
      * @return the reason for each constraint that the API server cannot enforce
      */
     public List<String> applyTo(JSONSchemaProps schema, boolean rules) {
-        return all.stream()
+        return constraints.stream()
                 .flatMap(each -> new SchemaKeywords(schema, rules).add(each).stream())
                 .toList();
     }

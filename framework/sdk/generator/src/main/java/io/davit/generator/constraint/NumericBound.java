@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 record NumericBound(BigDecimal value, boolean exclusive, boolean integer) {
 
-    static NumericBound from(BigDecimal value, boolean inclusive, boolean integer) {
+    static NumericBound lower(BigDecimal value, boolean inclusive, boolean integer) {
         if (!integer) {
             return new NumericBound(value, !inclusive, false);
         }
@@ -21,12 +21,12 @@ record NumericBound(BigDecimal value, boolean exclusive, boolean integer) {
         return new NumericBound(next ? rounded.add(BigDecimal.ONE) : rounded, false, true);
     }
 
-    static NumericBound to(BigDecimal value, boolean inclusive, boolean integer) {
-        NumericBound mirrored = from(value.negate(), inclusive, integer);
+    static NumericBound upper(BigDecimal value, boolean inclusive, boolean integer) {
+        NumericBound mirrored = lower(value.negate(), inclusive, integer);
         return new NumericBound(mirrored.value().negate(), mirrored.exclusive(), integer);
     }
 
-    void asMinimum(JSONSchemaProps schema) {
+    void applyAsMinimum(JSONSchemaProps schema) {
         double rounded = value.doubleValue();
         double min = new BigDecimal(rounded).compareTo(value) > 0 ? Math.nextDown(rounded) : rounded;
         if (isNarrower(schema.getMinimum(), schema.getMinimum() == null ? 0 : min - schema.getMinimum())) {
@@ -35,7 +35,7 @@ record NumericBound(BigDecimal value, boolean exclusive, boolean integer) {
         }
     }
 
-    void asMaximum(JSONSchemaProps schema) {
+    void applyAsMaximum(JSONSchemaProps schema) {
         double rounded = value.doubleValue();
         double max = new BigDecimal(rounded).compareTo(value) < 0 ? Math.nextUp(rounded) : rounded;
         if (isNarrower(schema.getMaximum(), schema.getMaximum() == null ? 0 : schema.getMaximum() - max)) {
@@ -49,7 +49,7 @@ record NumericBound(BigDecimal value, boolean exclusive, boolean integer) {
     }
 
     /** Returns the bound as a CEL literal, in which a double needs a decimal point. */
-    String literal() {
+    String celLiteral() {
         String plain = value.stripTrailingZeros().toPlainString();
         return integer || plain.contains(".") ? plain : plain + ".0";
     }

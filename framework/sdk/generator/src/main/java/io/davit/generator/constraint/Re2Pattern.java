@@ -15,13 +15,13 @@ final class Re2Pattern {
 
     private static final Map<String, String> FLAGS = Map.of("CASE_INSENSITIVE", "i", "MULTILINE", "m", "DOTALL", "s");
 
-    private static final Set<String> POSIX = Set.of(
+    private static final Set<String> POSIX_CLASSES = Set.of(
             "Lower", "Upper", "ASCII", "Alpha", "Digit", "Alnum", "Punct", "Graph", "Print", "Blank", "Cntrl", "XDigit",
             "Space");
 
     private final String source;
     private final StringBuilder output = new StringBuilder();
-    private int at;
+    private int position;
     private boolean inCharacterClass;
 
     private Re2Pattern(String source) {
@@ -59,24 +59,24 @@ final class Re2Pattern {
     }
 
     private String translate() {
-        while (at < source.length()) {
-            char next = source.charAt(at);
+        while (position < source.length()) {
+            char next = source.charAt(position);
             switch (next) {
-                case '\\' -> escape();
+                case '\\' -> translateEscape();
                 case '[' -> {
                     if (inCharacterClass) {
                         throw new PatternSyntaxException("nested class", "[ inside of [ ]");
                     }
                     inCharacterClass = true;
                     copy(1);
-                    copy(at < source.length() && source.charAt(at) == '^' ? 1 : 0);
+                    copy(position < source.length() && source.charAt(position) == '^' ? 1 : 0);
                 }
                 case ']' -> {
                     inCharacterClass = false;
                     copy(1);
                 }
                 default -> {
-                    if (inCharacterClass && source.startsWith("&&", at)) {
+                    if (inCharacterClass && source.startsWith("&&", position)) {
                         throw new PatternSyntaxException("intersection of classes", "&&");
                     }
                     copy(1);
@@ -86,24 +86,26 @@ final class Re2Pattern {
         return output.toString();
     }
 
-    private void escape() {
-        if (source.startsWith("\\u", at) && source.length() >= at + 6) {
-            output.append("\\x{").append(source, at + 2, at + 6).append('}');
-            at += 6;
+    private void translateEscape() {
+        if (source.startsWith("\\u", position) && source.length() >= position + 6) {
+            output.append("\\x{").append(source, position + 2, position + 6).append('}');
+            position += 6;
             return;
         }
-        int end = source.indexOf('}', at);
-        if (source.startsWith("\\p{", at) && end > 0 && POSIX.contains(source.substring(at + 3, end))) {
-            String name = "[:" + source.substring(at + 3, end).toLowerCase(Locale.ROOT) + ":]";
+        int end = source.indexOf('}', position);
+        if (source.startsWith("\\p{", position)
+                && end > 0
+                && POSIX_CLASSES.contains(source.substring(position + 3, end))) {
+            String name = "[:" + source.substring(position + 3, end).toLowerCase(Locale.ROOT) + ":]";
             output.append(inCharacterClass ? name : "[" + name + "]");
-            at = end + 1;
+            position = end + 1;
             return;
         }
-        copy(Math.min(2, source.length() - at));
+        copy(Math.min(2, source.length() - position));
     }
 
     private void copy(int length) {
-        output.append(source, at, at + length);
-        at += length;
+        output.append(source, position, position + length);
+        position += length;
     }
 }

@@ -19,32 +19,32 @@ final class SchemaKeywords {
 
     private final JSONSchemaProps schema;
     private final String type;
-    private final boolean rules;
+    private final boolean allowsRules;
 
     /**
-     * @param rules whether a constraint with a message may become a CEL rule
+     * @param allowsRules whether a constraint with a message may become a CEL rule
      */
-    SchemaKeywords(JSONSchemaProps schema, boolean rules) {
+    SchemaKeywords(JSONSchemaProps schema, boolean allowsRules) {
         this.schema = schema;
         this.type = Objects.requireNonNullElse(schema.getType(), "");
-        this.rules = rules;
+        this.allowsRules = allowsRules;
     }
 
     /** Adds the constraint, or returns the reason why the API server cannot enforce it. */
     Optional<String> add(Constraint constraint) {
-        String message = rules ? constraint.message() : null;
+        String message = allowsRules ? constraint.message() : null;
         return switch (constraint.limit()) {
             case Limit.Required() -> Optional.empty();
-            case Limit.Size(long min, long max) -> size(min > 0 ? min : null, max < Long.MAX_VALUE ? max : null);
+            case Limit.Size(long min, long max) -> setSize(min > 0 ? min : null, max < Long.MAX_VALUE ? max : null);
             case Limit.Minimum(BigDecimal value, boolean inclusive) -> setMinimum(value, inclusive, message);
             case Limit.Maximum(BigDecimal value, boolean inclusive) -> setMaximum(value, inclusive, message);
-            case Limit.Equal(boolean value) -> equal(value);
-            case Limit.Matches(String expression) -> matches(expression, message);
+            case Limit.Equal(boolean value) -> setConstant(value);
+            case Limit.Matches(String expression) -> setPattern(expression, message);
             case Limit.Unchecked(String reason) -> Optional.of(reason);
         };
     }
 
-    private Optional<String> size(@Nullable Long min, @Nullable Long max) {
+    private Optional<String> setSize(@Nullable Long min, @Nullable Long max) {
         switch (type) {
             case "string" -> {
                 schema.setMinLength(narrower(schema.getMinLength(), min, Math::max));
@@ -73,36 +73,36 @@ final class SchemaKeywords {
     }
 
     private Optional<String> setMinimum(BigDecimal value, boolean inclusive, @Nullable String message) {
-        if (isNoNumber()) {
+        if (isNonNumeric()) {
             return Optional.of("the value is not a number");
         }
-        NumericBound numericBound = NumericBound.from(value, inclusive, type.equals("integer"));
+        NumericBound numericBound = NumericBound.lower(value, inclusive, type.equals("integer"));
         if (message == null) {
-            numericBound.asMinimum(schema);
+            numericBound.applyAsMinimum(schema);
         } else {
-            rule("self %s %s".formatted(numericBound.exclusive() ? ">" : ">=", numericBound.literal()), message);
+            addRule("self %s %s".formatted(numericBound.exclusive() ? ">" : ">=", numericBound.celLiteral()), message);
         }
         return Optional.empty();
     }
 
     private Optional<String> setMaximum(BigDecimal value, boolean inclusive, @Nullable String message) {
-        if (isNoNumber()) {
+        if (isNonNumeric()) {
             return Optional.of("the value is not a number");
         }
-        NumericBound numericBound = NumericBound.to(value, inclusive, type.equals("integer"));
+        NumericBound numericBound = NumericBound.upper(value, inclusive, type.equals("integer"));
         if (message == null) {
-            numericBound.asMaximum(schema);
+            numericBound.applyAsMaximum(schema);
         } else {
-            rule("self %s %s".formatted(numericBound.exclusive() ? "<" : "<=", numericBound.literal()), message);
+            addRule("self %s %s".formatted(numericBound.exclusive() ? "<" : "<=", numericBound.celLiteral()), message);
         }
         return Optional.empty();
     }
 
-    private boolean isNoNumber() {
+    private boolean isNonNumeric() {
         return !type.equals("integer") && !type.equals("number");
     }
 
-    private Optional<String> equal(boolean value) {
+    private Optional<String> setConstant(boolean value) {
         if (!type.equals("boolean")) {
             return Optional.of("the value is not a boolean");
         }
@@ -110,12 +110,12 @@ final class SchemaKeywords {
         return Optional.empty();
     }
 
-    private Optional<String> matches(String expression, @Nullable String message) {
+    private Optional<String> setPattern(String expression, @Nullable String message) {
         if (!type.equals("string") || schema.getFormat() != null) {
             return Optional.of("the value is not a plain string");
         }
         if (message != null && expression.length() <= MAX_RULE_PATTERN_LENGTH) {
-            rule("self.matches(" + quote(expression) + ")", message);
+            addRule("self.matches(" + quote(expression) + ")", message);
         } else if (schema.getPattern() == null) {
             schema.setPattern(expression);
         } else if (!schema.getPattern().equals(expression)) {
@@ -132,7 +132,7 @@ final class SchemaKeywords {
         return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
     }
 
-    private void rule(String expression, String message) {
+    private void addRule(String expression, String message) {
         ValidationRule rule = new ValidationRule();
         rule.setRule(expression);
         rule.setMessage(message);

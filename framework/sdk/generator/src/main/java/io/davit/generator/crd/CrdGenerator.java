@@ -52,6 +52,6 @@ public final class CrdGenerator {
             Descriptions descriptions,
             Consumer<String> warnings) {
         return new CrdReader(sources, descriptions, warnings)
-                .read(KindClasses.in(classes), KindClasses.reconciled(classes));
+                .read(KindClasses.find(classes), KindClasses.reconciledKinds(classes));
     }
 }

@@ -48,7 +48,7 @@ final class CrdReader {
                 created.add(readExisting(source.get(), classes));
             } else {
                 check(name, classes);
-                CustomResourceDefinition definition = definition(classes);
+                CustomResourceDefinition definition = buildCrd(classes);
                 if (classes.stream().anyMatch(reconciled::contains)) {
                     StatusSchema.defaultToUnobserved(definition);
                 }
@@ -63,31 +63,32 @@ final class CrdReader {
 
     /** Returns the existing CRD, and checks that the classes address the resources that it defines. */
     private CustomResourceDefinition readExisting(SourceCrd source, List<Class<?>> kinds) {
-        CustomResourceDefinition definition = source.definition();
+        CustomResourceDefinition definition = source.toCrd();
         CustomResourceDefinitionSpec spec = definition.getSpec();
         List<String> defined = spec.getVersions().stream()
                 .map(CustomResourceDefinitionVersion::getName)
                 .toList();
         for (Class<?> kind : kinds) {
-            agree(
+            requireMatch(
                     source,
                     kind,
                     "kind",
                     HasMetadata.getKind(kind),
                     List.of(spec.getNames().getKind()));
-            agree(
+            requireMatch(
                     source,
                     kind,
                     "plural",
                     HasMetadata.getPlural(kind),
                     List.of(String.valueOf(spec.getNames().getPlural())));
-            agree(source, kind, "scope", scope(kind), List.of(String.valueOf(spec.getScope())));
-            agree(source, kind, "version", HasMetadata.getVersion(kind), defined);
+            requireMatch(source, kind, "scope", scope(kind), List.of(String.valueOf(spec.getScope())));
+            requireMatch(source, kind, "version", HasMetadata.getVersion(kind), defined);
         }
         return definition;
     }
 
-    private void agree(SourceCrd source, Class<?> kind, String description, String declared, List<String> defined) {
+    private void requireMatch(
+            SourceCrd source, Class<?> kind, String description, String declared, List<String> defined) {
         if (!defined.contains(declared)) {
             errors.add("%s has the %s %s, but its CRD in %s has %s; correct or regenerate the class"
                     .formatted(
@@ -110,7 +111,8 @@ final class CrdReader {
         Map<String, List<Class<?>>> byName = kinds.stream().collect(Collectors.groupingBy(HasMetadata::getVersion));
         byName.forEach((version, classes) -> {
             if (classes.size() > 1) {
-                errors.add("%s: %s are all %s; give each its own @Version".formatted(name, simple(classes), version));
+                errors.add(
+                        "%s: %s are all %s; give each its own @Version".formatted(name, simpleNames(classes), version));
             }
         });
         List<Class<?>> stored =
@@ -119,9 +121,9 @@ final class CrdReader {
             errors.add(
                     stored.isEmpty()
                             ? "%s: no storage version; set @Version(storage = true) on one of %s"
-                                    .formatted(name, simple(kinds))
+                                    .formatted(name, simpleNames(kinds))
                             : "%s: %s are all storage versions; set @Version(storage = false) on all but one"
-                                    .formatted(name, simple(stored)));
+                                    .formatted(name, simpleNames(stored)));
         }
     }
 
@@ -134,12 +136,12 @@ final class CrdReader {
                             name,
                             description,
                             values.entrySet().stream()
-                                    .map(each -> each.getKey() + " (" + simple(each.getValue()) + ")")
+                                    .map(each -> each.getKey() + " (" + simpleNames(each.getValue()) + ")")
                                     .collect(Collectors.joining(", "))));
         }
     }
 
-    private static String simple(List<Class<?>> classes) {
+    private static String simpleNames(List<Class<?>> classes) {
         return classes.stream().map(Class::getSimpleName).sorted().collect(Collectors.joining(" and "));
     }
 
@@ -147,7 +149,7 @@ final class CrdReader {
         return Namespaced.class.isAssignableFrom(kind) ? "Namespaced" : "Cluster";
     }
 
-    private CustomResourceDefinition definition(List<Class<?>> kinds) {
+    private CustomResourceDefinition buildCrd(List<Class<?>> kinds) {
         Class<?> main =
                 kinds.stream().filter(CustomResource::getStorage).findFirst().orElse(kinds.getFirst());
         List<CustomResourceDefinitionVersion> read =
@@ -155,8 +157,8 @@ final class CrdReader {
         return new CustomResourceDefinitionBuilder()
                 .withNewMetadata()
                 .withName(CustomResource.getCRDName(main))
-                .withAnnotations(pairs(main.getAnnotation(Annotations.class), Annotations::value))
-                .withLabels(pairs(main.getAnnotation(Labels.class), Labels::value))
+                .withAnnotations(parseKeyValuePairs(main.getAnnotation(Annotations.class), Annotations::value))
+                .withLabels(parseKeyValuePairs(main.getAnnotation(Labels.class), Labels::value))
                 .endMetadata()
                 .withNewSpec()
                 .withScope(scope(main))
@@ -173,7 +175,7 @@ final class CrdReader {
                 .build();
     }
 
-    private static <A> Map<String, String> pairs(
+    private static <A> Map<String, String> parseKeyValuePairs(
             @org.jspecify.annotations.Nullable A annotation, Function<A, String[]> values) {
         Map<String, String> pairs = new LinkedHashMap<>();
         if (annotation != null) {

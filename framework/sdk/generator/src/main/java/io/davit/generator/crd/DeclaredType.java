@@ -29,24 +29,24 @@ record DeclaredType(JavaType type, @Nullable AnnotatedType source) {
                 });
     }
 
-    Class<?> raw() {
+    Class<?> rawClass() {
         return type.getRawClass();
     }
 
     /** Returns the element type, or the value type of a map. */
-    DeclaredType content() {
+    DeclaredType contentType() {
         JavaType content = type.isContainerType() || type.isReferenceType()
                 ? type.getContentType()
                 : type.containedTypeOrUnknown(0);
-        return new DeclaredType(content, argument(type.isMapLikeType() ? 1 : 0));
+        return new DeclaredType(content, typeArgument(type.isMapLikeType() ? 1 : 0));
     }
 
     /** Returns the key type of a map. */
-    DeclaredType key() {
-        return new DeclaredType(type.getKeyType(), argument(0));
+    DeclaredType keyType() {
+        return new DeclaredType(type.getKeyType(), typeArgument(0));
     }
 
-    private @Nullable AnnotatedType argument(int index) {
+    private @Nullable AnnotatedType typeArgument(int index) {
         if (source instanceof java.lang.reflect.AnnotatedArrayType array) {
             return array.getAnnotatedGenericComponentType();
         }

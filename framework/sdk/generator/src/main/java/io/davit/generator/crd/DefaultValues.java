@@ -27,12 +27,12 @@ final class DefaultValues {
         if (!typePredicate(type).test(value)) {
             diagnostics.error("%s: the default '%s' is not of type %s", schemaPath, written, type);
         } else if (!schema.getEnum().isEmpty() && !schema.getEnum().contains(value)) {
-            diagnostics.error("%s: the default '%s' is not one of %s", schemaPath, written, values(schema));
+            diagnostics.error("%s: the default '%s' is not one of %s", schemaPath, written, formatEnumValues(schema));
         }
         schema.setDefault(value);
     }
 
-    private static String values(JSONSchemaProps schema) {
+    private static String formatEnumValues(JSONSchemaProps schema) {
         return schema.getEnum().stream().map(JsonNode::asText).collect(Collectors.joining(", "));
     }
 

@@ -30,7 +30,7 @@ public final class Descriptions {
     private final List<Path> sourceRoots;
     private final Map<Class<?>, Map<String, String>> byTopLevelClass = new HashMap<>();
     private final Map<ClassLoader, Map<String, String>> savedDescriptions = new HashMap<>();
-    private final Map<String, String> used = new TreeMap<>();
+    private final Map<String, String> usedDescriptions = new TreeMap<>();
 
     public Descriptions(List<Path> sourceRoots) {
         this.sourceRoots = sourceRoots;
@@ -38,9 +38,9 @@ public final class Descriptions {
 
     /** Returns the content of the file, with the descriptions that were looked up; empty if there are none. */
     public Optional<String> text() {
-        return used.isEmpty()
+        return usedDescriptions.isEmpty()
                 ? Optional.empty()
-                : Optional.of(JSON.valueToTree(used).toString());
+                : Optional.of(JSON.valueToTree(usedDescriptions).toString());
     }
 
     Optional<String> of(Class<?> type) {
@@ -58,7 +58,7 @@ public final class Descriptions {
     private Optional<String> find(Class<?> type, String key) {
         Optional<String> text = Optional.ofNullable(
                 byTopLevelClass.computeIfAbsent(type.getNestHost(), this::read).get(key));
-        text.ifPresent(found -> used.put(key, found));
+        text.ifPresent(found -> usedDescriptions.put(key, found));
         return text;
     }
 

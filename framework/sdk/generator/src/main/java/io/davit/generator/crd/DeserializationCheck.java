@@ -42,7 +42,7 @@ final class DeserializationCheck {
 
     /** Rejects a class that Jackson cannot instantiate. */
     void checkCreation(JavaType type, SchemaPath schemaPath) {
-        if (KotlinClasses.contain(type.getRawClass()) && !KotlinClasses.areSupported() && !canCreate(type)) {
+        if (KotlinClasses.isKotlinClass(type.getRawClass()) && !KotlinClasses.areSupported() && !canCreate(type)) {
             diagnostics.error(
                     "%s: %s is a Kotlin class; add the dependency com.fasterxml.jackson.module:jackson-module-kotlin",
                     schemaPath, type.getRawClass().getSimpleName());
@@ -83,7 +83,7 @@ final class DeserializationCheck {
 
     /** Returns whether Jackson needs a value for a field. In Kotlin it does if the parameter is neither nullable nor has a default value. */
     boolean needsValue(BeanProperty field, JavaType owner) {
-        if (!KotlinClasses.contain(owner.getRawClass())) {
+        if (!KotlinClasses.isKotlinClass(owner.getRawClass())) {
             return field.isRequired();
         }
         JsonProperty declared = field.getAnnotation(JsonProperty.class);
@@ -99,7 +99,7 @@ final class DeserializationCheck {
     /** Rejects a field whose value would be dropped, and warns of one that the schema cannot describe. */
     void checkField(BeanProperty field, JavaType owner, JSONSchemaProps schema, SchemaPath schemaPath) {
         if (schemaPath.path().equals(".status." + field.getName())
-                && KotlinClasses.contain(owner.getRawClass())
+                && KotlinClasses.isKotlinClass(owner.getRawClass())
                 && needsValue(field, owner)) {
             diagnostics.error(
                     "%s: a status may have only conditions, so make this property nullable or give it a default value",
@@ -119,7 +119,7 @@ final class DeserializationCheck {
         }
         JavaType value = field.getType();
         while (value.getContentType() != null || value.hasRawClass(Optional.class)) {
-            value = new DeclaredType(value, null).content().type();
+            value = new DeclaredType(value, null).contentType().type();
         }
         boolean parsed =
                 KnownTypes.isParsed(value.getRawClass()) || hasDeserializer(field.getAnnotation(JsonDeserialize.class));

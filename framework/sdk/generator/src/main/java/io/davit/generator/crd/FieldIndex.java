@@ -28,7 +28,7 @@ final class FieldIndex {
     }
 
     /** Returns all fields that have the annotation, sorted by path. */
-    <A extends Annotation> Map<String, A> all(Class<A> annotation) {
+    <A extends Annotation> Map<String, A> findAnnotated(Class<A> annotation) {
         Map<String, A> found = new java.util.TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         fields.forEach((path, field) -> {
             A existing = field.property().getAnnotation(annotation);

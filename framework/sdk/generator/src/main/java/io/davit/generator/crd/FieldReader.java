@@ -91,7 +91,7 @@ final class FieldReader {
         String name = field.getName();
         SchemaPath schemaPath = parent.field(name);
         DeclaredType declaredType = DeclaredType.of(field);
-        Optional<SchemaSwaps.Swap> swap = parent.swaps().at(owner, name);
+        Optional<SchemaSwaps.Swap> swap = parent.swaps().find(owner, name);
         Class<?> other = Optional.ofNullable(field.getAnnotation(SchemaFrom.class))
                 .<Class<?>>map(SchemaFrom::type)
                 .orElse(null);
@@ -107,7 +107,7 @@ final class FieldReader {
         }
         JSONSchemaProps schema = schemas.read(declaredType, schemaPath);
         describe(field, schema, schemaPath);
-        parent.marks().add(schemaPath.path(), field, schema);
+        parent.fieldIndex().add(schemaPath.path(), field, schema);
         return Optional.of(schema);
     }
 
@@ -158,7 +158,7 @@ final class FieldReader {
         }
         Constraints constraints = Constraints.of(annotations(field));
         return deserialization.needsValue(field, owner)
-                || constraints.needValue()
-                || (field.getType().isPrimitive() && constraints.rejectZero());
+                || constraints.requiresValue()
+                || (field.getType().isPrimitive() && constraints.rejectsZero());
     }
 }

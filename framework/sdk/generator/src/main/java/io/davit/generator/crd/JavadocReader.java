@@ -89,25 +89,27 @@ final class JavadocReader extends TreePathScanner<Void, String> {
     }
 
     private void add(String name, List<? extends DocTree> body) {
-        String text =
-                text(body).replaceAll(" +", " ").replaceAll(" ?\n ?", "\n").strip();
+        String text = toPlainText(body)
+                .replaceAll(" +", " ")
+                .replaceAll(" ?\n ?", "\n")
+                .strip();
         if (!text.isEmpty()) {
             comments.putIfAbsent(name, text);
         }
     }
 
-    private String text(List<? extends DocTree> parts) {
-        return parts.stream().map(this::text).collect(Collectors.joining());
+    private String toPlainText(List<? extends DocTree> parts) {
+        return parts.stream().map(this::toPlainText).collect(Collectors.joining());
     }
 
-    private String text(DocTree part) {
+    private String toPlainText(DocTree part) {
         return switch (part) {
             case TextTree text -> text.getBody().replaceAll("\\s+", " ");
-            case LiteralTree literal -> text(literal.getBody());
+            case LiteralTree literal -> toPlainText(literal.getBody());
             case LinkTree link
             when link.getLabel().isEmpty() ->
                 String.valueOf(link.getReference()).replaceFirst("^#", "").replace('#', '.');
-            case LinkTree link -> text(link.getLabel());
+            case LinkTree link -> toPlainText(link.getLabel());
             case EntityTree entity -> Objects.requireNonNullElse(trees.getCharacters(entity), entity.toString());
             case StartElementTree element ->
                 switch (element.getName().toString()) {

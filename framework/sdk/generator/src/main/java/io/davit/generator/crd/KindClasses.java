@@ -21,7 +21,7 @@ final class KindClasses {
     private KindClasses() {}
 
     /** Returns the classes in an order that is independent of the input order. */
-    static List<Class<?>> in(Collection<? extends Class<?>> classes) {
+    static List<Class<?>> find(Collection<? extends Class<?>> classes) {
         return classes.stream()
                 .flatMap(KindClasses::kinds)
                 .filter(KindClasses::isKind)
@@ -31,7 +31,7 @@ final class KindClasses {
     }
 
     /** Returns the kinds whose {@code observedGeneration} is known to be written. */
-    static List<Class<?>> reconciled(Collection<? extends Class<?>> classes) {
+    static List<Class<?>> reconciledKinds(Collection<? extends Class<?>> classes) {
         return classes.stream()
                 .flatMap(type -> kinds(type)
                         .filter(kind ->
@@ -48,14 +48,14 @@ final class KindClasses {
         }
         return type.isAnnotationPresent(Operator.class)
                 ? Stream.of(OperatorPlan.of(type).resource())
-                : Stream.concat(Reconcilers.resourceOf(type).stream(), convert(type));
+                : Stream.concat(Reconcilers.resourceOf(type).stream(), conversionKinds(type));
     }
 
     private static boolean isKind(Class<?> type) {
         return CustomResource.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers());
     }
 
-    private static Stream<Class<?>> convert(Class<?> type) {
+    private static Stream<Class<?>> conversionKinds(Class<?> type) {
         JavaType[] versions = TypeFactory.defaultInstance()
                 .findTypeParameters(TypeFactory.defaultInstance().constructType(type), Conversion.class);
         return versions == null ? Stream.empty() : Stream.of(versions).map(JavaType::getRawClass);

@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 final class KnownTypes {
 
     /** The API server's pattern for quantities. */
-    private static final String QUANTITY =
+    private static final String QUANTITY_PATTERN =
             "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$";
 
     private static final Map<Class<?>, Supplier<JSONSchemaProps>> SCHEMAS = Map.ofEntries(
@@ -68,7 +68,7 @@ final class KnownTypes {
             Map.entry(GenericKubernetesResource.class, Schemas::resource));
 
     /** The tree node types of Jackson 2 and 3, by name because Jackson 3 is optional. */
-    private static final Map<String, Supplier<JSONSchemaProps>> TREES = Map.of(
+    private static final Map<String, Supplier<JSONSchemaProps>> TREE_NODE_SCHEMAS = Map.of(
             "com.fasterxml.jackson.databind.JsonNode", Schemas::any,
             "com.fasterxml.jackson.databind.node.ObjectNode", KnownTypes::anyObject,
             "com.fasterxml.jackson.databind.node.ArrayNode", () -> Schemas.array(Schemas.any()),
@@ -77,7 +77,7 @@ final class KnownTypes {
             "tools.jackson.databind.node.ArrayNode", () -> Schemas.array(Schemas.any()));
 
     /** Types that are serialized as strings which only the JVM can validate. */
-    private static final Set<Class<?>> PARSED = Set.of(
+    private static final Set<Class<?>> PARSED_TYPES = Set.of(
             URI.class,
             URL.class,
             ZoneId.class,
@@ -94,11 +94,11 @@ final class KnownTypes {
     private KnownTypes() {}
 
     static boolean isParsed(Class<?> type) {
-        return PARSED.contains(type);
+        return PARSED_TYPES.contains(type);
     }
 
     static Optional<JSONSchemaProps> schema(Class<?> type) {
-        Supplier<JSONSchemaProps> factory = SCHEMAS.getOrDefault(type, TREES.get(type.getName()));
+        Supplier<JSONSchemaProps> factory = SCHEMAS.getOrDefault(type, TREE_NODE_SCHEMAS.get(type.getName()));
         if (factory != null) {
             return Optional.of(factory.get());
         }
@@ -120,7 +120,7 @@ final class KnownTypes {
 
     private static JSONSchemaProps quantity() {
         JSONSchemaProps schema = Schemas.intOrString();
-        schema.setPattern(QUANTITY);
+        schema.setPattern(QUANTITY_PATTERN);
         return schema;
     }
 

@@ -21,13 +21,13 @@ import java.util.TreeMap;
 final class ModelClasses {
 
     private final SchemaReader schemas;
-    private final Map<Class<?>, Map<String, JSONSchemaProps>> read = new HashMap<>();
+    private final Map<Class<?>, Map<String, JSONSchemaProps>> cache = new HashMap<>();
 
     ModelClasses(SchemaReader schemas) {
         this.schemas = schemas;
     }
 
-    static boolean contain(Class<?> type) {
+    static boolean isModelClass(Class<?> type) {
         return type.getName().startsWith("io.fabric8.")
                 && KubernetesResource.class.isAssignableFrom(type)
                 && type.isAnnotationPresent(JsonPropertyOrder.class)
@@ -36,10 +36,10 @@ final class ModelClasses {
 
     JSONSchemaProps schema(Class<?> type, SchemaPath schemaPath) {
         JSONSchemaProps schema = Schemas.object();
-        Map<String, JSONSchemaProps> cached = read.get(type);
+        Map<String, JSONSchemaProps> cached = cache.get(type);
         if (cached == null) {
             cached = fields(type, schemaPath.enter(type));
-            read.put(type, cached);
+            cache.put(type, cached);
         }
         schema.setProperties(cached);
         return schema;

@@ -26,10 +26,10 @@ final class PrinterColumns {
     static List<CustomResourceColumnDefinition> of(Class<?> kind, FieldIndex fieldIndex) {
         Map<String, CustomResourceColumnDefinition> declared = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (AdditionalPrinterColumn column : kind.getAnnotationsByType(AdditionalPrinterColumn.class)) {
-            declared.put(column.jsonPath(), additional(column));
+            declared.put(column.jsonPath(), additionalColumn(column));
         }
         fieldIndex
-                .all(PrinterColumn.class)
+                .findAnnotated(PrinterColumn.class)
                 .forEach((path, column) -> declared.put(path, column(path, column, fieldIndex.schema(path))));
 
         List<CustomResourceColumnDefinition> all = new ArrayList<>(declared.values());
@@ -46,7 +46,7 @@ final class PrinterColumns {
         return new CustomResourceColumnDefinition(null, null, path, name, null, type);
     }
 
-    private static CustomResourceColumnDefinition additional(AdditionalPrinterColumn column) {
+    private static CustomResourceColumnDefinition additionalColumn(AdditionalPrinterColumn column) {
         return new CustomResourceColumnDefinition(
                 emptyToNull(column.getDescription()),
                 format(column.format()),

@@ -10,9 +10,9 @@ import java.util.List;
  * @param path such as {@code .spec.parts[*].name}; empty for the resource itself
  * @param enclosingTypes the enclosing classes
  * @param swaps the schema swaps in effect
- * @param marks collects the visited fields
+ * @param fieldIndex collects the visited fields
  */
-record SchemaPath(Class<?> kind, String path, List<Class<?>> enclosingTypes, SchemaSwaps swaps, FieldIndex marks) {
+record SchemaPath(Class<?> kind, String path, List<Class<?>> enclosingTypes, SchemaSwaps swaps, FieldIndex fieldIndex) {
 
     static SchemaPath root(Class<?> kind, FieldIndex marks) {
         return new SchemaPath(kind, "", List.of(), SchemaSwaps.NONE, marks);
@@ -40,20 +40,20 @@ record SchemaPath(Class<?> kind, String path, List<Class<?>> enclosingTypes, Sch
     SchemaPath enter(Class<?> type) {
         List<Class<?>> all = new ArrayList<>(enclosingTypes);
         all.add(type);
-        return new SchemaPath(kind, path, List.copyOf(all), swaps.withSwapsOf(type), marks);
+        return new SchemaPath(kind, path, List.copyOf(all), swaps.withSwapsOf(type), fieldIndex);
     }
 
     SchemaPath field(String name) {
-        return new SchemaPath(kind, path + "." + name, enclosingTypes, swaps, marks);
+        return new SchemaPath(kind, path + "." + name, enclosingTypes, swaps, fieldIndex);
     }
 
     SchemaPath elements() {
-        return new SchemaPath(kind, path + "[*]", enclosingTypes, swaps, marks);
+        return new SchemaPath(kind, path + "[*]", enclosingTypes, swaps, fieldIndex);
     }
 
     /** Steps through a field that is swapped at a greater depth. Until that depth, its type may be recursive. */
     SchemaPath skipSwap(Class<?> type, String name) {
-        return new SchemaPath(kind, path, List.of(), swaps.after(type, name), marks);
+        return new SchemaPath(kind, path, List.of(), swaps.descend(type, name), fieldIndex);
     }
 
     /** Returns the path for messages, such as {@code WebPage.spec.html}. */

@@ -50,40 +50,40 @@ final class SchemaReader {
     /** Returns the schema of a type, including the constraints on the elements of its lists and maps. */
     JSONSchemaProps read(DeclaredType declaredType, SchemaPath schemaPath) {
         JavaType type = declaredType.type();
-        Optional<JSONSchemaProps> predefined = KnownTypes.schema(declaredType.raw());
+        Optional<JSONSchemaProps> predefined = KnownTypes.schema(declaredType.rawClass());
         if (predefined.isPresent()) {
             return predefined.get();
         }
-        if (declaredType.raw() == Optional.class || type.isReferenceType()) {
-            return element(declaredType.content(), schemaPath);
+        if (declaredType.rawClass() == Optional.class || type.isReferenceType()) {
+            return readElement(declaredType.contentType(), schemaPath);
         }
         if (type.isCollectionLikeType() || type.isArrayType()) {
-            return list(declaredType, schemaPath);
+            return readList(declaredType, schemaPath);
         }
         if (type.isMapLikeType()) {
-            return map(declaredType, schemaPath);
+            return readMap(declaredType, schemaPath);
         }
         return visit(type, schemaPath);
     }
 
-    private JSONSchemaProps element(DeclaredType declaredType, SchemaPath schemaPath) {
+    private JSONSchemaProps readElement(DeclaredType declaredType, SchemaPath schemaPath) {
         JSONSchemaProps schema = read(declaredType, schemaPath);
         fields.constrain(schema, declaredType.annotations(), schemaPath);
         return schema;
     }
 
-    private JSONSchemaProps list(DeclaredType declaredType, SchemaPath schemaPath) {
-        JSONSchemaProps items = element(declaredType.content(), schemaPath.elements());
+    private JSONSchemaProps readList(DeclaredType declaredType, SchemaPath schemaPath) {
+        JSONSchemaProps items = readElement(declaredType.contentType(), schemaPath.elements());
         JSONSchemaProps schema = Schemas.array(items);
-        if (Set.class.isAssignableFrom(declaredType.raw()) && isScalar(items)) {
+        if (Set.class.isAssignableFrom(declaredType.rawClass()) && isScalar(items)) {
             schema.setXKubernetesListType("set");
         }
         return schema;
     }
 
     /** A schema can restrict map keys only by listing them or with a CEL rule. */
-    private JSONSchemaProps map(DeclaredType declaredType, SchemaPath schemaPath) {
-        JSONSchemaProps values = element(declaredType.content(), schemaPath.elements());
+    private JSONSchemaProps readMap(DeclaredType declaredType, SchemaPath schemaPath) {
+        JSONSchemaProps values = readElement(declaredType.contentType(), schemaPath.elements());
         JSONSchemaProps schema = Schemas.map(values);
         JavaType key = declaredType.type().getKeyType();
         if (!schemaPath.isInput() || key.isTypeOrSuperTypeOf(String.class)) {
@@ -126,14 +126,14 @@ final class SchemaReader {
                     schemaPath.kind().getSimpleName());
             return Schemas.any();
         }
-        if (ModelClasses.contain(type.getRawClass())) {
+        if (ModelClasses.isModelClass(type.getRawClass())) {
             return models.schema(type.getRawClass(), schemaPath);
         }
-        return subtypes.schema(type, schemaPath).orElseGet(() -> bean(type, schemaPath));
+        return subtypes.schema(type, schemaPath).orElseGet(() -> readBean(type, schemaPath));
     }
 
     /** Returns the schema of the class itself, ignoring its subtypes. */
-    JSONSchemaProps bean(JavaType type, SchemaPath schemaPath) {
+    JSONSchemaProps readBean(JavaType type, SchemaPath schemaPath) {
         deserialization.checkCreation(type, schemaPath);
         FormatVisitor visitor = new FormatVisitor(schemaPath);
         visitor.setProvider(serializers);
@@ -150,7 +150,7 @@ final class SchemaReader {
 
         private final SchemaPath schemaPath;
         private JSONSchemaProps result = Schemas.any();
-        private @Nullable JSONSchemaProps otherFields;
+        private @Nullable JSONSchemaProps additionalProperties;
 
         FormatVisitor(SchemaPath schemaPath) {
             this.schemaPath = schemaPath;
@@ -162,7 +162,8 @@ final class SchemaReader {
             SchemaPath inside = schemaPath.enter(type.getRawClass());
             deserialization
                     .anySetter(type)
-                    .ifPresent(values -> otherFields = read(new DeclaredType(values, null), inside.elements()));
+                    .ifPresent(
+                            values -> additionalProperties = read(new DeclaredType(values, null), inside.elements()));
             JsonObjectFormatVisitor visitor = fields.visitorFor(result, type, inside);
             visitor.setProvider(getProvider());
             return visitor;
@@ -170,13 +171,13 @@ final class SchemaReader {
 
         /** Returns the visited schema, including the fields that a {@code @JsonAnySetter} accepts. */
         JSONSchemaProps schema() {
-            if (otherFields == null || schemaPath.isRoot()) {
+            if (additionalProperties == null || schemaPath.isRoot()) {
                 return result;
             }
-            if (otherFields.equals(Schemas.any())) {
+            if (additionalProperties.equals(Schemas.any())) {
                 result.setXKubernetesPreserveUnknownFields(true);
             } else if (result.getProperties().isEmpty()) {
-                result.setAdditionalProperties(Schemas.map(otherFields).getAdditionalProperties());
+                result.setAdditionalProperties(Schemas.map(additionalProperties).getAdditionalProperties());
             } else if (schemaPath.isInput()) {
                 diagnostics.error(
                         "%s: a CRD cannot have both named fields and others of a given type; let @JsonAnySetter take Object, or use a Map field",

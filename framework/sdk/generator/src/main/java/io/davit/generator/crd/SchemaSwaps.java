@@ -8,9 +8,9 @@ import java.util.Optional;
 /**
  * The fields whose type in the schema is replaced by {@link SchemaSwap}, which recursive types require.
  *
- * @param open the swaps of the enclosing classes, each with the remaining depth before it applies
+ * @param activeSwaps the swaps of the enclosing classes, each with the remaining depth before it applies
  */
-record SchemaSwaps(Map<Field, Swap> open) {
+record SchemaSwaps(Map<Field, Swap> activeSwaps) {
 
     record Field(Class<?> type, String name) {}
 
@@ -20,23 +20,23 @@ record SchemaSwaps(Map<Field, Swap> open) {
 
     /** Returns these swaps plus those that a class declares for its content. */
     SchemaSwaps withSwapsOf(Class<?> type) {
-        Map<Field, Swap> all = new HashMap<>(open);
+        Map<Field, Swap> all = new HashMap<>(activeSwaps);
         for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
             for (SchemaSwap each : at.getAnnotationsByType(SchemaSwap.class)) {
                 all.putIfAbsent(
                         new Field(each.originalType(), each.fieldName()), new Swap(each.targetType(), each.depth()));
             }
         }
-        return all.size() == open.size() ? this : new SchemaSwaps(Map.copyOf(all));
+        return all.size() == activeSwaps.size() ? this : new SchemaSwaps(Map.copyOf(all));
     }
 
-    Optional<Swap> at(Class<?> type, String name) {
-        return Optional.ofNullable(open.get(new Field(type, name)));
+    Optional<Swap> find(Class<?> type, String name) {
+        return Optional.ofNullable(activeSwaps.get(new Field(type, name)));
     }
 
     /** Returns the swaps after descending through the field once more. */
-    SchemaSwaps after(Class<?> type, String name) {
-        Map<Field, Swap> next = new HashMap<>(open);
+    SchemaSwaps descend(Class<?> type, String name) {
+        Map<Field, Swap> next = new HashMap<>(activeSwaps);
         next.computeIfPresent(new Field(type, name), (field, swap) -> new Swap(swap.target(), swap.depth() - 1));
         return new SchemaSwaps(Map.copyOf(next));
     }

@@ -16,7 +16,7 @@ final class SelectableFields {
         return Stream.concat(
                         Arrays.stream(kind.getAnnotationsByType(AdditionalSelectableField.class))
                                 .map(AdditionalSelectableField::jsonPath),
-                        fieldIndex.all(SelectableField.class).keySet().stream())
+                        fieldIndex.findAnnotated(SelectableField.class).keySet().stream())
                 .distinct()
                 .sorted()
                 .map(io.fabric8.kubernetes.api.model.apiextensions.v1.SelectableField::new)

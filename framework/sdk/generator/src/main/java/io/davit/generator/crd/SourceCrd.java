@@ -90,7 +90,7 @@ public final class SourceCrd {
         return HEADER + Yaml.of(tree);
     }
 
-    CustomResourceDefinition definition() {
+    CustomResourceDefinition toCrd() {
         try {
             return JSON.convertValue(tree, CustomResourceDefinition.class);
         } catch (IllegalArgumentException e) {
@@ -100,7 +100,7 @@ public final class SourceCrd {
 
     /** Returns the CRD with untyped schemas, for writing: fabric8's model rounds large limits and drops empty fields. */
     public CustomResourceDefinition verbatim() {
-        CustomResourceDefinition definition = definition();
+        CustomResourceDefinition definition = toCrd();
         int index = 0;
         for (CustomResourceDefinitionVersion version : definition.getSpec().getVersions()) {
             JsonNode schema = tree.at("/spec/versions/" + index++ + "/schema");

@@ -19,7 +19,7 @@ final class StatusSchema {
 
     private StatusSchema() {}
 
-    static void complete(JSONSchemaProps resource) {
+    static void addStandardFields(JSONSchemaProps resource) {
         JSONSchemaProps status = status(resource);
         Map<String, JSONSchemaProps> fields = new TreeMap<>(status.getProperties());
         fields.put(
@@ -89,7 +89,7 @@ final class StatusSchema {
                                 "The time at which the status of the condition last changed."))
                 .addToProperties(
                         "message",
-                        text("A human-readable explanation.")
+                        stringSchema("A human-readable explanation.")
                                 .withMaxLength(32768L)
                                 .build())
                 .addToProperties(
@@ -100,19 +100,19 @@ final class StatusSchema {
                                 .build())
                 .addToProperties(
                         "reason",
-                        text("The cause of the last transition, in CamelCase.")
+                        stringSchema("The cause of the last transition, in CamelCase.")
                                 .withMinLength(1L)
                                 .withMaxLength(1024L)
                                 .withPattern("^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$")
                                 .build())
                 .addToProperties(
                         "status",
-                        text("Whether the condition holds.")
-                                .withEnum(texts("True", "False", "Unknown"))
+                        stringSchema("Whether the condition holds.")
+                                .withEnum(textNodes("True", "False", "Unknown"))
                                 .build())
                 .addToProperties(
                         "type",
-                        text("The name of the condition, such as Ready.")
+                        stringSchema("The name of the condition, such as Ready.")
                                 .withMaxLength(316L)
                                 .withPattern(
                                         "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$")
@@ -120,11 +120,11 @@ final class StatusSchema {
                 .build();
     }
 
-    private static JSONSchemaPropsBuilder text(String description) {
+    private static JSONSchemaPropsBuilder stringSchema(String description) {
         return new JSONSchemaPropsBuilder().withType("string").withDescription(description);
     }
 
-    private static List<JsonNode> texts(String... values) {
+    private static List<JsonNode> textNodes(String... values) {
         return Stream.of(values).<JsonNode>map(TextNode::valueOf).toList();
     }
 }

@@ -50,11 +50,11 @@ final class Subtypes {
                     schemaPath, name);
             return Schemas.any();
         }
-        List<Union.Variant> variants = names(base, info).entrySet().stream()
+        List<Union.Variant> variants = subtypeNames(base, info).entrySet().stream()
                 .map(each -> new Union.Variant(
                         each.getKey(),
                         each.getValue(),
-                        variant(type, each.getKey(), schemaPath),
+                        subtypeSchema(type, each.getKey(), schemaPath),
                         each.getKey() == info.defaultImpl()))
                 .toList();
         if (variants.isEmpty()) {
@@ -62,20 +62,21 @@ final class Subtypes {
             return Schemas.any();
         }
         if (usesNames && info.include() == JsonTypeInfo.As.WRAPPER_OBJECT) {
-            return wrapper(variants);
+            return wrapperSchema(variants);
         }
         String property = info.property().isEmpty() ? info.use().getDefaultPropertyName() : info.property();
         return new Union(variants, deduced ? null : property, schemaPath, diagnostics).schema();
     }
 
-    private JSONSchemaProps variant(JavaType base, Class<?> subtype, SchemaPath schemaPath) {
+    private JSONSchemaProps subtypeSchema(JavaType base, Class<?> subtype, SchemaPath schemaPath) {
         return subtype == base.getRawClass()
-                ? schemas.bean(base, schemaPath)
-                : schemas.bean(config.constructSpecializedType(base, subtype), schemaPath.enter(base.getRawClass()));
+                ? schemas.readBean(base, schemaPath)
+                : schemas.readBean(
+                        config.constructSpecializedType(base, subtype), schemaPath.enter(base.getRawClass()));
     }
 
     /** Returns the concrete subtypes, each with the names that select it. */
-    private Map<Class<?>, Set<String>> names(AnnotatedClass base, JsonTypeInfo info) {
+    private Map<Class<?>, Set<String>> subtypeNames(AnnotatedClass base, JsonTypeInfo info) {
         Map<Class<?>, Set<String>> names = new TreeMap<>(Comparator.comparing(Class::getName));
         for (NamedType each : config.getSubtypeResolver().collectAndResolveSubtypesByTypeId(config, base)) {
             Class<?> subtype = each.getType();
@@ -96,7 +97,7 @@ final class Subtypes {
     }
 
     /** Requires exactly one field, named after the subtype, as in a pod's volumes. */
-    private static JSONSchemaProps wrapper(List<Union.Variant> variants) {
+    private static JSONSchemaProps wrapperSchema(List<Union.Variant> variants) {
         Map<String, JSONSchemaProps> fields = new TreeMap<>();
         variants.forEach(variant -> variant.names().forEach(name -> fields.put(name, variant.schema())));
         JSONSchemaProps schema = Schemas.object();

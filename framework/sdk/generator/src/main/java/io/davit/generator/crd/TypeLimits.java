@@ -22,7 +22,7 @@ import java.util.UUID;
  */
 public final class TypeLimits {
 
-    private static final String COUNT = "[0-9]{1,12}";
+    private static final String DIGITS = "[0-9]{1,12}";
     private static final String GO_UNIT = "(ns|us|µs|μs|ms|s|m|h)";
     private static final String WORD_UNIT =
             "(ns|us|µs|ms|s|m|h|hr|d|w|wk|(nano|micro|milli)(second)?s?|(sec|second|min|minute|hour|day|week)s?)";
@@ -31,10 +31,10 @@ public final class TypeLimits {
      * Go syntax ({@code 1h30m}), extended with days, weeks and words ({@code 2 days}), or ISO 8601 ({@code PT1H30M}).
      */
     static final String DURATION = "^(0|[-+]?((N(\\.[0-9]{0,9})?|\\.[0-9]{1,9})%s){1,8}|(N ?%s ?){1,8}"
-                    .replace("N", COUNT)
+                    .replace("N", DIGITS)
                     .formatted(GO_UNIT, WORD_UNIT)
             + "|[-+]?[Pp]([-+]?N[Dd])?([Tt]([-+]?N[Hh])?([-+]?N[Mm])?([-+]?N([.,][0-9]{1,9})?[Ss])?)?)$"
-                    .replace("N", COUNT);
+                    .replace("N", DIGITS);
 
     private static final String MONTH_DAY =
             "((0[1-9]|1[0-2])-(0[1-9]|1[0-9]|2[0-8])|(0[13-9]|1[0-2])-(29|30)|(0[13578]|1[02])-31)";
@@ -82,12 +82,12 @@ public final class TypeLimits {
      * Returns whether the pattern is implied by a Java type. Adding such a pattern rejects no value that an operator
      * could read.
      */
-    public static boolean isOfAType(String pattern) {
+    public static boolean isImpliedByType(String pattern) {
         return PATTERNS.containsValue(pattern);
     }
 
     /** Returns whether the minimum or maximum is implied by a Java type. */
-    public static boolean isOfAType(double bound) {
+    public static boolean isImpliedByType(double bound) {
         return bound == INT.minimum() || bound == INT.maximum() || Math.abs(bound) == FLOAT.maximum();
     }
 

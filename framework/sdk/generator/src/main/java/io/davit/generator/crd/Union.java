@@ -82,14 +82,14 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
         for (Variant variant : variants) {
             variant.schema().getProperties().forEach((name, schema) -> {
                 if (!name.equals(discriminator)) {
-                    fields.merge(name, schema, (one, other) -> common(name, one, other));
+                    fields.merge(name, schema, (one, other) -> mergeField(name, one, other));
                 }
             });
         }
         return fields;
     }
 
-    private JSONSchemaProps common(String name, JSONSchemaProps one, JSONSchemaProps other) {
+    private JSONSchemaProps mergeField(String name, JSONSchemaProps one, JSONSchemaProps other) {
         JSONSchemaProps described = new JSONSchemaPropsBuilder(other)
                 .withDescription(one.getDescription())
                 .build();
@@ -115,8 +115,8 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
                 if (common.getDefault() == null) {
                     foreign.add(name);
                 }
-            } else if (!limits(variantProperty).equals(limits(common))) {
-                limits.put(name, limits(variantProperty));
+            } else if (!extractLimits(variantProperty).equals(extractLimits(common))) {
+                limits.put(name, extractLimits(variantProperty));
             }
         });
         JSONSchemaProps branch = new JSONSchemaProps();
@@ -142,7 +142,7 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
         }
         JSONSchemaProps selected = new JSONSchemaProps();
         selected.setRequired(List.of(property));
-        selected.setProperties(Map.of(property, limits(Schemas.oneOf(variant.names()))));
+        selected.setProperties(Map.of(property, extractLimits(Schemas.oneOf(variant.names()))));
         JSONSchemaProps other = new JSONSchemaProps();
         other.setNot(selected);
         JSONSchemaProps anyOf = new JSONSchemaProps();
@@ -200,7 +200,7 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
     }
 
     /** Copies the keywords that are allowed within {@code allOf} and {@code oneOf}. */
-    private static JSONSchemaProps limits(JSONSchemaProps from) {
+    private static JSONSchemaProps extractLimits(JSONSchemaProps from) {
         return copyLimits(from, new JSONSchemaProps());
     }
 

@@ -35,7 +35,7 @@ final class VersionReader {
         requireSpec(schema);
         descriptions.of(kind).ifPresent(schema::setDescription);
         describe(kind, schema);
-        StatusSchema.complete(schema);
+        StatusSchema.addStandardFields(schema);
         return new CustomResourceDefinitionVersionBuilder()
                 .withName(HasMetadata.getVersion(kind))
                 .withServed(CustomResource.getServed(kind))

@@ -14,14 +14,15 @@ import java.util.stream.Stream;
 /** Introspects java-operator-sdk {@code Reconciler} classes. */
 public final class Reconcilers {
 
-    private static final String LIBRARY = "io.javaoperatorsdk.operator.";
-    private static final String RECONCILER = LIBRARY + "api.reconciler.Reconciler";
-    private static final String WORKFLOW = LIBRARY + "api.reconciler.Workflow";
-    private static final String DEPENDENT = LIBRARY + "api.reconciler.dependent.DependentResource";
-    private static final String CREATOR = LIBRARY + "processing.dependent.Creator";
-    private static final String UPDATER = LIBRARY + "processing.dependent.Updater";
-    private static final String DELETER = LIBRARY + "api.reconciler.dependent.Deleter";
-    private static final String CRD_PRESENT = LIBRARY + "processing.dependent.workflow.CRDPresentActivationCondition";
+    private static final String JOSDK_PACKAGE = "io.javaoperatorsdk.operator.";
+    private static final String RECONCILER = JOSDK_PACKAGE + "api.reconciler.Reconciler";
+    private static final String WORKFLOW = JOSDK_PACKAGE + "api.reconciler.Workflow";
+    private static final String DEPENDENT = JOSDK_PACKAGE + "api.reconciler.dependent.DependentResource";
+    private static final String CREATOR = JOSDK_PACKAGE + "processing.dependent.Creator";
+    private static final String UPDATER = JOSDK_PACKAGE + "processing.dependent.Updater";
+    private static final String DELETER = JOSDK_PACKAGE + "api.reconciler.dependent.Deleter";
+    private static final String CRD_PRESENT =
+            JOSDK_PACKAGE + "processing.dependent.workflow.CRDPresentActivationCondition";
 
     private Reconcilers() {}
 
@@ -44,27 +45,29 @@ public final class Reconcilers {
     /** Returns the kind that a class reconciles, or empty if it is not a reconciler or is a generic one. */
     public static Optional<Class<?>> resourceOf(Class<?> type) {
         return findSupertype(type, RECONCILER)
-                .<Class<?>>map(reconciler -> argument(reconciler, 0))
+                .<Class<?>>map(reconciler -> typeArgument(reconciler, 0))
                 .filter(kind -> !Modifier.isAbstract(type.getModifiers()) && !Modifier.isAbstract(kind.getModifiers()));
     }
 
     /** Returns whether the reconciler's workflow activates a dependent resource only if its CRD exists. */
     public static boolean looksUpCrds(Class<?> reconciler) {
         return declarations(reconciler)
-                .anyMatch(dependent -> findSupertype((Class<?>) value(dependent, "activationCondition"), CRD_PRESENT)
+                .anyMatch(dependent -> findSupertype(
+                                (Class<?>) attributeValue(dependent, "activationCondition"), CRD_PRESENT)
                         .isPresent());
     }
 
     private static Stream<Annotation> declarations(Class<?> reconciler) {
         return Arrays.stream(reconciler.getAnnotations())
                 .filter(each -> each.annotationType().getName().equals(WORKFLOW))
-                .flatMap(workflow -> Arrays.stream((Annotation[]) value(workflow, "dependents")));
+                .flatMap(workflow -> Arrays.stream((Annotation[]) attributeValue(workflow, "dependents")));
     }
 
     public static Stream<Dependent> dependentsOf(Class<?> reconciler) {
         return declarations(reconciler)
-                .map(dependent -> (Class<?>) value(dependent, "type"))
-                .flatMap(type -> findSupertype(type, DEPENDENT).stream().map(as -> dependent(type, argument(as, 0))));
+                .map(dependent -> (Class<?>) attributeValue(dependent, "type"))
+                .flatMap(type ->
+                        findSupertype(type, DEPENDENT).stream().map(as -> dependent(type, typeArgument(as, 0))));
     }
 
     private static Dependent dependent(Class<?> type, Class<?> kind) {
@@ -88,11 +91,11 @@ public final class Reconcilers {
         return Stream.concat(Stream.of(type), above.flatMap(Reconcilers::supertypes));
     }
 
-    private static Class<?> argument(JavaType type, int index) {
+    private static Class<?> typeArgument(JavaType type, int index) {
         return type.containedTypeOrUnknown(index).getRawClass();
     }
 
-    private static Object value(Annotation annotation, String attribute) {
+    private static Object attributeValue(Annotation annotation, String attribute) {
         try {
             return annotation.annotationType().getMethod(attribute).invoke(annotation);
         } catch (NoSuchMethodException | IllegalAccessException | InvocationTargetException e) {

@@ -30,11 +30,11 @@ public final class BundleExamples {
         new TreeMap<>(files).forEach((path, text) -> {
             if (isExample(path) && path.matches(".*\\.(ya?ml|json)")) {
                 YamlDocuments.parse(path, text)
-                        .forEach(each -> examples.add(checked(path, JSON.valueToTree(each), owned)));
+                        .forEach(each -> examples.add(validateExample(path, JSON.valueToTree(each), owned)));
             }
         });
         for (JsonNode api : owned) {
-            if (examples.valueStream().noneMatch(example -> isOf(api, example))) {
+            if (examples.valueStream().noneMatch(example -> matchesApi(api, example))) {
                 ObjectNode example =
                         examples.addObject().put("apiVersion", apiVersion(api)).put("kind", RenderedObjects.kind(api));
                 example.putObject("metadata").put("name", "example");
@@ -44,8 +44,8 @@ public final class BundleExamples {
         return examples.toString();
     }
 
-    private static JsonNode checked(String path, JsonNode example, JsonNode owned) {
-        if (owned.valueStream().noneMatch(api -> isOf(api, example))) {
+    private static JsonNode validateExample(String path, JsonNode example, JsonNode owned) {
+        if (owned.valueStream().noneMatch(api -> matchesApi(api, example))) {
             throw new IllegalArgumentException("%s: no CRD of the bundle serves the kind '%s' in '%s'"
                     .formatted(
                             path,
@@ -58,7 +58,7 @@ public final class BundleExamples {
         return example;
     }
 
-    private static boolean isOf(JsonNode api, JsonNode example) {
+    private static boolean matchesApi(JsonNode api, JsonNode example) {
         return RenderedObjects.kind(api).equals(RenderedObjects.kind(example))
                 && apiVersion(api).equals(example.path("apiVersion").asText());
     }

@@ -23,7 +23,7 @@ import java.util.Set;
 final class ClusterServiceVersion {
 
     /** Where OLM mounts the serving certificate. */
-    private static final String CERTIFICATES = "/tmp/k8s-webhook-server/serving-certs";
+    private static final String CERTIFICATE_DIRECTORY = "/tmp/k8s-webhook-server/serving-certs";
 
     /** OLM and the operator write these to start a pod, so they must stay writable while no pod runs. */
     private static final Set<String> NEEDED_TO_START = Set.of(
@@ -39,7 +39,7 @@ final class ClusterServiceVersion {
     private final ObjectNode spec;
     private final ObjectNode install;
     private final List<ObjectNode> objects;
-    private final Set<JsonNode> contained = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<JsonNode> embeddedObjects = Collections.newSetFromMap(new IdentityHashMap<>());
 
     ClusterServiceVersion(ChartRenderer chart, List<ObjectNode> objects) {
         this.objects = objects;
@@ -74,7 +74,7 @@ final class ClusterServiceVersion {
 
     /** Returns whether OLM creates this object from the ClusterServiceVersion. */
     boolean contains(JsonNode object) {
-        return contained.contains(object);
+        return embeddedObjects.contains(object);
     }
 
     void addExamples(Map<String, String> files) {
@@ -116,7 +116,7 @@ final class ClusterServiceVersion {
     }
 
     private void addDeployment(ObjectNode deployment) {
-        contained.add(deployment);
+        embeddedObjects.add(deployment);
         ObjectNode entry = install.withArrayProperty("deployments").addObject().put("name", name(deployment));
         entry.set("label", deployment.withObject("/metadata/labels"));
         entry.set("spec", deployment.get("spec"));
@@ -147,9 +147,9 @@ final class ClusterServiceVersion {
             if (name(role).equals(binding.at("/roleRef/name").asText())
                     && role.at("/metadata/namespace").equals(binding.at("/metadata/namespace"))) {
                 rules(field, account).addAll(role.path("rules").valueStream().toList());
-                contained.addAll(List.of(binding, role));
+                embeddedObjects.addAll(List.of(binding, role));
                 // OLM creates the account, and rejects a bundle that also has it.
-                contained.addAll(accounts);
+                embeddedObjects.addAll(accounts);
             }
         }
     }
@@ -181,7 +181,7 @@ final class ClusterServiceVersion {
         variables.removeIf(each -> Set.of("DAVIT_WEBHOOK_NAME", "DAVIT_WEBHOOK_SERVICE", "DAVIT_WEBHOOK_CONVERSIONS")
                 .contains(each.path("name").asText()));
         variables.addObject().put("name", "DAVIT_WEBHOOK_REGISTER").put("value", "false");
-        variables.addObject().put("name", "DAVIT_WEBHOOK_CERTIFICATES").put("value", CERTIFICATES);
+        variables.addObject().put("name", "DAVIT_WEBHOOK_CERTIFICATES").put("value", CERTIFICATE_DIRECTORY);
         for (JsonNode entry : admission) {
             JsonNode webhook = entry.get("webhook");
             rejectDeadlock(webhook);

@@ -24,18 +24,18 @@ import java.util.TreeMap;
 public final class OlmBundle {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String CSV = "clusterserviceversion.yaml";
-    private static final String ANNOTATIONS = "metadata/annotations.yaml";
+    private static final String CSV_FILE = "clusterserviceversion.yaml";
+    private static final String ANNOTATIONS_FILE = "metadata/annotations.yaml";
     private static final String PREFIX = "operators.operatorframework.io.bundle.";
 
     /** Stands for the target namespaces, so that the chart separates namespaced rules from cluster-wide ones. */
-    private static final String TARGET = "olm-target-namespace";
+    private static final String TARGET_NAMESPACE_PLACEHOLDER = "olm-target-namespace";
 
     /** OpenShift assigns the UID. */
-    private static final String DEFAULTS = "podSecurityContext: {runAsUser: null}";
+    private static final String DEFAULT_VALUES = "podSecurityContext: {runAsUser: null}";
 
     /** The kinds that OLM installs beside the ClusterServiceVersion. */
-    private static final Set<String> SUPPORTED = Set.of(
+    private static final Set<String> SUPPORTED_KINDS = Set.of(
             RenderedObjects.CRD,
             "ClusterRole",
             "ClusterRoleBinding",
@@ -72,8 +72,8 @@ public final class OlmBundle {
     public static Map<String, String> of(
             ChartRenderer chart, String values, List<?> webhooks, Map<String, String> projectFiles) {
         String namespace = PlainManifests.defaultNamespace(chart);
-        Map<String, List<ObjectNode>> templates =
-                chart.render(namespace, List.of(DEFAULTS, values, "watchNamespaces: [" + TARGET + "]"));
+        Map<String, List<ObjectNode>> templates = chart.render(
+                namespace, List.of(DEFAULT_VALUES, values, "watchNamespaces: [" + TARGET_NAMESPACE_PLACEHOLDER + "]"));
         // OLM creates the Service, the certificate and the webhook configurations.
         boolean servesWebhooks =
                 !templates.getOrDefault("templates/webhooks.yaml", List.of()).isEmpty();
@@ -89,14 +89,16 @@ public final class OlmBundle {
                     JSON.<JsonNode>valueToTree(converted).path(0));
         }
         Map<String, String> files = new TreeMap<>(projectFiles);
-        files.remove(CSV);
+        files.remove(CSV_FILE);
         files.keySet().removeIf(BundleExamples::isExample);
-        files.put("manifests/" + chart.metadata("name") + "." + CSV, Yaml.of(patch(version.tree(), CSV, projectFiles)));
+        files.put(
+                "manifests/" + chart.metadata("name") + "." + CSV_FILE,
+                Yaml.of(patch(version.tree(), CSV_FILE, projectFiles)));
         objects.stream()
                 .filter(object -> !version.contains(object))
-                .forEach(object -> files.put(path(object), Yaml.of(portable(object, namespace))));
-        JsonNode annotations = patch(annotations(chart), ANNOTATIONS, projectFiles);
-        files.put(ANNOTATIONS, Yaml.of(annotations));
+                .forEach(object -> files.put(path(object), Yaml.of(withoutNamespace(object, namespace))));
+        JsonNode annotations = patch(annotations(chart), ANNOTATIONS_FILE, projectFiles);
+        files.put(ANNOTATIONS_FILE, Yaml.of(annotations));
         files.put("bundle.Dockerfile", dockerfile(annotations));
         return files;
     }
@@ -106,8 +108,8 @@ public final class OlmBundle {
     }
 
     /** Removes the namespace, which is chosen at installation. */
-    private static ObjectNode portable(ObjectNode object, String namespace) {
-        if (!SUPPORTED.contains(kind(object))) {
+    private static ObjectNode withoutNamespace(ObjectNode object, String namespace) {
+        if (!SUPPORTED_KINDS.contains(kind(object))) {
             throw new IllegalArgumentException("OLM cannot install %s %s".formatted(kind(object), name(object)));
         }
         JsonNode placed = object.withObjectProperty("metadata").remove("namespace");

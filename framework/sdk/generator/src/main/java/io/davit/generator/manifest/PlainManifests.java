@@ -25,7 +25,7 @@ public final class PlainManifests {
         if (namespace == null) {
             files.put(
                     "namespace.yaml",
-                    "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: " + Yaml.text(target) + "\n");
+                    "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: " + Yaml.formatString(target) + "\n");
         }
         for (ObjectNode object :
                 RenderedObjects.of(chart.render(target, List.of(values)).values())) {

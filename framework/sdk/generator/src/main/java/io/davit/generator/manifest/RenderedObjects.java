@@ -12,7 +12,7 @@ final class RenderedObjects {
     static final String CRD = "CustomResourceDefinition";
 
     /** What a pod needs comes before its workload, as with Helm. */
-    private static final List<String> FIRST = List.of(
+    private static final List<String> INSTALL_ORDER = List.of(
             "Namespace",
             "ServiceAccount",
             "Secret",
@@ -29,14 +29,15 @@ final class RenderedObjects {
     static List<ObjectNode> of(Collection<List<ObjectNode>> templates) {
         List<ObjectNode> objects = templates.stream()
                 .flatMap(List::stream)
-                .filter(object -> !hook(object).startsWith("test"))
-                .sorted(Comparator.comparing(
-                        object -> FIRST.contains(kind(object)) ? FIRST.indexOf(kind(object)) : FIRST.size()))
+                .filter(object -> !helmHook(object).startsWith("test"))
+                .sorted(Comparator.comparing(object -> INSTALL_ORDER.contains(kind(object))
+                        ? INSTALL_ORDER.indexOf(kind(object))
+                        : INSTALL_ORDER.size()))
                 .toList();
         for (ObjectNode object : objects) {
-            if (!hook(object).isEmpty()) {
+            if (!helmHook(object).isEmpty()) {
                 throw new IllegalArgumentException("%s %s is a %s hook, which only Helm can run"
-                        .formatted(kind(object), name(object), hook(object)));
+                        .formatted(kind(object), name(object), helmHook(object)));
             }
             removeHelmMetadata(object.path("metadata"));
             removeHelmMetadata(object.at("/spec/template/metadata"));
@@ -55,7 +56,7 @@ final class RenderedObjects {
         }
     }
 
-    private static String hook(JsonNode object) {
+    private static String helmHook(JsonNode object) {
         return object.at("/metadata/annotations").path("helm.sh/hook").asText();
     }
 

@@ -48,13 +48,13 @@ final class DeclaredPermissions {
             "volumeattachments",
             "volumeattributesclasses");
 
-    private static final String ANNOTATION = ", @RbacRule";
+    private static final String REASON_SUFFIX = ", @RbacRule";
 
     private DeclaredPermissions() {}
 
     /** Returns whether the reason denotes a declared rule rather than one derived from a method signature. */
     static boolean isReason(String reason) {
-        return reason.endsWith(ANNOTATION);
+        return reason.endsWith(REASON_SUFFIX);
     }
 
     static Stream<Permission> of(Class<?> type) {
@@ -67,18 +67,18 @@ final class DeclaredPermissions {
                 .flatMap(rule -> Arrays.stream(rule.apiGroups())
                         .flatMap(group -> Arrays.stream(rule.resources())
                                 .map(resource -> new Permission(
-                                        rule.allNamespaces() || isOfTheCluster(resource)
+                                        rule.allNamespaces() || isClusterScoped(resource)
                                                 ? PermissionScope.CLUSTER
                                                 : PermissionScope.WATCHED,
                                         group,
                                         resource,
                                         List.of(rule.resourceNames()),
                                         List.of(rule.verbs()),
-                                        Set.of(type.getSimpleName() + ANNOTATION)))));
+                                        Set.of(type.getSimpleName() + REASON_SUFFIX)))));
     }
 
     /** Returns whether a resource or subresource is built in and cluster-scoped. */
-    static boolean isOfTheCluster(String resource) {
+    static boolean isClusterScoped(String resource) {
         return CLUSTER_SCOPED.contains(resource.split("/", 2)[0]);
     }
 }

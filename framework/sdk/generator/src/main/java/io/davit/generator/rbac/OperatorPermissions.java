@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Derives an operator's permissions from the kinds that its methods use. */
 final class OperatorPermissions {
 
-    private static final String[] WATCH = {"list", "watch"};
+    private static final String[] WATCH_VERBS = {"list", "watch"};
 
     private final OperatorPlan plan;
     private final List<Permission> permissions = new ArrayList<>();
@@ -26,18 +26,18 @@ final class OperatorPermissions {
 
     static Stream<Permission> of(OperatorPlan plan) {
         OperatorPermissions permissions = new OperatorPermissions(plan);
-        permissions.onResource();
-        permissions.onState();
-        plan.steps(Role.DESIRED).forEach(permissions::onDesired);
-        plan.steps(Role.PARTIAL).forEach(permissions::onPartial);
-        plan.steps(Role.RELATED).forEach(permissions::onRelated);
-        plan.retired().forEach(permissions::onRetired);
+        permissions.addResourceRules();
+        permissions.addStateRules();
+        plan.steps(Role.DESIRED).forEach(permissions::addDesiredRules);
+        plan.steps(Role.PARTIAL).forEach(permissions::addPartialRules);
+        plan.steps(Role.RELATED).forEach(permissions::addRelatedRules);
+        plan.retired().forEach(permissions::addRetiredRules);
         return permissions.permissions.stream();
     }
 
-    private void onResource() {
+    private void addResourceRules() {
         Class<?> resource = plan.resource();
-        add(Permission.forKind(resource, "", name(), WATCH));
+        add(Permission.forKind(resource, "", name(), WATCH_VERBS));
         if (!plan.selector().isEmpty()) {
             // A watch does not distinguish a deleted resource from one that no longer matches the selector.
             add(Permission.forKind(resource, "", name() + ", selector", "get"));
@@ -58,7 +58,7 @@ final class OperatorPermissions {
         add(Permission.forKind(Event.class, "", name(), "create", "patch"));
     }
 
-    private void onState() {
+    private void addStateRules() {
         ExternalPlan external = new ExternalPlan(plan);
         if (!external.storesState()) {
             return;
@@ -68,15 +68,15 @@ final class OperatorPermissions {
         }
         Set<String> reason = Set.of(name() + ", state key");
         permissions.add(new Permission(
-                PermissionScope.OWN, "", "secrets", List.of(external.keySecret()), List.of("get"), reason));
+                PermissionScope.OWN, "", "secrets", List.of(external.keySecretName()), List.of("get"), reason));
         // RBAC cannot restrict create to a name.
         permissions.add(new Permission(PermissionScope.OWN, "", "secrets", List.of(), List.of("create"), reason));
     }
 
-    private void onDesired(Step step) {
+    private void addDesiredRules(Step step) {
         Desired desired = step.desired();
         for (Class<?> kind : step.kinds()) {
-            add(Permission.forKind(kind, "", name(step), WATCH), desired.anyNamespace());
+            add(Permission.forKind(kind, "", name(step), WATCH_VERBS), desired.anyNamespace());
             add(Permission.forKind(kind, "", name(step), "get", "create", "patch"), desired.anyNamespace());
             if (!desired.keep() || desired.recreate() || desired.once()) {
                 add(Permission.forKind(kind, "", name(step), "delete"), desired.anyNamespace());
@@ -88,20 +88,20 @@ final class OperatorPermissions {
     }
 
     /** The objects are read through a {@code @Related} method. */
-    private void onPartial(Step step) {
+    private void addPartialRules(Step step) {
         step.kinds()
                 .forEach(kind -> add(
                         Permission.forKind(kind, "", name(step), "patch"),
                         step.desired().anyNamespace()));
     }
 
-    private void onRelated(Step step) {
+    private void addRelatedRules(Step step) {
         add(
-                Permission.forKind(step.resultShape().type(), "", name(step), WATCH),
+                Permission.forKind(step.resultShape().type(), "", name(step), WATCH_VERBS),
                 step.related().anyNamespace());
     }
 
-    private void onRetired(Class<?> kind) {
+    private void addRetiredRules(Class<?> kind) {
         add(Permission.forKind(kind, "", name() + ", retired", "list", "watch", "delete"));
     }
 
@@ -116,7 +116,8 @@ final class OperatorPermissions {
      *     cluster-scoped resource
      */
     private void add(Permission permission, boolean allNamespaces) {
-        permissions.add(allNamespaces || !plan.namespaced() ? permission.in(PermissionScope.CLUSTER) : permission);
+        permissions.add(
+                allNamespaces || !plan.namespaced() ? permission.withScope(PermissionScope.CLUSTER) : permission);
     }
 
     private String name() {

@@ -28,19 +28,19 @@ public record Permission(
         List<String> verbs,
         Set<String> reasons) {
 
-    private static final List<String> ORDER =
+    private static final List<String> VERB_ORDER =
             List.of("get", "list", "watch", "create", "update", "patch", "delete", "deletecollection");
 
     public Permission {
         verbs = verbs.stream()
                 .distinct()
-                .sorted(Comparator.comparingInt(Permission::position).thenComparing(Comparator.naturalOrder()))
+                .sorted(Comparator.comparingInt(Permission::verbIndex).thenComparing(Comparator.naturalOrder()))
                 .toList();
         reasons = Collections.unmodifiableSet(new TreeSet<>(reasons));
     }
 
-    private static int position(String verb) {
-        return ORDER.contains(verb) ? ORDER.indexOf(verb) : ORDER.size();
+    private static int verbIndex(String verb) {
+        return VERB_ORDER.contains(verb) ? VERB_ORDER.indexOf(verb) : VERB_ORDER.size();
     }
 
     /** Creates a rule for a kind, or for a subresource given with its leading slash. */
@@ -60,7 +60,7 @@ public record Permission(
     }
 
     /** Returns a copy with another scope. */
-    public Permission in(PermissionScope other) {
+    public Permission withScope(PermissionScope other) {
         return new Permission(other, group, resource, names, verbs, reasons);
     }
 
@@ -78,12 +78,12 @@ public record Permission(
     }
 
     /** Returns a copy without the given verbs, which may leave none. */
-    public Permission without(Collection<String> others) {
+    public Permission withoutVerbs(Collection<String> others) {
         return withVerbs(verbs.stream().filter(verb -> !others.contains(verb)).toList());
     }
 
     /** Returns a copy restricted to the given verbs. */
-    public Permission only(Collection<String> retained) {
+    public Permission retainVerbs(Collection<String> retained) {
         return withVerbs(verbs.stream().filter(retained::contains).toList());
     }
 

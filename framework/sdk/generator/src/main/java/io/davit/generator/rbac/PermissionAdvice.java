@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
 /** Explains why an operator lacks a permission, in terms of its classes, and how to grant it. */
 public final class PermissionAdvice {
 
-    private static final Set<String> READS = Set.of("get", "list", "watch");
-    private static final Set<String> WRITES = Set.of("create", "update", "patch", "delete");
+    private static final Set<String> READ_VERBS = Set.of("get", "list", "watch");
+    private static final Set<String> WRITE_VERBS = Set.of("create", "update", "patch", "delete");
 
     private final List<OperatorPlan> plans;
-    private final List<String> names;
+    private final List<String> operatorNames;
 
-    private PermissionAdvice(List<OperatorPlan> plans, List<String> names) {
+    private PermissionAdvice(List<OperatorPlan> plans, List<String> operatorNames) {
         this.plans = plans;
-        this.names = names;
+        this.operatorNames = operatorNames;
     }
 
     /**
      * @param classes the application's classes; only the methods of {@link Operator} classes are considered
      */
-    public static PermissionAdvice in(Collection<? extends Class<?>> classes) {
+    public static PermissionAdvice forClasses(Collection<? extends Class<?>> classes) {
         return new PermissionAdvice(
                 classes.stream()
                         .filter(type -> type.isAnnotationPresent(Operator.class))
@@ -80,13 +80,13 @@ public final class PermissionAdvice {
         }
 
         /** Returns the class and method, such as {@code Logs.read}. */
-        public String code() {
+        public String qualifiedMethod() {
             return type + (method.startsWith("<") ? "" : "." + method);
         }
 
         @Override
         public String toString() {
-            return code() + " (" + location + ")";
+            return qualifiedMethod() + " (" + location + ")";
         }
     }
 
@@ -96,35 +96,36 @@ public final class PermissionAdvice {
      */
     public String of(DeniedRequest denied) {
         Caller caller = denied.caller();
-        String rule = "add %s to %s".formatted(annotation(denied), caller == null ? only() : caller.type());
+        String rule = "add %s to %s"
+                .formatted(suggestAnnotation(denied), caller == null ? describeSingleOperator() : caller.type());
         String reason = explain(denied);
         return "%s may not %s %s%s%s"
                 .formatted(
-                        caller == null ? operators() : caller.toString(),
+                        caller == null ? describeOperators() : caller.toString(),
                         joinList(denied.verbs()),
                         denied.resource() + (denied.name().isEmpty() ? "" : " " + denied.name()),
-                        denied.outsideWatchedNamespaces() && !isOfTheCluster(denied)
+                        denied.outsideWatchedNamespaces() && !isClusterScoped(denied)
                                 ? " outside of the watched namespaces"
                                 : "",
                         reason.isEmpty() ? "; if that is intended, " + rule : ": " + reason + ", or " + rule);
     }
 
-    private String operators() {
-        return names.isEmpty() ? "the application" : String.join(", ", names);
+    private String describeOperators() {
+        return operatorNames.isEmpty() ? "the application" : String.join(", ", operatorNames);
     }
 
-    private String only() {
-        return names.size() == 1 ? operators() : "the class that sends the request";
+    private String describeSingleOperator() {
+        return operatorNames.size() == 1 ? describeOperators() : "the class that sends the request";
     }
 
-    private static boolean isOfTheCluster(DeniedRequest denied) {
-        return DeclaredPermissions.isOfTheCluster(denied.resource());
+    private static boolean isClusterScoped(DeniedRequest denied) {
+        return DeclaredPermissions.isClusterScoped(denied.resource());
     }
 
     /** Returns why the methods do not imply the permission and how they could, or an empty string if no method can. */
     private String explain(DeniedRequest denied) {
-        boolean writes = WRITES.containsAll(denied.verbs());
-        if (denied.resource().contains("/") || plans.isEmpty() || !(writes || READS.containsAll(denied.verbs()))) {
+        boolean writes = WRITE_VERBS.containsAll(denied.verbs());
+        if (denied.resource().contains("/") || plans.isEmpty() || !(writes || READ_VERBS.containsAll(denied.verbs()))) {
             return "";
         }
         List<String> all = methods(denied, step -> true);
@@ -133,7 +134,7 @@ public final class PermissionAdvice {
                     ? "no method returns them; return them from a @Desired method"
                     : "no method returns or references them; reference them in a @Related method";
         }
-        if (denied.outsideWatchedNamespaces() && !isOfTheCluster(denied)) {
+        if (denied.outsideWatchedNamespaces() && !isClusterScoped(denied)) {
             return joinList(all) + " covers only the resource's namespace; set anyNamespace = true";
         }
         if (writes && methods(denied, step -> step.role() == Role.DESIRED).isEmpty()) {
@@ -162,7 +163,7 @@ public final class PermissionAdvice {
                         && HasMetadata.getPlural(kind).equals(denied.resource()));
     }
 
-    private static String annotation(DeniedRequest denied) {
+    private static String suggestAnnotation(DeniedRequest denied) {
         List<String> parts = new ArrayList<>();
         if (!denied.group().isEmpty()) {
             parts.add("apiGroups = \"" + denied.group() + "\"");
@@ -171,14 +172,14 @@ public final class PermissionAdvice {
         if (!denied.name().isEmpty()) {
             parts.add("resourceNames = \"" + denied.name() + "\"");
         }
-        parts.add("verbs = " + texts(denied.verbs()));
-        if (denied.outsideWatchedNamespaces() && !isOfTheCluster(denied)) {
+        parts.add("verbs = " + formatStrings(denied.verbs()));
+        if (denied.outsideWatchedNamespaces() && !isClusterScoped(denied)) {
             parts.add("allNamespaces = true");
         }
         return "@RbacRule(" + String.join(", ", parts) + ")";
     }
 
-    private static String texts(List<String> texts) {
+    private static String formatStrings(List<String> texts) {
         String quoted = texts.stream().map(text -> "\"" + text + "\"").collect(Collectors.joining(", "));
         return texts.size() == 1 ? quoted : "{" + quoted + "}";
     }

@@ -92,7 +92,7 @@ public final class PermissionsFile {
     }
 
     /** Returns a project's file. A project that has one with the deprecated name keeps using it. */
-    public static Path in(Path project) {
+    public static Path locate(Path project) {
         Path deprecated = project.resolve(DIRECTORY + "rights.yaml");
         return Files.exists(deprecated) ? deprecated : deprecated.resolveSibling("permissions.yaml");
     }

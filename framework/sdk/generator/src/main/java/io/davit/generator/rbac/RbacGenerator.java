@@ -30,11 +30,11 @@ public final class RbacGenerator {
      * @param warnings receives requests that will be denied despite these rules
      */
     public static List<Permission> of(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
-        return merge(each(classes, warnings));
+        return merge(unmergedRules(classes, warnings));
     }
 
     /** Returns the rules unmerged, each with a single reason. */
-    public static List<Permission> each(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
+    public static List<Permission> unmergedRules(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
         return classes.stream()
                 .sorted(Comparator.comparing(Class::getName))
                 .flatMap(type -> of(type, warnings))

@@ -38,7 +38,7 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
             Permission rest = permission;
             for (Unneeded each : unneeded) {
                 if (!each.granted() && each.permission().isSameRule(permission)) {
-                    rest = rest.without(each.permission().verbs());
+                    rest = rest.withoutVerbs(each.permission().verbs());
                 }
             }
             result.add(rest);
@@ -64,7 +64,7 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
     public RecordedPermissions update(
             Collection<Permission> declared, Collection<Permission> unused, Collection<Permission> undeclared) {
         List<Permission> missing = Stream.concat(needed.stream(), undeclared.stream())
-                .map(permission -> permission.without(granted(permission, declared)))
+                .map(permission -> permission.withoutVerbs(grantedVerbs(permission, declared)))
                 .filter(permission -> !permission.verbs().isEmpty())
                 .toList();
         List<Unneeded> left = new ArrayList<>(unneeded);
@@ -74,14 +74,14 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
                     .filter(permission::isSameRule)
                     .flatMap(each -> each.verbs().stream())
                     .toList());
-            left.add(new Unneeded(permission.without(withheld), true));
-            left.add(new Unneeded(permission.only(withheld), false));
+            left.add(new Unneeded(permission.withoutVerbs(withheld), true));
+            left.add(new Unneeded(permission.retainVerbs(withheld), false));
         }
         left.removeIf(each -> each.permission().verbs().isEmpty());
         return new RecordedPermissions(join(missing), left);
     }
 
-    private static List<String> granted(Permission desired, Collection<Permission> declared) {
+    private static List<String> grantedVerbs(Permission desired, Collection<Permission> declared) {
         return declared.stream()
                 .filter(permission -> permission.group().equals(desired.group())
                         && permission.resource().equals(desired.resource())
@@ -99,7 +99,7 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
     private static List<Permission> join(List<Permission> result) {
         Map<Permission, Permission> joined = new LinkedHashMap<>();
         result.forEach(permission ->
-                joined.merge(permission.only(Set.of()).withReasons(Set.of()), permission, Permission::with));
+                joined.merge(permission.retainVerbs(Set.of()).withReasons(Set.of()), permission, Permission::with));
         return List.copyOf(joined.values());
     }
 }

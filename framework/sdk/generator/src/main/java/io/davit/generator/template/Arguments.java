@@ -9,25 +9,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The arguments of a template function, with Go's conversions. */
-record Arguments(List<@Nullable Object> all) {
+record Arguments(List<@Nullable Object> values) {
 
     @Nullable
     Object get(int index) {
-        if (index < 0 || index >= all.size()) {
+        if (index < 0 || index >= values.size()) {
             throw new TemplateException("a function has too few arguments");
         }
-        return all.get(index);
+        return values.get(index);
     }
 
-    Stream<@Nullable Object> from(int index) {
-        return all.stream().skip(index);
+    Stream<@Nullable Object> skip(int index) {
+        return values.stream().skip(index);
     }
 
-    String text(int index) {
-        return text(get(index));
+    String asString(int index) {
+        return asString(get(index));
     }
 
-    static String text(@Nullable Object value) {
+    static String asString(@Nullable Object value) {
         if (value instanceof Map || value instanceof List || value instanceof TemplateFunction) {
             throw new TemplateException("a map or a list is used as a string; convert it with toYaml or toJson");
         }
@@ -35,19 +35,19 @@ record Arguments(List<@Nullable Object> all) {
     }
 
     /** As in Sprig, what is not a number counts as 0. */
-    int number(int index) {
+    int asInt(int index) {
         if (get(index) instanceof Number number) {
             return Math.toIntExact(number.longValue());
         }
-        return text(index).matches("-?\\d+") ? Integer.parseInt(text(index)) : 0;
+        return asString(index).matches("-?\\d+") ? Integer.parseInt(asString(index)) : 0;
     }
 
-    Map<String, Object> map(int index) {
-        return map(get(index));
+    Map<String, Object> asMap(int index) {
+        return asMap(get(index));
     }
 
     @SuppressWarnings("unchecked")
-    static Map<String, Object> map(@Nullable Object value) {
+    static Map<String, Object> asMap(@Nullable Object value) {
         if (value != null && !(value instanceof Map)) {
             throw new TemplateException("expected a map, but got " + value);
         }
@@ -55,7 +55,7 @@ record Arguments(List<@Nullable Object> all) {
     }
 
     /** Returns a copy. */
-    List<Object> list(int index) {
+    List<Object> asList(int index) {
         Object value = get(index);
         if (value != null && !(value instanceof List)) {
             throw new TemplateException("expected a list, but got " + value);

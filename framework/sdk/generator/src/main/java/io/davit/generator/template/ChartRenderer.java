@@ -27,12 +27,12 @@ public final class ChartRenderer {
     /** @param files the file contents by path within the chart */
     public ChartRenderer(Map<String, String> files) {
         this.files = new TreeMap<>(files);
-        this.metadata = document("Chart.yaml", file("Chart.yaml"));
+        this.metadata = parseDocument("Chart.yaml", file("Chart.yaml"));
     }
 
     /** Returns a field of {@code Chart.yaml}, or the empty string. */
     public String metadata(String field) {
-        return Arguments.text(metadata.get(field));
+        return Arguments.asString(metadata.get(field));
     }
 
     /** Returns the minimum Kubernetes version, such as {@code 1.25.0}. */
@@ -58,26 +58,28 @@ public final class ChartRenderer {
             throw new TemplateException("subcharts are not supported");
         }
         Templates templates = new Templates();
-        Map<String, Object> root = root(namespace, values(values));
+        Map<String, Object> root = rootContext(namespace, values(values));
         SortedMap<String, List<ObjectNode>> objects = new TreeMap<>();
         List<String> paths = files.keySet().stream()
                 .filter(path -> path.startsWith("templates/") && !path.endsWith("/NOTES.txt"))
                 .toList();
-        paths.forEach(path -> in(path, () -> templates.add(metadata("name") + "/" + path, file(path))));
+        paths.forEach(path -> runForFile(path, () -> templates.add(metadata("name") + "/" + path, file(path))));
         for (String path : paths) {
             if (!path.contains("/_")) {
-                in(path, () -> objects.put(path, objects(templates.render(metadata("name") + "/" + path, root))));
+                runForFile(
+                        path,
+                        () -> objects.put(path, parseObjects(templates.render(metadata("name") + "/" + path, root))));
             }
         }
         files.forEach((path, text) -> {
             if (path.startsWith("crds/")) {
-                objects.put(path, objects(text));
+                objects.put(path, parseObjects(text));
             }
         });
         return objects;
     }
 
-    private static void in(String path, Runnable step) {
+    private static void runForFile(String path, Runnable step) {
         try {
             step.run();
         } catch (RuntimeException e) {
@@ -85,7 +87,7 @@ public final class ChartRenderer {
         }
     }
 
-    private static List<ObjectNode> objects(String text) {
+    private static List<ObjectNode> parseObjects(String text) {
         List<ObjectNode> objects = new ArrayList<>();
         for (Object document : YamlDocuments.parse("the output", text)) {
             if (!(JSON.valueToTree(document) instanceof ObjectNode object)
@@ -98,10 +100,10 @@ public final class ChartRenderer {
     }
 
     private Map<String, Object> values(List<String> overrides) {
-        Map<String, Object> values = document("values.yaml", file("values.yaml"));
-        Map<String, Object> schema = document("values.schema.json", file("values.schema.json"));
+        Map<String, Object> values = parseDocument("values.yaml", file("values.yaml"));
+        Map<String, Object> schema = parseDocument("values.schema.json", file("values.schema.json"));
         for (String text : overrides) {
-            Map<String, Object> override = document("the values file", text);
+            Map<String, Object> override = parseDocument("the values file", text);
             checkNames("", override, schema);
             HelmFunctions.merge(values, override);
         }
@@ -111,30 +113,30 @@ public final class ChartRenderer {
 
     /** Rejects a misspelled value, as Helm does. */
     private static void checkNames(String prefix, Map<String, Object> values, Map<String, Object> schema) {
-        Map<String, Object> properties = Arguments.map(schema.get("properties"));
+        Map<String, Object> properties = Arguments.asMap(schema.get("properties"));
         values.forEach((name, value) -> {
             if (!properties.containsKey(name) && Boolean.FALSE.equals(schema.get("additionalProperties"))) {
                 throw new TemplateException("the chart has no value " + prefix + name);
             }
             if (value instanceof Map && properties.get(name) instanceof Map<?, ?> nested) {
-                checkNames(prefix + name + ".", Arguments.map(value), Arguments.map(nested));
+                checkNames(prefix + name + ".", Arguments.asMap(value), Arguments.asMap(nested));
             }
         });
     }
 
     private static void removeNulls(Map<String, Object> values) {
         values.values().removeIf(Objects::isNull);
-        values.values().stream().filter(Map.class::isInstance).forEach(nested -> removeNulls(Arguments.map(nested)));
+        values.values().stream().filter(Map.class::isInstance).forEach(nested -> removeNulls(Arguments.asMap(nested)));
     }
 
-    private static Map<String, Object> document(String source, String text) {
-        return Arguments.map(
+    private static Map<String, Object> parseDocument(String source, String text) {
+        return Arguments.asMap(
                 YamlDocuments.parse(source, text).stream().findFirst().orElseGet(LinkedHashMap::new));
     }
 
-    private Map<String, Object> root(String namespace, Map<String, Object> values) {
-        TemplateFunction get = in -> file(in.text(0));
-        TemplateFunction glob = in -> glob(in.text(0));
+    private Map<String, Object> rootContext(String namespace, Map<String, Object> values) {
+        TemplateFunction get = in -> file(in.asString(0));
+        TemplateFunction glob = in -> glob(in.asString(0));
         TemplateFunction served = in -> false;
         String name = metadata("name");
         return new HashMap<>(Map.of(

@@ -34,131 +34,133 @@ import org.jspecify.annotations.Nullable;
 final class HelmFunctions {
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
-    private static final Pattern VERB = Pattern.compile("%.");
+    private static final Pattern FORMAT_VERB = Pattern.compile("%.");
 
     private HelmFunctions() {}
 
     static @Nullable Object call(String name, Arguments in) {
         return switch (name) {
             case "not", "empty" -> !in.isTrue(0);
-            case "eq" -> in.from(1).anyMatch(other -> equal(in.get(0), other));
+            case "eq" -> in.skip(1).anyMatch(other -> equal(in.get(0), other));
             case "ne" -> !equal(in.get(0), in.get(1));
-            case "gt" -> in.number(0) > in.number(1);
-            case "ge" -> in.number(0) >= in.number(1);
-            case "lt" -> in.number(0) < in.number(1);
-            case "le" -> in.number(0) <= in.number(1);
-            case "int", "int64" -> in.number(0);
+            case "gt" -> in.asInt(0) > in.asInt(1);
+            case "ge" -> in.asInt(0) >= in.asInt(1);
+            case "lt" -> in.asInt(0) < in.asInt(1);
+            case "le" -> in.asInt(0) <= in.asInt(1);
+            case "int", "int64" -> in.asInt(0);
             case "add" ->
-                IntStream.range(0, in.all().size()).mapToLong(in::number).sum();
-            case "sub" -> (long) in.number(0) - in.number(1);
+                IntStream.range(0, in.values().size()).mapToLong(in::asInt).sum();
+            case "sub" -> (long) in.asInt(0) - in.asInt(1);
             case "default" -> in.get(in.isTrue(1) ? 1 : 0);
-            case "coalesce" -> in.from(0).filter(Arguments::isTrue).findFirst().orElse(null);
+            case "coalesce" -> in.skip(0).filter(Arguments::isTrue).findFirst().orElse(null);
             case "ternary" -> in.get(in.isTrue(2) ? 0 : 1);
-            case "fail" -> throw new TemplateException(in.text(0));
+            case "fail" -> throw new TemplateException(in.asString(0));
             case "required" -> in.get(1) == null || "".equals(in.get(1)) ? call("fail", in) : in.get(1);
-            case "kindIs" -> in.text(0).equals(kind(in.get(1)));
+            case "kindIs" -> in.asString(0).equals(kind(in.get(1)));
             case "lookup" -> new LinkedHashMap<>(); // as in helm template, there is no cluster
-            case "semverCompare" -> isAtLeast(in.text(0), in.text(1));
+            case "semverCompare" -> isAtLeast(in.asString(0), in.asString(1));
             case "toYaml" -> toYaml(JSON.valueToTree(in.get(0)));
             case "toJson" -> JSON.valueToTree(in.get(0)).toString();
-            case "fromYaml", "fromJson" -> parse(in.text(0), new LinkedHashMap<>());
-            case "fromYamlArray", "fromJsonArray" -> parse(in.text(0), List.of());
-            default -> ofStrings(name, in);
+            case "fromYaml", "fromJson" -> parse(in.asString(0), new LinkedHashMap<>());
+            case "fromYamlArray", "fromJsonArray" -> parse(in.asString(0), List.of());
+            default -> callStringFunction(name, in);
         };
     }
 
-    private static @Nullable Object ofStrings(String name, Arguments in) {
+    private static @Nullable Object callStringFunction(String name, Arguments in) {
         return switch (name) {
-            case "toString" -> in.get(0) == null ? "<nil>" : in.text(0);
+            case "toString" -> in.get(0) == null ? "<nil>" : in.asString(0);
             case "printf" -> printf(in);
-            case "quote" -> in.get(0) == null ? "" : quote(in.text(0));
-            case "squote" -> in.get(0) == null ? "" : "'" + in.text(0) + "'";
+            case "quote" -> in.get(0) == null ? "" : quote(in.asString(0));
+            case "squote" -> in.get(0) == null ? "" : "'" + in.asString(0) + "'";
             case "indent" -> indent(in);
             case "nindent" -> "\n" + indent(in);
-            case "trim" -> in.text(0).strip();
-            case "trimPrefix" -> in.text(1).replaceFirst("^" + Pattern.quote(in.text(0)), "");
-            case "trimSuffix" -> in.text(1).replaceFirst(Pattern.quote(in.text(0)) + "\\z", "");
-            case "trunc" -> truncate(in.number(0), in.text(1));
-            case "upper" -> in.text(0).toUpperCase(Locale.ROOT);
-            case "lower" -> in.text(0).toLowerCase(Locale.ROOT);
-            case "replace" -> in.text(2).replace(in.text(0), in.text(1));
-            case "contains" -> in.text(1).contains(in.text(0));
-            case "hasPrefix" -> in.text(1).startsWith(in.text(0));
-            case "hasSuffix" -> in.text(1).endsWith(in.text(0));
+            case "trim" -> in.asString(0).strip();
+            case "trimPrefix" -> in.asString(1).replaceFirst("^" + Pattern.quote(in.asString(0)), "");
+            case "trimSuffix" -> in.asString(1).replaceFirst(Pattern.quote(in.asString(0)) + "\\z", "");
+            case "trunc" -> truncate(in.asInt(0), in.asString(1));
+            case "upper" -> in.asString(0).toUpperCase(Locale.ROOT);
+            case "lower" -> in.asString(0).toLowerCase(Locale.ROOT);
+            case "replace" -> in.asString(2).replace(in.asString(0), in.asString(1));
+            case "contains" -> in.asString(1).contains(in.asString(0));
+            case "hasPrefix" -> in.asString(1).startsWith(in.asString(0));
+            case "hasSuffix" -> in.asString(1).endsWith(in.asString(0));
             case "regexMatch" ->
-                com.google.re2j.Pattern.compile(in.text(0)).matcher(in.text(1)).find();
-            case "base" -> in.text(0).substring(in.text(0).lastIndexOf('/') + 1);
-            case "b64enc" -> Base64.getEncoder().encodeToString(in.text(0).getBytes(UTF_8));
-            case "sha256sum" -> sha256(in.text(0));
-            case "splitList" -> split(in.text(0), -1, in.text(1));
+                com.google.re2j.Pattern.compile(in.asString(0))
+                        .matcher(in.asString(1))
+                        .find();
+            case "base" -> in.asString(0).substring(in.asString(0).lastIndexOf('/') + 1);
+            case "b64enc" -> Base64.getEncoder().encodeToString(in.asString(0).getBytes(UTF_8));
+            case "sha256sum" -> sha256(in.asString(0));
+            case "splitList" -> split(in.asString(0), -1, in.asString(1));
             case "splitn" -> {
                 Map<String, Object> parts = new LinkedHashMap<>();
-                split(in.text(0), in.number(1), in.text(2)).forEach(part -> parts.put("_" + parts.size(), part));
+                split(in.asString(0), in.asInt(1), in.asString(2)).forEach(part -> parts.put("_" + parts.size(), part));
                 yield parts;
             }
-            default -> ofLists(name, in);
+            default -> callListFunction(name, in);
         };
     }
 
-    private static @Nullable Object ofLists(String name, Arguments in) {
+    private static @Nullable Object callListFunction(String name, Arguments in) {
         return switch (name) {
-            case "list" -> in.all();
-            case "first" -> in.isTrue(0) ? in.list(0).getFirst() : null;
-            case "last" -> in.isTrue(0) ? in.list(0).getLast() : null;
-            case "has" -> in.list(1).stream().anyMatch(each -> equal(in.get(0), each));
-            case "append" -> Stream.concat(in.list(0).stream(), in.from(1)).toList();
-            case "prepend" -> Stream.concat(in.from(1), in.list(0).stream()).toList();
+            case "list" -> in.values();
+            case "first" -> in.isTrue(0) ? in.asList(0).getFirst() : null;
+            case "last" -> in.isTrue(0) ? in.asList(0).getLast() : null;
+            case "has" -> in.asList(1).stream().anyMatch(each -> equal(in.get(0), each));
+            case "append" -> Stream.concat(in.asList(0).stream(), in.skip(1)).toList();
+            case "prepend" -> Stream.concat(in.skip(1), in.asList(0).stream()).toList();
             case "concat" ->
-                IntStream.range(0, in.all().size())
-                        .mapToObj(in::list)
+                IntStream.range(0, in.values().size())
+                        .mapToObj(in::asList)
                         .flatMap(List::stream)
                         .toList();
-            case "uniq" -> in.list(0).stream().distinct().toList();
+            case "uniq" -> in.asList(0).stream().distinct().toList();
             case "sortAlpha" ->
-                in.list(0).stream().map(Arguments::text).sorted().toList();
-            case "join" -> in.list(1).stream().map(Arguments::text).collect(Collectors.joining(in.text(0)));
+                in.asList(0).stream().map(Arguments::asString).sorted().toList();
+            case "join" -> in.asList(1).stream().map(Arguments::asString).collect(Collectors.joining(in.asString(0)));
             case "len" ->
-                in.get(0) instanceof Map<?, ?> map ? map.size() : in.list(0).size();
+                in.get(0) instanceof Map<?, ?> map ? map.size() : in.asList(0).size();
             case "index" -> {
                 Object value = in.get(0);
-                for (int index = 1; index < in.all().size(); index++) {
+                for (int index = 1; index < in.values().size(); index++) {
                     value = value instanceof List<?> list
-                            ? list.get(in.number(index))
-                            : Arguments.map(value).get(in.text(index));
+                            ? list.get(in.asInt(index))
+                            : Arguments.asMap(value).get(in.asString(index));
                 }
                 yield value;
             }
-            default -> ofMaps(name, in);
+            default -> callMapFunction(name, in);
         };
     }
 
-    private static @Nullable Object ofMaps(String name, Arguments in) {
+    private static @Nullable Object callMapFunction(String name, Arguments in) {
         return switch (name) {
             case "dict" -> {
                 Map<String, Object> map = new LinkedHashMap<>();
-                for (int index = 0; index < in.all().size(); index += 2) {
-                    map.put(in.text(index), in.get(index + 1));
+                for (int index = 0; index < in.values().size(); index += 2) {
+                    map.put(in.asString(index), in.get(index + 1));
                 }
                 yield map;
             }
-            case "get" -> in.map(0).getOrDefault(in.text(1), "");
+            case "get" -> in.asMap(0).getOrDefault(in.asString(1), "");
             case "set" -> {
-                in.map(0).put(in.text(1), in.get(2));
+                in.asMap(0).put(in.asString(1), in.get(2));
                 yield in.get(0);
             }
-            case "hasKey" -> in.map(0).containsKey(in.text(1));
-            case "keys" -> in.map(0).keySet().stream().sorted().toList();
-            case "values" -> new ArrayList<>(in.map(0).values());
+            case "hasKey" -> in.asMap(0).containsKey(in.asString(1));
+            case "keys" -> in.asMap(0).keySet().stream().sorted().toList();
+            case "values" -> new ArrayList<>(in.asMap(0).values());
             case "pick", "omit" -> {
-                Map<String, Object> map = new LinkedHashMap<>(in.map(0));
-                map.keySet().removeIf(key -> in.from(1).anyMatch(key::equals) == name.equals("omit"));
+                Map<String, Object> map = new LinkedHashMap<>(in.asMap(0));
+                map.keySet().removeIf(key -> in.skip(1).anyMatch(key::equals) == name.equals("omit"));
                 yield map;
             }
             case "dig" -> dig(in);
             case "deepCopy" -> JSON.convertValue(JSON.valueToTree(in.get(0)), Object.class);
             case "mergeOverwrite" -> {
-                Map<String, Object> target = in.map(0);
-                in.from(1).forEach(source -> merge(target, Arguments.map(source)));
+                Map<String, Object> target = in.asMap(0);
+                in.skip(1).forEach(source -> merge(target, Arguments.asMap(source)));
                 yield target;
             }
             default -> throw new TemplateException("the function " + name + " is not supported");
@@ -169,7 +171,7 @@ final class HelmFunctions {
     static void merge(Map<String, Object> target, Map<String, Object> source) {
         source.forEach((key, value) -> {
             if (value instanceof Map && target.get(key) instanceof Map<?, ?> existing) {
-                merge(Arguments.map(existing), Arguments.map(value));
+                merge(Arguments.asMap(existing), Arguments.asMap(value));
             } else {
                 target.put(key, value);
             }
@@ -177,13 +179,13 @@ final class HelmFunctions {
     }
 
     private static @Nullable Object dig(Arguments in) {
-        int keys = in.all().size() - 2;
+        int keys = in.values().size() - 2;
         Object value = in.get(keys + 1);
         for (int index = 0; index < keys; index++) {
-            if (!Arguments.map(value).containsKey(in.text(index))) {
+            if (!Arguments.asMap(value).containsKey(in.asString(index))) {
                 return in.get(keys);
             }
-            value = Arguments.map(value).get(in.text(index));
+            value = Arguments.asMap(value).get(in.asString(index));
         }
         return value;
     }
@@ -217,7 +219,7 @@ final class HelmFunctions {
         if (value.isContainerNode() && !value.isEmpty()) {
             return Yaml.of(value).stripTrailing();
         }
-        return value.isTextual() ? Yaml.text(value.textValue()) : value.toString();
+        return value.isTextual() ? Yaml.formatString(value.textValue()) : value.toString();
     }
 
     private static Object parse(String text, Object empty) {
@@ -226,12 +228,13 @@ final class HelmFunctions {
 
     private static String printf(Arguments in) {
         int[] used = {0};
-        return VERB.matcher(in.text(0))
+        return FORMAT_VERB
+                .matcher(in.asString(0))
                 .replaceAll(verb -> Matcher.quoteReplacement(
                         switch (verb.group()) {
                             case "%%" -> "%";
-                            case "%s", "%d", "%v" -> in.text(++used[0]);
-                            case "%q" -> quote(in.text(++used[0]));
+                            case "%s", "%d", "%v" -> in.asString(++used[0]);
+                            case "%q" -> quote(in.asString(++used[0]));
                             default -> throw new TemplateException("printf does not support " + verb.group());
                         }));
     }
@@ -241,8 +244,8 @@ final class HelmFunctions {
     }
 
     private static String indent(Arguments in) {
-        String spaces = " ".repeat(in.number(0));
-        return spaces + in.text(1).replace("\n", "\n" + spaces);
+        String spaces = " ".repeat(in.asInt(0));
+        return spaces + in.asString(1).replace("\n", "\n" + spaces);
     }
 
     private static String truncate(int length, String text) {

@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 /** Parses the text of a Go template. */
 final class TemplateParser {
 
-    private static final Pattern OPEN = Pattern.compile("\\{\\{(-\\s+)?(/\\*.*?\\*/)?", Pattern.DOTALL);
-    private static final Pattern CLOSE = Pattern.compile("\\s+-}}\\s*|\\s*}}");
+    private static final Pattern LEFT_DELIMITER = Pattern.compile("\\{\\{(-\\s+)?(/\\*.*?\\*/)?", Pattern.DOTALL);
+    private static final Pattern RIGHT_DELIMITER = Pattern.compile("\\s+-}}\\s*|\\s*}}");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(x\\p{XDigit}{2}|[u]\\p{XDigit}{4}|[0-7]{3}|.)");
     private static final Pattern TOKEN =
             Pattern.compile("\\s*(\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*`|:=|[=|(,]|\\)[.\\w]*|-?[$.\\w]+)");
@@ -40,7 +40,7 @@ final class TemplateParser {
     /** @param definitions receives the named templates */
     static List<Node> parse(String source, Map<String, List<Node>> definitions) {
         TemplateParser parser = new TemplateParser(source, definitions);
-        List<Node> nodes = parser.nodes();
+        List<Node> nodes = parser.parseNodes();
         if (!parser.tokens.isEmpty()) {
             throw parser.error("unexpected " + parser.tokens.getFirst());
         }
@@ -48,7 +48,7 @@ final class TemplateParser {
     }
 
     /** Parses up to the end of the text, or an {@code end} or {@code else}, which stays in the tokens. */
-    private List<Node> nodes() {
+    private List<Node> parseNodes() {
         List<Node> nodes = new ArrayList<>();
         while (advance(nodes)) {
             switch (tokens.isEmpty() ? "" : tokens.getFirst()) {
@@ -56,9 +56,9 @@ final class TemplateParser {
                 case "end", "else" -> {
                     return nodes;
                 }
-                case "if", "with", "range" -> nodes.add(block());
-                case "define" -> define();
-                default -> nodes.add(new Action(action()));
+                case "if", "with", "range" -> nodes.add(parseBlock());
+                case "define" -> parseDefine();
+                default -> nodes.add(new Action(parseAction()));
             }
         }
         return nodes;
@@ -66,7 +66,7 @@ final class TemplateParser {
 
     /** Adds the text before the next action, and reads that action's tokens. Returns false if there is none. */
     private boolean advance(List<Node> nodes) {
-        Matcher open = OPEN.matcher(source);
+        Matcher open = LEFT_DELIMITER.matcher(source);
         if (!open.find(position)) {
             nodes.add(new Text(source.substring(position)));
             position = source.length();
@@ -75,7 +75,7 @@ final class TemplateParser {
         String text = source.substring(position, open.start());
         nodes.add(new Text(open.group(1) == null ? text : text.stripTrailing()));
         position = open.end();
-        Matcher close = CLOSE.matcher(source);
+        Matcher close = RIGHT_DELIMITER.matcher(source);
         Matcher token = TOKEN.matcher(source);
         while (!close.region(position, source.length()).lookingAt()) {
             if (!token.region(position, source.length()).lookingAt()) {
@@ -88,31 +88,31 @@ final class TemplateParser {
         return true;
     }
 
-    private void define() {
+    private void parseDefine() {
         tokens.removeFirst();
-        if (tokens.size() != 1 || !(term() instanceof Literal(String name))) {
+        if (tokens.size() != 1 || !(parseTerm() instanceof Literal(String name))) {
             throw error("define needs a name");
         }
-        definitions.put(name, nodes());
+        definitions.put(name, parseNodes());
         expect("end");
     }
 
-    private Block block() {
+    private Block parseBlock() {
         String keyword = tokens.removeFirst();
-        Pipeline pipeline = action();
-        List<Node> body = nodes();
+        Pipeline pipeline = parseAction();
+        List<Node> body = parseNodes();
         List<Node> fallback = List.of();
         if (accept("else")) {
             if (!tokens.isEmpty()) {
-                return new Block(keyword, pipeline, body, List.of(block()));
+                return new Block(keyword, pipeline, body, List.of(parseBlock()));
             }
-            fallback = nodes();
+            fallback = parseNodes();
         }
         expect("end");
         return new Block(keyword, pipeline, body, fallback);
     }
 
-    private Pipeline action() {
+    private Pipeline parseAction() {
         List<String> variables = new ArrayList<>();
         boolean declares = tokens.contains(":=");
         if (declares || tokens.contains("=")) {
@@ -121,21 +121,21 @@ final class TemplateParser {
             } while (accept(","));
             expect(declares ? ":=" : "=");
         }
-        Pipeline pipeline = new Pipeline(variables, declares, commands());
+        Pipeline pipeline = new Pipeline(variables, declares, parseCommands());
         if (!tokens.isEmpty()) {
             throw error("unexpected " + tokens.getFirst());
         }
         return pipeline;
     }
 
-    private List<List<Term>> commands() {
+    private List<List<Term>> parseCommands() {
         List<List<Term>> commands = new ArrayList<>();
         do {
             List<Term> command = new ArrayList<>();
             while (!tokens.isEmpty()
                     && !tokens.getFirst().equals("|")
                     && !tokens.getFirst().startsWith(")")) {
-                command.add(term());
+                command.add(parseTerm());
             }
             if (command.isEmpty()) {
                 throw error("missing value");
@@ -145,30 +145,30 @@ final class TemplateParser {
         return commands;
     }
 
-    private Term term() {
+    private Term parseTerm() {
         String token = tokens.removeFirst();
         return switch (token.charAt(0)) {
             case '"' -> new Literal(unescape(token.substring(1, token.length() - 1)));
             case '`' -> new Literal(token.substring(1, token.length() - 1));
-            case '.' -> fields(new Variable("."), token);
-            case '$' -> fields(new Variable(token.split("\\.", 2)[0]), token);
+            case '.' -> parseFields(new Variable("."), token);
+            case '$' -> parseFields(new Variable(token.split("\\.", 2)[0]), token);
             case '(' -> {
-                Pipeline inner = new Pipeline(List.of(), false, commands());
+                Pipeline inner = new Pipeline(List.of(), false, parseCommands());
                 if (tokens.isEmpty()) {
                     throw error("unclosed parenthesis");
                 }
-                yield fields(inner, tokens.removeFirst());
+                yield parseFields(inner, tokens.removeFirst());
             }
             default -> parseWord(token);
         };
     }
 
     private static String unescape(String text) {
-        return ESCAPE.matcher(text).replaceAll(match -> Matcher.quoteReplacement(character(match.group())));
+        return ESCAPE.matcher(text).replaceAll(match -> Matcher.quoteReplacement(decodeEscape(match.group())));
     }
 
     /** Java's escape sequences are those of Go, except for the hexadecimal ones. */
-    private static String character(String escape) {
+    private static String decodeEscape(String escape) {
         return escape.length() > 2 && Character.isLetter(escape.charAt(1))
                 ? Character.toString(Integer.parseInt(escape.substring(2), 16))
                 : escape.translateEscapes();
@@ -187,7 +187,7 @@ final class TemplateParser {
     }
 
     /** Applies the fields that follow the token's first dot. */
-    private static Term fields(Term owner, String token) {
+    private static Term parseFields(Term owner, String token) {
         Term term = owner;
         String[] names = token.split("\\.");
         for (int index = 1; index < names.length; index++) {

@@ -33,14 +33,14 @@ final class Templates {
             this(outer, new HashMap<>());
         }
 
-        Map<String, @Nullable Object> declaring(String name) {
+        Map<String, @Nullable Object> findDeclaringScope(String name) {
             if (variables.containsKey(name)) {
                 return variables;
             }
             if (outer == null) {
                 throw new TemplateException("undefined variable " + name);
             }
-            return outer.declaring(name);
+            return outer.findDeclaringScope(name);
         }
     }
 
@@ -74,9 +74,9 @@ final class Templates {
             switch (node) {
                 case Text(String text) -> out.append(text);
                 case Action(Pipeline pipeline) -> {
-                    Object value = value(pipeline, scope);
+                    Object value = evaluate(pipeline, scope);
                     if (pipeline.variables().isEmpty()) {
-                        out.append(Arguments.text(value));
+                        out.append(Arguments.asString(value));
                     }
                     assign(pipeline, value, scope);
                 }
@@ -87,7 +87,7 @@ final class Templates {
 
     private void write(Block block, Scope scope, StringBuilder out) {
         Pipeline pipeline = block.pipeline();
-        Object value = value(pipeline, scope);
+        Object value = evaluate(pipeline, scope);
         assign(pipeline, value, scope);
         if (!Arguments.isTrue(value)) {
             write(block.fallback(), scope, out);
@@ -114,29 +114,29 @@ final class Templates {
             list.forEach(element -> indexed.put(indexed.size(), element));
             return indexed;
         }
-        return new TreeMap<>(Arguments.map(value));
+        return new TreeMap<>(Arguments.asMap(value));
     }
 
     private static void assign(Pipeline pipeline, @Nullable Object value, Scope scope) {
         if (!pipeline.variables().isEmpty()) {
             String name = pipeline.variables().getLast();
-            (pipeline.declares() ? scope.variables() : scope.declaring(name)).put(name, value);
+            (pipeline.declares() ? scope.variables() : scope.findDeclaringScope(name)).put(name, value);
         }
     }
 
-    private @Nullable Object value(Term term, Scope scope) {
+    private @Nullable Object evaluate(Term term, Scope scope) {
         return switch (term) {
             case Literal(Object value) -> value;
-            case Variable(String name) -> scope.declaring(name).get(name);
+            case Variable(String name) -> scope.findDeclaringScope(name).get(name);
             case Function(String name) -> call(name, List.of(), scope);
-            case Field(Term owner, String name) -> field(value(owner, scope), name);
+            case Field(Term owner, String name) -> evaluateField(evaluate(owner, scope), name);
             case Pipeline pipeline -> {
                 List<Term> piped = List.of();
                 Object result = null;
                 for (List<Term> command : pipeline.commands()) {
                     List<Term> arguments = new ArrayList<>(command.subList(1, command.size()));
                     arguments.addAll(piped);
-                    result = command(command.getFirst(), arguments, scope);
+                    result = evaluateCommand(command.getFirst(), arguments, scope);
                     piped = List.of(new Literal(result));
                 }
                 yield result;
@@ -144,11 +144,11 @@ final class Templates {
         };
     }
 
-    private static @Nullable Object field(@Nullable Object owner, String name) {
+    private static @Nullable Object evaluateField(@Nullable Object owner, String name) {
         if (owner == null) {
             return null;
         }
-        Map<String, Object> fields = Arguments.map(owner);
+        Map<String, Object> fields = Arguments.asMap(owner);
         if (name.equals("AsMap")) {
             return fields;
         }
@@ -158,13 +158,13 @@ final class Templates {
         return fields.get(name);
     }
 
-    private @Nullable Object command(Term head, List<Term> arguments, Scope scope) {
+    private @Nullable Object evaluateCommand(Term head, List<Term> arguments, Scope scope) {
         if (head instanceof Function(String name)) {
             return call(name, arguments, scope);
         }
-        Object value = value(head, scope);
+        Object value = evaluate(head, scope);
         if (value instanceof TemplateFunction method) {
-            return method.apply(values(arguments, scope));
+            return method.apply(evaluateArguments(arguments, scope));
         }
         if (!arguments.isEmpty()) {
             throw new TemplateException("a value that is not a function has arguments");
@@ -176,24 +176,24 @@ final class Templates {
         if (name.equals("and") || name.equals("or")) {
             Object value = null;
             for (Term term : terms) {
-                value = value(term, scope);
+                value = evaluate(term, scope);
                 if (Arguments.isTrue(value) == name.equals("or")) {
                     break;
                 }
             }
             return value;
         }
-        Arguments arguments = values(terms, scope);
+        Arguments arguments = evaluateArguments(terms, scope);
         return switch (name) {
-            case "include" -> render(arguments.text(0), terms.size() > 1 ? arguments.get(1) : null);
-            case "tpl" -> render(TemplateParser.parse(arguments.text(0), byName), arguments.get(1));
+            case "include" -> render(arguments.asString(0), terms.size() > 1 ? arguments.get(1) : null);
+            case "tpl" -> render(TemplateParser.parse(arguments.asString(0), byName), arguments.get(1));
             default -> HelmFunctions.call(name, arguments);
         };
     }
 
-    private Arguments values(List<Term> terms, Scope scope) {
+    private Arguments evaluateArguments(List<Term> terms, Scope scope) {
         List<@Nullable Object> values = new ArrayList<>();
-        terms.forEach(term -> values.add(value(term, scope)));
+        terms.forEach(term -> values.add(evaluate(term, scope)));
         return new Arguments(values);
     }
 }

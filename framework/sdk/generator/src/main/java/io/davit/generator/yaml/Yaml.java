@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 public final class Yaml {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern PLAIN =
+    private static final Pattern PLAIN_SCALAR =
             Pattern.compile("[./]?[A-Za-z][-A-Za-z0-9_./]*( [A-Za-z0-9(][-A-Za-z0-9_./(),;]*)*");
-    private static final Pattern PRINTED = Pattern.compile("[^\\p{C}\\u2028\\u2029]*");
+    private static final Pattern PRINTABLE = Pattern.compile("[^\\p{C}\\u2028\\u2029]*");
     private static final Set<String> RESERVED_WORDS =
             Set.of("true", "false", "null", "yes", "no", "on", "off", "y", "n", ".inf", ".nan");
 
@@ -29,11 +29,11 @@ public final class Yaml {
     }
 
     /** Returns a string as a YAML scalar, quoted if necessary. */
-    public static String text(String value) {
-        if (PLAIN.matcher(value).matches() && !RESERVED_WORDS.contains(value.toLowerCase(Locale.ROOT))) {
+    public static String formatString(String value) {
+        if (PLAIN_SCALAR.matcher(value).matches() && !RESERVED_WORDS.contains(value.toLowerCase(Locale.ROOT))) {
             return value;
         }
-        return PRINTED.matcher(value).matches()
+        return PRINTABLE.matcher(value).matches()
                 ? "'" + value.replace("'", "''") + "'"
                 : JSON.getNodeFactory().textNode(value).toString();
     }
@@ -41,7 +41,9 @@ public final class Yaml {
     private void writeBlock(JsonNode node, int indent) {
         if (node.isObject()) {
             for (Map.Entry<String, JsonNode> field : node.properties()) {
-                output.append(" ".repeat(indent)).append(text(field.getKey())).append(':');
+                output.append(" ".repeat(indent))
+                        .append(formatString(field.getKey()))
+                        .append(':');
                 writeValue(field.getValue(), field.getValue().isArray() ? indent : indent + 2);
             }
         } else {
@@ -57,7 +59,7 @@ public final class Yaml {
             output.append('\n');
             writeBlock(value, indent);
         } else {
-            output.append(' ').append(scalar(value)).append('\n');
+            output.append(' ').append(formatScalar(value)).append('\n');
         }
     }
 
@@ -68,13 +70,13 @@ public final class Yaml {
             writeBlock(value, indent);
             output.replace(start, start + indent, " ");
         } else {
-            output.append(' ').append(scalar(value)).append('\n');
+            output.append(' ').append(formatScalar(value)).append('\n');
         }
     }
 
-    private static String scalar(JsonNode value) {
+    private static String formatScalar(JsonNode value) {
         if (value.isTextual()) {
-            return text(value.textValue());
+            return formatString(value.textValue());
         }
         boolean isIntegral = value.isFloatingPointNumber() && value.canConvertToExactIntegral();
         return isIntegral ? value.decimalValue().toBigInteger().toString() : value.toString();

@@ -49,7 +49,7 @@ class OperatorBaselineTest {
     static class Renamed extends First {}
 
     private static List<String> changes(Class<?> next) {
-        String baseline = OperatorBaseline.text(List.of(OperatorPlan.of(First.class)));
+        String baseline = OperatorBaseline.serialize(List.of(OperatorPlan.of(First.class)));
         return OperatorBaseline.changesSince(baseline, List.of(OperatorPlan.of(next))).stream()
                 .map(BreakingChange::toString)
                 .toList();
@@ -75,7 +75,7 @@ class OperatorBaselineTest {
     void acceptsSafeChanges() {
         assertThat(changes(Safe.class)).isEmpty();
         assertThat(OperatorBaseline.changesSince(
-                        OperatorBaseline.text(List.of()), List.of(OperatorPlan.of(First.class))))
+                        OperatorBaseline.serialize(List.of()), List.of(OperatorPlan.of(First.class))))
                 .isEmpty();
     }
 

@@ -23,7 +23,7 @@ class ChartNamesTest {
         "'', 0.0.0"
     })
     void versionsAreSemantic(String given, String version) {
-        assertThat(ChartNames.version(given)).isEqualTo(version);
+        assertThat(ChartNames.toSemanticVersion(given)).isEqualTo(version);
     }
 
     @ParameterizedTest

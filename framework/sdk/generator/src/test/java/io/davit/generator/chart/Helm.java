@@ -61,7 +61,7 @@ public record Helm(Path home) {
     }
 
     /** Runs it where it has to fail, and returns what it prints. */
-    public String fail(String... arguments) throws IOException, InterruptedException {
+    public String runExpectingFailure(String... arguments) throws IOException, InterruptedException {
         return run(false, arguments);
     }
 

@@ -151,7 +151,7 @@ class HelmTest {
                         "webhooks.certManager.enabled=true,webhooks.certManager.issuerRef.name=ours"))
                 .contains("name: ours\n")
                 .doesNotContain("isCA");
-        assertThat(helm.fail("template", chart, "--set", "webhooks.enabled=false"))
+        assertThat(helm.runExpectingFailure("template", chart, "--set", "webhooks.enabled=false"))
                 .contains("cronjobs.batch.example.com has multiple versions and requires a conversion webhook");
         assertThat(helm.run(
                         "template",
@@ -251,9 +251,10 @@ class HelmTest {
     void rejectsValuesThatCannotWork() throws Exception {
         String chart = chart(Samples.WEBPAGE);
 
-        assertThat(helm.fail("template", chart, "--set", "leaderElection=false,replicas=2"))
+        assertThat(helm.runExpectingFailure("template", chart, "--set", "leaderElection=false,replicas=2"))
                 .contains("multiple replicas require leaderElection: true");
-        assertThat(helm.fail("template", chart, "--set", "replica=2")).contains("'replica' not allowed");
+        assertThat(helm.runExpectingFailure("template", chart, "--set", "replica=2"))
+                .contains("'replica' not allowed");
     }
 
     @Test

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HelmValuesTest {
 
     private static final String DIGEST = "sha256:" + "a".repeat(64);
-    private static final String POD = "/spec/template/spec";
+    private static final String POD_SPEC_POINTER = "/spec/template/spec";
 
     @TempDir
     private Path folder;
@@ -43,7 +43,7 @@ class HelmValuesTest {
 
     @Test
     void configuresThePod() throws Exception {
-        JsonNode pod = one("Deployment", """
+        JsonNode pod = renderOne("Deployment", """
                 global: {imageRegistry: mirror, imagePullSecrets: [a, {name: b}], priorityClassName: low}
                 imagePullSecrets: [{name: b}, {name: c}]
                 priorityClassName: high
@@ -51,7 +51,7 @@ class HelmValuesTest {
                 topologySpreadConstraints:
                 - {maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule}
                 - {maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {a: b}}}
-                """.formatted(DIGEST)).at(POD);
+                """.formatted(DIGEST)).at(POD_SPEC_POINTER);
 
         assertThat(pod.get("imagePullSecrets").findValuesAsText("name")).containsExactly("a", "b", "c");
         assertThat(pod.get("priorityClassName").asText()).isEqualTo("high");
@@ -75,16 +75,18 @@ class HelmValuesTest {
         JsonNode deployment = Helm.ofKind("Deployment", helm.template(chart, values, "--api-versions", api))
                 .getFirst();
 
-        assertThat(deployment.at(POD + "/securityContext/runAsUser").asText("none"))
+        assertThat(deployment
+                        .at(POD_SPEC_POINTER + "/securityContext/runAsUser")
+                        .asText("none"))
                 .isEqualTo(user);
     }
 
     @Test
     void envReplacesAProxyVariable() throws Exception {
-        JsonNode env = one("Deployment", """
+        JsonNode env = renderOne("Deployment", """
                 global: {egressProxy: {url: "http://proxy:3128", noProxy: [10.0.0.0/8]}}
                 env: [{name: HTTP_PROXY, value: ""}]
-                """).at(POD + "/containers/0/env");
+                """).at(POD_SPEC_POINTER + "/containers/0/env");
 
         assertThat(env.findValuesAsText("name")).contains("HTTPS_PROXY").doesNotHaveDuplicates();
         assertThat(env.findValuesAsText("value"))
@@ -94,9 +96,9 @@ class HelmValuesTest {
 
     @Test
     void restrictedEgressIncludesDns() throws Exception {
-        assertThat(one("NetworkPolicy", "networkPolicy: {enabled: true}").at("/spec/egress"))
+        assertThat(renderOne("NetworkPolicy", "networkPolicy: {enabled: true}").at("/spec/egress"))
                 .hasToString("[{}]");
-        assertThat(one("NetworkPolicy", "networkPolicy: {enabled: true, egress: [{ports: [{port: 6443}]}]}")
+        assertThat(renderOne("NetworkPolicy", "networkPolicy: {enabled: true, egress: [{ports: [{port: 6443}]}]}")
                         .at("/spec/egress")
                         .findValuesAsText("port"))
                 .containsOnly("53", "5353", "6443");
@@ -152,13 +154,13 @@ class HelmValuesTest {
         assertThat(deployment.at("/spec/template/metadata/labels/team").asText())
                 .isEqualTo("pods");
         assertThat(deployment.at("/spec/selector"))
-                .isEqualTo(one("Deployment", "{}").at("/spec/selector"));
+                .isEqualTo(renderOne("Deployment", "{}").at("/spec/selector"));
         assertThat(deployment.at("/spec/template/metadata/labels").properties())
                 .containsAll(deployment.at("/spec/selector/matchLabels").properties());
     }
 
     @Test
-    void keepsZeroInAStrategyAndABudget() throws Exception {
+    void keepsZeroValuesInTheStrategyAndThePdb() throws Exception {
         List<JsonNode> objects = render("""
                 strategy: {rollingUpdate: {maxUnavailable: 0}}
                 podDisruptionBudget: {enabled: true, maxUnavailable: 0}
@@ -168,7 +170,7 @@ class HelmValuesTest {
                 .hasToString("{\"maxSurge\":\"25%\",\"maxUnavailable\":0}");
         assertThat(Helm.ofKind("PodDisruptionBudget", objects).getFirst().at("/spec/maxUnavailable"))
                 .hasToString("0");
-        assertThat(one("Deployment", "leaderElection: false").at("/spec/strategy"))
+        assertThat(renderOne("Deployment", "leaderElection: false").at("/spec/strategy"))
                 .hasToString("{\"type\":\"Recreate\"}");
     }
 
@@ -193,14 +195,14 @@ class HelmValuesTest {
         assertThat(Helm.ofKind("Deployment", objects).getFirst().toString())
                 .contains("\"prometheus.io/port\":\"8081\"", "\"health,prometheus\"");
         assertThat(render("metrics: {enabled: false}").toString()).doesNotContain("prometheus", "-metrics");
-        assertThat(one("Deployment", "env: [{name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE, value: '*'}]")
+        assertThat(renderOne("Deployment", "env: [{name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE, value: '*'}]")
                         .toString())
                 .containsOnlyOnce("EXPOSURE_INCLUDE");
     }
 
     @Test
     void aggregatesWriteAccessOnlyWhereTheAuthorAllowsIt() throws Exception {
-        assertThat(aggregated("{}"))
+        assertThat(aggregatedRoles("{}"))
                 .singleElement()
                 .asString()
                 .contains("aggregate-to-view", "webpages")
@@ -208,18 +210,18 @@ class HelmValuesTest {
 
         Files.writeString(chart.resolve("files/rbac/aggregated.yaml"), "edit: [webpages.example.com]");
 
-        assertThat(aggregated("{}"))
+        assertThat(aggregatedRoles("{}"))
                 .singleElement()
                 .asString()
                 .contains("aggregate-to-edit", "create")
                 .doesNotContain("status");
-        assertThat(aggregated("rbac: {aggregate: false}")).isEmpty();
-        assertThat(aggregated("crds: {install: false}")).isEmpty();
+        assertThat(aggregatedRoles("rbac: {aggregate: false}")).isEmpty();
+        assertThat(aggregatedRoles("crds: {install: false}")).isEmpty();
     }
 
     /** As helm upgrade --reuse-values leaves them out. */
     @Test
-    void rendersTheSameWithoutTheValuesThatEarlierChartsLack() throws Exception {
+    void rendersTheSameWithTheValuesOfAnEarlierChart() throws Exception {
         assertThat(render("""
                         {global: null, strategy: null, podDisruptionBudget: null, metrics: null, topologySpreadConstraints: null,
                          priorityClassName: null, commonLabels: null, extraObjects: null, image: {digest: null}, rbac: {aggregate: null}}
@@ -229,10 +231,10 @@ class HelmValuesTest {
     @Test
     void replacesTheFormerHeapSizeOnlyAtTheDefaultMemoryLimit() throws Exception {
         String former = "javaOptions: -XX:MaxRAMPercentage=70\n";
-        String options = POD + "/containers/0/env/0/value";
+        String options = POD_SPEC_POINTER + "/containers/0/env/0/value";
 
-        assertThat(one("Deployment", former).at(options).asText()).isEqualTo("-XX:MaxRAMPercentage=50");
-        assertThat(one("Deployment", former + "resources: {limits: {memory: 2Gi}}")
+        assertThat(renderOne("Deployment", former).at(options).asText()).isEqualTo("-XX:MaxRAMPercentage=50");
+        assertThat(renderOne("Deployment", former + "resources: {limits: {memory: 2Gi}}")
                         .at(options)
                         .asText())
                 .isEqualTo("-XX:MaxRAMPercentage=70");
@@ -248,9 +250,9 @@ class HelmValuesTest {
 
     @Test
     void enablesSharding() throws Exception {
-        assertThat(one("Deployment", "{replicas: 3, sharding: true}").toString())
+        assertThat(renderOne("Deployment", "{replicas: 3, sharding: true}").toString())
                 .contains("{\"name\":\"DAVIT_OPERATOR_SHARDING_ENABLED\",\"value\":\"true\"}");
-        assertThat(one("Deployment", "replicas: 3").toString()).doesNotContain("SHARDING");
+        assertThat(renderOne("Deployment", "replicas: 3").toString()).doesNotContain("SHARDING");
     }
 
     @ParameterizedTest
@@ -264,24 +266,25 @@ class HelmValuesTest {
             podDisruptionBudget.enabled=true,podDisruptionBudget.minAvailable=1,podDisruptionBudget.maxUnavailable=1 | not both
             """)
     void rejectsInvalidValues(String values, String message) throws Exception {
-        assertThat(helm.fail("template", chart.toString(), "--set", values)).contains(message);
+        assertThat(helm.runExpectingFailure("template", chart.toString(), "--set", values))
+                .contains(message);
     }
 
     @Test
-    void acceptsAVendorsVersionAndNamesTheMinimum() throws Exception {
+    void acceptsVendorKubeVersionsAndReportsTheMinimum() throws Exception {
         assertThat(helm.template(chart, "{}", "--kube-version", "v1.25.0-eks-123"))
                 .isNotEmpty();
-        assertThat(helm.fail("template", chart.toString(), "--kube-version", "v1.24.9"))
+        assertThat(helm.runExpectingFailure("template", chart.toString(), "--kube-version", "v1.24.9"))
                 .contains("requires kubeVersion: >=1.25.0-0");
     }
 
-    private List<JsonNode> aggregated(String values) throws Exception {
+    private List<JsonNode> aggregatedRoles(String values) throws Exception {
         return Helm.ofKind("ClusterRole", render(values)).stream()
                 .filter(role -> role.at("/metadata/labels").toString().contains("aggregate-to-"))
                 .toList();
     }
 
-    private JsonNode one(String kind, String values) throws Exception {
+    private JsonNode renderOne(String kind, String values) throws Exception {
         return Helm.ofKind(kind, render(values)).getFirst();
     }
 

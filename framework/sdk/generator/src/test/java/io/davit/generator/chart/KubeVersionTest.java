@@ -38,7 +38,7 @@ class KubeVersionTest {
     }
 
     @Test
-    void rejectsAConstraint() {
+    void rejectsAVersionRange() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> KubeVersion.parse(">=1.30"))
                 .withMessageContaining("such as 1.30");

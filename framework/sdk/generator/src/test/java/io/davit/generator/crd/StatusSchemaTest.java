@@ -29,7 +29,7 @@ class StatusSchemaTest {
     }
 
     @Test
-    void aReconciledKindStartsUnobserved() {
+    void aReconciledKindHasADefaultObservedGeneration() {
         assertThat(defaultStatus(Samples.WEBPAGE.classes().toArray(Class<?>[]::new)))
                 .hasToString("{\"observedGeneration\":-1}")
                 .isEqualTo(defaultStatus(Lamp.class));

@@ -14,32 +14,32 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RecordedPermissionsTest {
 
-    private static final Permission SECRETS = right("secrets", "Logs, @RbacRule", "get", "list");
-    private static final Permission LOG = right("pods/log", "Logs.read", "get");
+    private static final Permission SECRETS = permission("secrets", "Logs, @RbacRule", "get", "list");
+    private static final Permission LOG = permission("pods/log", "Logs.read", "get");
 
-    private static Permission right(String resource, String reason, String... verbs) {
+    private static Permission permission(String resource, String reason, String... verbs) {
         return new Permission(PermissionScope.WATCHED, "", resource, List.of(), List.of(verbs), Set.of(reason));
     }
 
     @Test
     void unusedPermissionsStayGranted() {
-        RecordedPermissions permissions =
-                RecordedPermissions.NONE.update(List.of(SECRETS), List.of(SECRETS.only(Set.of("list"))), List.of(LOG));
+        RecordedPermissions permissions = RecordedPermissions.NONE.update(
+                List.of(SECRETS), List.of(SECRETS.retainVerbs(Set.of("list"))), List.of(LOG));
 
-        assertThat(permissions.unneeded()).containsExactly(new Unneeded(SECRETS.only(Set.of("list")), true));
+        assertThat(permissions.unneeded()).containsExactly(new Unneeded(SECRETS.retainVerbs(Set.of("list")), true));
         assertThat(permissions.applyTo(List.of(SECRETS))).containsExactly(SECRETS, LOG);
     }
 
     @Test
     void revokedPermissionsAreRestoredWhenATestNeedsThem() {
         RecordedPermissions decided =
-                new RecordedPermissions(List.of(), List.of(new Unneeded(SECRETS.only(Set.of("list")), false)));
-        assertThat(decided.applyTo(List.of(SECRETS))).containsExactly(SECRETS.only(Set.of("get")));
+                new RecordedPermissions(List.of(), List.of(new Unneeded(SECRETS.retainVerbs(Set.of("list")), false)));
+        assertThat(decided.applyTo(List.of(SECRETS))).containsExactly(SECRETS.retainVerbs(Set.of("get")));
 
         assertThat(decided.update(List.of(SECRETS), List.of(SECRETS), List.of()).unneeded())
                 .containsExactly(
-                        new Unneeded(SECRETS.only(Set.of("get")), true),
-                        new Unneeded(SECRETS.only(Set.of("list")), false));
+                        new Unneeded(SECRETS.retainVerbs(Set.of("get")), true),
+                        new Unneeded(SECRETS.retainVerbs(Set.of("list")), false));
         assertThat(decided.update(List.of(SECRETS), List.of(), List.of())).isEqualTo(RecordedPermissions.NONE);
     }
 
@@ -54,7 +54,7 @@ class RecordedPermissionsTest {
     void dropsEntriesThatClassesNowDeclare() {
         RecordedPermissions before = new RecordedPermissions(List.of(LOG), List.of());
 
-        assertThat(before.update(List.of(right("pods/log", "Logs, @RbacRule", "get")), List.of(), List.of()))
+        assertThat(before.update(List.of(permission("pods/log", "Logs, @RbacRule", "get")), List.of(), List.of()))
                 .isEqualTo(RecordedPermissions.NONE);
     }
 
@@ -108,7 +108,7 @@ class RecordedPermissionsTest {
     @Test
     void isStableAcrossIdenticalRuns(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("permissions.yaml");
-        List<Permission> requests = List.of(LOG, right("pods/log", "Audit.read", "get"));
+        List<Permission> requests = List.of(LOG, permission("pods/log", "Audit.read", "get"));
 
         PermissionsFile.write(file, RecordedPermissions.NONE.update(List.of(), List.of(), requests));
         String first = Files.readString(file);
@@ -137,9 +137,9 @@ class RecordedPermissionsTest {
     @Test
     void keepsUsingAFileWithTheDeprecatedName(@TempDir Path project) throws IOException {
         Path sources = Files.createDirectories(project.resolve("src/main"));
-        assertThat(PermissionsFile.in(project)).isEqualTo(sources.resolve("permissions.yaml"));
+        assertThat(PermissionsFile.locate(project)).isEqualTo(sources.resolve("permissions.yaml"));
 
         Path deprecated = Files.createFile(sources.resolve("rights.yaml"));
-        assertThat(PermissionsFile.in(project)).isEqualTo(deprecated);
+        assertThat(PermissionsFile.locate(project)).isEqualTo(deprecated);
     }
 }

@@ -61,7 +61,7 @@ public record ApiResource(
 
     /** Returns whether the resource supports all of these verbs. This says nothing about permissions. */
     public boolean supports(String... desired) {
-        return toServerResource().can(desired);
+        return toServerResource().supports(desired);
     }
 
     private ServerResource toServerResource() {

@@ -125,7 +125,7 @@ public final class ClusterClient {
     /** Like {@link #informer}, but reads lists one object at a time, for collections of which a page may not fit into memory. */
     public <T extends HasMetadata> Informer<T> streamingInformer(
             String path, Class<T> type, UnaryOperator<T> transform, Consumer<ObjectChange<T>> listener) {
-        return new Reflector<>(api, path, type, transform, listener).streamingLists();
+        return new Reflector<>(api, path, type, transform, listener).withStreamingLists();
     }
 
     /** Returns a new recorder that sends Events with this client. Keep it, because it holds the counts and rate limits. */

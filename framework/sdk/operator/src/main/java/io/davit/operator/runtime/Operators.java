@@ -129,7 +129,7 @@ public final class Operators implements SmartLifecycle {
                     return;
                 }
             } catch (RuntimeException | LinkageError e) {
-                Causes.findOutOfMemoryError(e).ifPresent(Causes::report);
+                Causes.findOutOfMemoryError(e).ifPresent(Causes::reportUncaught);
                 String message = Causes.describe(e);
                 if (active && !message.equals(problems.put(name, message))) {
                     LOG.warn("Operators are waiting{}: {}", clusters.size() > 1 ? " for cluster " + name : "", message);

@@ -96,7 +96,7 @@ class DeletionTest {
         @Desired(recreate = true, awaited = false)
         StatefulSet servers(Item item) {
             List<String> values = List.of(item.value().split(","));
-            PodTemplateSpec pods = Items.pods(item);
+            PodTemplateSpec pods = Items.podTemplate(item);
             pods.getMetadata().getLabels().put("team", values.getFirst());
             return new StatefulSetBuilder()
                     .withNewSpec()
@@ -335,7 +335,7 @@ class DeletionTest {
     }
 
     @Test
-    void deletesOnlyTheOwnLeftoversOfADeletedResource() throws Exception {
+    void deletesOnlyLeftoversThatTheDeletedResourceOwned() throws Exception {
         Function<String, ConfigMap> leftBy = resource -> new ConfigMapBuilder()
                 .withMetadata(Items.meta(resource.replace('/', '-'))
                         .addToLabels("keeper/part", "far")

@@ -24,7 +24,7 @@ import org.springframework.context.event.EventListener;
 /** Operators and other beans record Events and trigger reconciliations. */
 class EventsAndTriggersTest {
 
-    private static final Map<String, String> OUTSIDE = new ConcurrentHashMap<>();
+    private static final Map<String, String> EXTERNAL_STATE = new ConcurrentHashMap<>();
 
     record BucketChanged(String namespace, String name) {}
 
@@ -44,7 +44,7 @@ class EventsAndTriggersTest {
         @External(keep = true)
         String bucket(Item item, Events events) {
             events.normal(item, "Inspected", "read the bucket");
-            return OUTSIDE.getOrDefault(Resources.name(item), "empty");
+            return EXTERNAL_STATE.getOrDefault(Resources.name(item), "empty");
         }
 
         @Reported
@@ -77,10 +77,10 @@ class EventsAndTriggersTest {
         Item item = items.reconcile("buckets", "recorded", "x");
         application.getBean(Events.class).warning(item, "Full", "the bucket is full");
 
-        assertThat(event(item, "Inspected"))
+        assertThat(awaitEvent(item, "Inspected"))
                 .returns("Normal", Event::getType)
                 .returns("buckets", Event::getReportingComponent);
-        assertThat(event(item, "Full"))
+        assertThat(awaitEvent(item, "Full"))
                 .returns("Warning", Event::getType)
                 .returns("shop", Event::getReportingComponent);
     }
@@ -89,11 +89,11 @@ class EventsAndTriggersTest {
     void aTriggerRepeatsExternalMethods() {
         items.reconcile("buckets", "triggered", "x");
 
-        OUTSIDE.put("triggered", "one");
+        EXTERNAL_STATE.put("triggered", "one");
         application.publishEvent(new BucketChanged("default", "triggered"));
         server.await(Item.class, "triggered", it -> it.getStatus().note().equals("one"));
 
-        OUTSIDE.put("triggered", "two");
+        EXTERNAL_STATE.put("triggered", "two");
         application.getBean(ReconcileTrigger.class).reconcileAll(Item.class);
         server.await(Item.class, "triggered", it -> it.getStatus().note().equals("two"));
     }
@@ -105,7 +105,7 @@ class EventsAndTriggersTest {
                 .withMessage("no @Operator reconciles configmaps");
     }
 
-    private static Event event(Item item, String reason) {
+    private static Event awaitEvent(Item item, String reason) {
         TestServer.await("an Event " + reason, () -> find(item, reason).isPresent());
         return find(item, reason).orElseThrow();
     }

@@ -181,7 +181,7 @@ class ExternalCallsTest {
     }
 
     @Test
-    void retriesEachMethodAtItsOwnTime() {
+    void retriesEachMethodWithItsOwnBackoff() {
         items.await(items.apply("retries", "retries", "1"), "RateLimited");
         advance(Duration.ofMinutes(20));
         TestServer.await("the retry", () -> Collections.frequency(CALLS, "dns") == 2);

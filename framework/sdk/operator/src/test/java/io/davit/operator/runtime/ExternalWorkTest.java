@@ -275,7 +275,7 @@ class ExternalWorkTest {
     }
 
     @Test
-    void deletesWhatACallWithALostResponseCreated() {
+    void cleansUpAfterACallWhoseResponseWasLost() {
         FAULTS.add("unanswered lost");
         Item item = items.apply("keyed", "unanswered", "1");
         items.await(item, "Failed");

@@ -86,7 +86,7 @@ class FailuresTest {
     static class Migrations {
         @Desired
         Job migration(Item item) {
-            PodTemplateSpec pods = Items.pods(item);
+            PodTemplateSpec pods = Items.podTemplate(item);
             pods.getSpec().setRestartPolicy("Never");
             return new JobBuilder().withNewSpec().withTemplate(pods).endSpec().build();
         }
@@ -152,7 +152,7 @@ class FailuresTest {
                     .withNewSelector()
                     .withMatchLabels(Resources.labels(item))
                     .endSelector()
-                    .withTemplate(Items.pods(item))
+                    .withTemplate(Items.podTemplate(item))
                     .withStrategy(item.value().equals("disk") ? new DeploymentStrategy(null, "Recreate") : null)
                     .endSpec()
                     .build();
@@ -165,7 +165,7 @@ class FailuresTest {
                     .withNewSelector()
                     .withMatchLabels(Resources.labels(item))
                     .endSelector()
-                    .withTemplate(Items.pods(item))
+                    .withTemplate(Items.podTemplate(item))
                     .withUpdateStrategy(
                             item.value().equals("disk") ? new StatefulSetUpdateStrategy(null, "OnDelete") : null)
                     .endSpec()
@@ -390,7 +390,7 @@ class FailuresTest {
     }
 
     @Test
-    void switchesTheStrategyAndBack() {
+    void switchesTheUpdateStrategyInBothDirections() {
         items.reconcile("workloads", "store", "memory");
 
         items.reconcile("workloads", "store", "disk");

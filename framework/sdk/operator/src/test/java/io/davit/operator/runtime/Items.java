@@ -76,7 +76,7 @@ record Items(TestServer server) {
         return new ObjectMetaBuilder().withNamespace("default").withName(name);
     }
 
-    static PodTemplateSpec pods(Item item) {
+    static PodTemplateSpec podTemplate(Item item) {
         return new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .withLabels(Resources.labels(item))

@@ -127,7 +127,7 @@ class LifecycleTest {
     }
 
     /** Where ships that sail get to know that they may land; one that was called back is among the returned. */
-    static final Map<String, BlockingQueue<String>> HARBOURS = new ConcurrentHashMap<>();
+    static final Map<String, BlockingQueue<String>> COMPLETION_SIGNALS = new ConcurrentHashMap<>();
 
     static final Set<String> RETURNED = ConcurrentHashMap.newKeySet();
 
@@ -137,7 +137,7 @@ class LifecycleTest {
         Voyage.Status sail(Voyage voyage, Progress<Voyage.Status> progress) throws InterruptedException {
             progress.report(new Voyage.Status(7, false));
             try {
-                String news = harbour(voyage.getSpec()).take();
+                String news = completionSignal(voyage.getSpec()).take();
                 if (news.equals("storm")) {
                     throw new Waiting("Storm", "the sea is rough");
                 }
@@ -165,7 +165,7 @@ class LifecycleTest {
         @External(keep = true, endless = true)
         Lookout.Status watch(Lookout lookout, Progress<Lookout.Status> progress) throws InterruptedException {
             for (int ships = 0; true; ships++) {
-                harbour(lookout.getSpec()).take();
+                completionSignal(lookout.getSpec()).take();
                 progress.report(new Lookout.Status(ships + 1));
             }
         }
@@ -176,8 +176,8 @@ class LifecycleTest {
         }
     }
 
-    static BlockingQueue<String> harbour(String name) {
-        return HARBOURS.computeIfAbsent(name, any -> new LinkedBlockingQueue<>());
+    static BlockingQueue<String> completionSignal(String name) {
+        return COMPLETION_SIGNALS.computeIfAbsent(name, any -> new LinkedBlockingQueue<>());
     }
 
     private static Voyage voyage(String name) {
@@ -272,8 +272,8 @@ class LifecycleTest {
         server.await(Voyage.class, "crete", each -> new Voyage.Status(7, false).equals(each.getStatus()));
         assertThat(application.getBean(Operators.class).isIdle()).isFalse();
 
-        harbour("crete").add("storm");
-        harbour("crete").add("land"); // after the next try
+        completionSignal("crete").add("storm");
+        completionSignal("crete").add("land"); // after the next try
 
         server.await(
                 Voyage.class,
@@ -291,9 +291,9 @@ class LifecycleTest {
         server.client().resource(lookout).serverSideApply();
         server.await(Lookout.class, "rhodes", each -> reason(each).equals("False Progressing"));
 
-        harbour("rhodes").add("ship");
+        completionSignal("rhodes").add("ship");
         server.await(Lookout.class, "rhodes", each -> reason(each).equals("True Reconciled"));
-        harbour("rhodes").add("another one");
+        completionSignal("rhodes").add("another one");
 
         server.await(
                 Lookout.class,
@@ -316,13 +316,13 @@ class LifecycleTest {
     @Test
     void aRecreatedResourceGetsNewBackgroundWork() throws Exception {
         Voyage first = voyage("delos");
-        TestServer.await("the first ship sails", () -> HARBOURS.containsKey("delos"));
+        TestServer.await("the first ship sails", () -> COMPLETION_SIGNALS.containsKey("delos"));
 
         server.client().resource(first).delete(); // while its reconcile stays for a moment, so that none sees it gone
         voyage("delos");
 
         TestServer.await("the first ship is back", () -> RETURNED.contains("delos"));
-        harbour("delos").add("land");
+        completionSignal("delos").add("land");
         server.await(Voyage.class, "delos", each -> new Voyage.Status(12, true).equals(each.getStatus()));
     }
 

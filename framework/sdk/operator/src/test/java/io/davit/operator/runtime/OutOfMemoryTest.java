@@ -28,7 +28,7 @@ class OutOfMemoryTest {
     @EnableAutoConfiguration
     static class Hoarder implements Controller {
 
-        private final List<byte[]> hoard = new ArrayList<>();
+        private final List<byte[]> allocations = new ArrayList<>();
 
         public static void main(String[] arguments) throws InterruptedException {
             new SpringApplicationBuilder(Hoarder.class)
@@ -55,8 +55,8 @@ class OutOfMemoryTest {
         @Override
         public Reconciler start(Cluster cluster) {
             cluster.watch(ConfigMap.class, any -> {
-                while (hoard.size() < 10_000) {
-                    hoard.add(new byte[100_000]);
+                while (allocations.size() < 10_000) {
+                    allocations.add(new byte[100_000]);
                 }
                 return Key.of(any);
             });

@@ -83,7 +83,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SchemaAgreementTest {
 
     private static final long SEED = Long.getLong("davit.seed", 1);
-    private static final int VALUES = Integer.getInteger("davit.values", 6);
+    private static final int VALUE_COUNT = Integer.getInteger("davit.values", 6);
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
     @JsonSubTypes({
@@ -250,7 +250,7 @@ class SchemaAgreementTest {
     public static class Sample extends CustomResource<Spec, Void> implements Namespaced {}
 
     /** What the values of a field mean, where one value can be written in several ways. Independent of the code under test. */
-    private static final Map<String, Function<String, Object>> MEANINGS = Map.ofEntries(
+    private static final Map<String, Function<String, Object>> NORMALIZERS = Map.ofEntries(
             Map.entry("rough", Float::valueOf),
             Map.entry("id", UUID::fromString),
             Map.entry("quantity", text -> text),
@@ -296,7 +296,7 @@ class SchemaAgreementTest {
     private static void check(String field, JsonNode schema) throws IOException {
         SchemaValues values = new SchemaValues(SEED * 31 + field.hashCode());
         int accepted = 0;
-        for (int attempt = 0; accepted < VALUES && attempt < 20 * VALUES; attempt++) {
+        for (int attempt = 0; accepted < VALUE_COUNT && attempt < 20 * VALUE_COUNT; attempt++) {
             JsonNode stored;
             try {
                 stored = store(field, values.of(schema));
@@ -385,8 +385,8 @@ class SchemaAgreementTest {
         if (field.equals("set")) {
             return Set.copyOf(value.valueStream().toList());
         }
-        if (MEANINGS.containsKey(field)) {
-            return MEANINGS.get(field).apply(value.asText());
+        if (NORMALIZERS.containsKey(field)) {
+            return NORMALIZERS.get(field).apply(value.asText());
         }
         return value.isNumber() ? value.decimalValue().stripTrailingZeros() : value;
     }

@@ -29,11 +29,11 @@ final class SchemaValues {
     }
 
     JsonNode of(JsonNode schema) {
-        if (schema.has("enum") && often()) {
+        if (schema.has("enum") && withHighProbability()) {
             return schema.get("enum").get(random.nextInt(schema.get("enum").size()));
         }
         if (schema.has("x-kubernetes-int-or-string")) {
-            return random.nextBoolean() ? integer(schema) : string(schema);
+            return random.nextBoolean() ? randomInteger(schema) : randomString(schema);
         }
         if (schema.has("x-kubernetes-embedded-resource")) {
             ObjectNode resource =
@@ -43,21 +43,21 @@ final class SchemaValues {
             return resource;
         }
         return switch (schema.path("type").asText()) {
-            case "object" -> object(schema);
+            case "object" -> randomObject(schema);
             case "array" -> {
                 ArrayNode array = NODES.arrayNode();
                 IntStream.rangeClosed(0, random.nextInt(2)).forEach(any -> array.add(of(schema.path("items"))));
                 yield array;
             }
-            case "string" -> string(schema);
-            case "integer" -> integer(schema);
+            case "string" -> randomString(schema);
+            case "integer" -> randomInteger(schema);
             case "number" -> NODES.numberNode(pick(List.of(0.5, -1.25, 1e10, 3e38, 4e38, -1e300, 7.0)));
             case "boolean" -> NODES.booleanNode(random.nextBoolean());
-            default -> any(3);
+            default -> randomValue(3);
         };
     }
 
-    private ObjectNode object(JsonNode schema) {
+    private ObjectNode randomObject(JsonNode schema) {
         ObjectNode object = NODES.objectNode();
         JsonNode fields = schema.path("properties");
         // Few of many, so that a value of a large type is still valid now and then.
@@ -73,21 +73,21 @@ final class SchemaValues {
             object.set(pick(WORDS), of(schema.get("additionalProperties")));
         }
         if (schema.has("x-kubernetes-preserve-unknown-fields")) {
-            object.set("other", any(2));
+            object.set("other", randomValue(2));
         }
         return object;
     }
 
-    private JsonNode string(JsonNode schema) {
-        if (!often()) {
+    private JsonNode randomString(JsonNode schema) {
+        if (!withHighProbability()) {
             return NODES.textNode(pick(WORDS));
         }
         if (schema.has("pattern")) {
-            return matching(schema.get("pattern").asText());
+            return randomStringMatching(schema.get("pattern").asText());
         }
         return switch (schema.path("format").asText()) {
-            case "date" -> matching(DATE);
-            case "date-time" -> matching(DATE_TIME);
+            case "date" -> randomStringMatching(DATE);
+            case "date-time" -> randomStringMatching(DATE_TIME);
             case "byte" -> {
                 byte[] bytes = new byte[1 + random.nextInt(6)];
                 random.nextBytes(bytes);
@@ -97,13 +97,13 @@ final class SchemaValues {
         };
     }
 
-    private JsonNode matching(String pattern) {
+    private JsonNode randomStringMatching(String pattern) {
         String text = RgxGen.parse(pattern).generate(random);
         // Half a surrogate pair is not text.
         return NODES.textNode(text.chars().anyMatch(each -> Character.isSurrogate((char) each)) ? "a" : text);
     }
 
-    private JsonNode integer(JsonNode schema) {
+    private JsonNode randomInteger(JsonNode schema) {
         BigInteger edge = switch (random.nextInt(4)) {
             case 0 -> BigInteger.valueOf(schema.path("minimum").asLong(Long.MIN_VALUE));
             case 1 -> BigInteger.valueOf(schema.path("maximum").asLong(Long.MAX_VALUE));
@@ -113,20 +113,20 @@ final class SchemaValues {
         return NODES.numberNode(edge.add(BigInteger.valueOf(random.nextInt(3) - 1L)));
     }
 
-    private JsonNode any(int depth) {
+    private JsonNode randomValue(int depth) {
         return switch (random.nextInt(depth == 0 ? 4 : 7)) {
             case 0 -> NODES.textNode(pick(WORDS));
             case 1 -> NODES.numberNode(random.nextLong());
             case 2 -> NODES.numberNode(random.nextDouble());
             case 3 -> NODES.booleanNode(random.nextBoolean());
-            case 4 -> NODES.arrayNode().add(any(depth - 1)).addNull();
-            case 5 -> NODES.objectNode().set(pick(WORDS), any(depth - 1));
+            case 4 -> NODES.arrayNode().add(randomValue(depth - 1)).addNull();
+            case 5 -> NODES.objectNode().set(pick(WORDS), randomValue(depth - 1));
             default ->
-                NODES.objectNode().put("apiVersion", "v1").put("kind", "Pod").set("spec", any(depth - 1));
+                NODES.objectNode().put("apiVersion", "v1").put("kind", "Pod").set("spec", randomValue(depth - 1));
         };
     }
 
-    private boolean often() {
+    private boolean withHighProbability() {
         return random.nextInt(6) > 0;
     }
 

@@ -31,16 +31,16 @@ public final class ScriptedServer implements AutoCloseable {
     public final Map<String, Integer> objects = new ConcurrentSkipListMap<>();
 
     /** The queries of all watches so far. */
-    public final List<String> watches = new CopyOnWriteArrayList<>();
+    public final List<String> watchQueries = new CopyOnWriteArrayList<>();
 
     /** When each request arrived, in {@link System#nanoTime()}. */
-    public final List<Long> requests = new CopyOnWriteArrayList<>();
+    public final List<Long> requestTimes = new CopyOnWriteArrayList<>();
 
     /** The next requests get the response 429, each with one of these as its {@code Retry-After}. */
     public final Queue<String> retryAfter = new ConcurrentLinkedQueue<>();
 
     private final List<HttpConnection> connections = new CopyOnWriteArrayList<>();
-    private final List<HttpServerResponse> open = new CopyOnWriteArrayList<>();
+    private final List<HttpServerResponse> openWatches = new CopyOnWriteArrayList<>();
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final HttpServer server;
 
@@ -77,7 +77,7 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     private void respond(HttpServerRequest request) {
-        requests.add(System.nanoTime());
+        requestTimes.add(System.nanoTime());
         String delay = retryAfter.poll();
         if (delay != null) {
             request.response()
@@ -87,8 +87,8 @@ public final class ScriptedServer implements AutoCloseable {
         } else if (request.path().equals("/version")) {
             request.response().end("{}");
         } else if ("true".equals(request.getParam("watch"))) {
-            watches.add(request.query());
-            open.add(request.response().setChunked(true));
+            watchQueries.add(request.query());
+            openWatches.add(request.response().setChunked(true));
             // Nothing but space, so that the answer begins.
             request.response().write("\n");
         } else {
@@ -111,13 +111,13 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     /** No watch may go on from where it is. */
-    public void forget() {
+    public void expireWatches() {
         write("{\"type\": \"ERROR\", \"object\": {\"kind\": \"Status\", \"code\": 410, \"message\": \"too old\"}}\n");
     }
 
     /** Sends this text to all watches. */
     public void write(String event) {
-        open.forEach(watch -> watch.write(event));
+        openWatches.forEach(watch -> watch.write(event));
     }
 
     private static String object(String name, int revision) {
@@ -126,8 +126,8 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     /** Ends all connections. */
-    public void hangUp() {
-        open.clear();
+    public void closeConnections() {
+        openWatches.clear();
         connections.forEach(HttpConnection::close);
     }
 

@@ -41,7 +41,7 @@ class ShardedOperatorTest {
         }
     }
 
-    private static ConfigurableApplicationContext replica(TestServer server, boolean sharded) {
+    private static ConfigurableApplicationContext startReplica(TestServer server, boolean sharded) {
         ConfigurableApplicationContext application = server.run(
                 List.of(Notes.class),
                 "davit.operator.sharding.enabled=" + sharded,
@@ -64,7 +64,7 @@ class ShardedOperatorTest {
                         && cluster(replica).isIdle());
     }
 
-    private static List<Integer> cached(ConfigurableApplicationContext replica) {
+    private static List<Integer> cachedCounts(ConfigurableApplicationContext replica) {
         return cluster(replica)
                 .operators()
                 .getFirst()
@@ -74,7 +74,7 @@ class ShardedOperatorTest {
     }
 
     /** Changes every resource, and returns how many of them each replica reconciled. */
-    private static List<Integer> change(Items items, String value, ConfigurableApplicationContext... replicas) {
+    private static List<Integer> updateAll(Items items, String value, ConfigurableApplicationContext... replicas) {
         NAMES.stream().map(name -> items.apply("notes", name, value)).toList().forEach(item -> {
             items.await(item, "Reconciled");
             assertThat(items.get(ConfigMap.class, Resources.name(item)).getData())
@@ -95,31 +95,31 @@ class ShardedOperatorTest {
         try (TestServer server = new TestServer()) {
             server.install(Item.class);
             Items items = new Items(server);
-            ConfigurableApplicationContext elected = replica(server, false);
+            ConfigurableApplicationContext elected = startReplica(server, false);
             TestServer.await("it leads", cluster(elected)::isLeading);
             try (elected;
-                    ConfigurableApplicationContext first = replica(server, true)) {
-                assertThat(change(items, "a", elected, first)).containsExactly(8, 0);
+                    ConfigurableApplicationContext first = startReplica(server, true)) {
+                assertThat(updateAll(items, "a", elected, first)).containsExactly(8, 0);
                 elected.close();
                 awaitShards(256, first);
 
-                try (ConfigurableApplicationContext second = replica(server, true)) {
+                try (ConfigurableApplicationContext second = startReplica(server, true)) {
                     awaitShards(128, first);
                     awaitShards(128, second);
-                    List<Integer> shares = change(items, "b", first, second);
+                    List<Integer> shares = updateAll(items, "b", first, second);
                     assertThat(shares).doesNotContain(0);
-                    assertThat(cached(first)).containsExactly(shares.get(0), shares.get(0));
-                    assertThat(cached(second)).containsExactly(shares.get(1), shares.get(1));
+                    assertThat(cachedCounts(first)).containsExactly(shares.get(0), shares.get(0));
+                    assertThat(cachedCounts(second)).containsExactly(shares.get(1), shares.get(1));
                     assertThat(cluster(first).isLeading()).isTrue();
                     assertThat(cluster(second).isLeading()).isFalse();
 
-                    try (ConfigurableApplicationContext standby = replica(server, false)) {
+                    try (ConfigurableApplicationContext standby = startReplica(server, false)) {
                         first.close();
                         awaitShards(256, second);
                         assertThat(cluster(second).isLeading()).isTrue();
-                        assertThat(change(items, "c", second, standby)).containsExactly(8, 0);
+                        assertThat(updateAll(items, "c", second, standby)).containsExactly(8, 0);
                         second.close();
-                        assertThat(change(items, "d", standby)).containsExactly(8);
+                        assertThat(updateAll(items, "d", standby)).containsExactly(8);
                     }
                 }
             }

@@ -78,7 +78,7 @@ class ShardingOnKubernetesTest {
     private record Task(String resource, long start, long stop) {
 
         /** A process does nothing after a SIGSTOP or SIGKILL, although its log shows the task as running. */
-        Task cutAt(long signal) {
+        Task truncateAt(long signal) {
             return start < signal ? new Task(resource, start, Math.min(stop, signal)) : this;
         }
     }
@@ -188,7 +188,7 @@ class ShardingOnKubernetesTest {
     }
 
     @Test
-    void noResourceHasTwoReplicasWhileTheyJoinPauseAndAreKilled() throws Exception {
+    void shardsStayExclusiveWhileReplicasJoinPauseAndCrash() throws Exception {
         run(CONTROL_PLANE.toString(), "up", directory.toString());
         try (KubernetesClient client = new KubernetesClientBuilder()
                 .withConfig(
@@ -215,8 +215,8 @@ class ShardingOnKubernetesTest {
 
             List<Task> tasks = Stream.of(
                             steady.tasks().stream(),
-                            paused.tasks().stream().map(task -> task.cutAt(pausedAt)),
-                            killed.tasks().stream().map(task -> task.cutAt(killedAt)))
+                            paused.tasks().stream().map(task -> task.truncateAt(pausedAt)),
+                            killed.tasks().stream().map(task -> task.truncateAt(killedAt)))
                     .flatMap(each -> each)
                     .sorted(Comparator.comparingLong(Task::start))
                     .toList();

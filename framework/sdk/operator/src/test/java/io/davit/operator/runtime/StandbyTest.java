@@ -173,7 +173,7 @@ class StandbyTest {
             TestServer.await(
                     "the reconcile has ended",
                     () -> application.getBean(Operators.class).clusters().stream()
-                            .allMatch(cluster -> cluster.running() == 0));
+                            .allMatch(cluster -> cluster.activeWorkers() == 0));
             assertThat(dimmers.continued).isFalse();
         }
     }

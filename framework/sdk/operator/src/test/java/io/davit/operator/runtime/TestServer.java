@@ -34,7 +34,7 @@ import org.springframework.context.support.GenericApplicationContext;
 public final class TestServer implements AutoCloseable {
 
     private static final String TOKEN = "test-token";
-    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Store store = MemoryStore.create();
     private DavitServer server;
@@ -102,7 +102,7 @@ public final class TestServer implements AutoCloseable {
     }
 
     public static void await(String description, BooleanSupplier condition) {
-        Await.atMost(LONG).alias(description).until(condition::getAsBoolean);
+        Await.atMost(TIMEOUT).alias(description).until(condition::getAsBoolean);
     }
 
     <T extends HasMetadata> T await(Class<T> kind, String name, Predicate<T> condition) {

@@ -137,8 +137,8 @@ class UnreadableObjectsTest {
         }
     }
 
-    private static final String GOOD = "{\"word\": {\"text\": \"a\"}}";
-    private static final String BAD = "{\"word\": {\"text\": \"a b\"}}";
+    private static final String READABLE_SPEC = "{\"word\": {\"text\": \"a\"}}";
+    private static final String UNREADABLE_SPEC = "{\"word\": {\"text\": \"a b\"}}";
     private static final List<String> CLEANED = new CopyOnWriteArrayList<>();
     private static final Map<String, String> SEEN = new ConcurrentHashMap<>();
     private static final KubernetesJson JSON = new KubernetesJson();
@@ -152,9 +152,9 @@ class UnreadableObjectsTest {
         server = new TestServer();
         server.install(Note.class, Source.class, Copy.class, Memo.class);
         api = ClusterClient.of(server.client(), Duration.ofSeconds(30));
-        apply(Note.class, "early", BAD);
-        apply(Source.class, "early", BAD);
-        apply(Memo.class, "listed-memo", BAD);
+        apply(Note.class, "early", UNREADABLE_SPEC);
+        apply(Source.class, "early", UNREADABLE_SPEC);
+        apply(Memo.class, "listed-memo", UNREADABLE_SPEC);
         application = server.run(List.of(Notes.class, Sources.class, MemoReconciler.class));
     }
 
@@ -166,7 +166,7 @@ class UnreadableObjectsTest {
 
     @Test
     void anUnreadableResourceAtStartupStallsOnlyItself() throws Exception {
-        apply(Note.class, "neighbor", GOOD);
+        apply(Note.class, "neighbor", READABLE_SPEC);
 
         awaitCondition("neighbor", "Ready", "");
         awaitCondition("early", "Stalled", "Note default/early cannot be read: spec.word is not valid: it has a space");
@@ -174,9 +174,9 @@ class UnreadableObjectsTest {
     }
 
     @Test
-    void aReconcilerOfTheSdkGetsOnlyReadableResources() throws Exception {
-        apply(Memo.class, "watched-memo", BAD);
-        apply(Memo.class, "good-memo", GOOD);
+    void aJosdkReconcilerGetsOnlyReadableResources() throws Exception {
+        apply(Memo.class, "watched-memo", UNREADABLE_SPEC);
+        apply(Memo.class, "good-memo", READABLE_SPEC);
 
         TestServer.await("the neighbor", () -> SEEN.containsKey("good-memo"));
         for (String name : List.of("listed-memo", "watched-memo")) {
@@ -187,7 +187,7 @@ class UnreadableObjectsTest {
                             .anyMatch(event -> event.getMessage().equals(message)));
             assertThat(SEEN).doesNotContainKey(name);
 
-            apply(Memo.class, name, GOOD);
+            apply(Memo.class, name, READABLE_SPEC);
 
             TestServer.await("the recovery", () -> SEEN.containsKey(name));
         }
@@ -195,13 +195,13 @@ class UnreadableObjectsTest {
 
     @Test
     void aResourceKeepsItsDependentsAndRecovers() throws Exception {
-        apply(Note.class, "changed", GOOD);
+        apply(Note.class, "changed", READABLE_SPEC);
         awaitCondition("changed", "Ready", "");
         JsonNode card = read(ConfigMap.class, "changed");
 
-        apply(Note.class, "changed", BAD);
+        apply(Note.class, "changed", UNREADABLE_SPEC);
         awaitCondition("changed", "Stalled", "spec.word");
-        apply(Note.class, "changed", GOOD);
+        apply(Note.class, "changed", READABLE_SPEC);
 
         awaitCondition("changed", "Ready", "");
         assertThat(read(ConfigMap.class, "changed")).isNotEmpty().isEqualTo(card);
@@ -209,10 +209,10 @@ class UnreadableObjectsTest {
 
     @Test
     void anUnreadableStatusIsKept() throws Exception {
-        apply(Note.class, "status", GOOD);
+        apply(Note.class, "status", READABLE_SPEC);
         awaitCondition("status", "Ready", "");
 
-        merge(path(Note.class, "status") + "/status", "{\"status\": " + BAD + "}");
+        merge(path(Note.class, "status") + "/status", "{\"status\": " + UNREADABLE_SPEC + "}");
 
         awaitCondition("status", "Stalled", "status.word");
         assertThat(read(Note.class, "status").at("/status/word/text").asText()).isEqualTo("a b");
@@ -220,14 +220,14 @@ class UnreadableObjectsTest {
 
     @Test
     void cleanupWaitsUntilTheResourceIsReadable() throws Exception {
-        apply(Note.class, "deleted", GOOD);
+        apply(Note.class, "deleted", READABLE_SPEC);
         awaitCondition("deleted", "Ready", "");
-        apply(Note.class, "deleted", BAD);
+        apply(Note.class, "deleted", UNREADABLE_SPEC);
         api.send("DELETE", path(Note.class, "deleted"), "application/json", null);
 
         awaitCondition("deleted", "Stalled", "cleanUp: Note default/deleted cannot be read");
         assertThat(CLEANED).doesNotContain("deleted");
-        apply(Note.class, "deleted", GOOD);
+        apply(Note.class, "deleted", READABLE_SPEC);
 
         TestServer.await("the deletion", () -> read(Note.class, "deleted").isMissingNode());
         assertThat(CLEANED).contains("deleted");
@@ -235,12 +235,12 @@ class UnreadableObjectsTest {
 
     @Test
     void anUnreadableRelatedObjectIsNotTreatedAsAbsent() throws Exception {
-        apply(Source.class, "odd", BAD);
+        apply(Source.class, "odd", UNREADABLE_SPEC);
         apply(Note.class, "reader", "{\"source\": \"odd\"}");
 
         awaitCondition("reader", "Stalled", "Source default/odd cannot be read: spec.word");
         assertThat(read(ConfigMap.class, "reader").isMissingNode()).isTrue();
-        apply(Source.class, "odd", GOOD);
+        apply(Source.class, "odd", READABLE_SPEC);
 
         awaitCondition("reader", "Ready", "");
         assertThat(read(ConfigMap.class, "reader").at("/data/source").asText()).isEqualTo("present");
@@ -248,11 +248,11 @@ class UnreadableObjectsTest {
 
     @Test
     void repairsManagedFieldsOfADependentAndReportsOthers() throws Exception {
-        apply(Note.class, "owner", GOOD);
+        apply(Note.class, "owner", READABLE_SPEC);
         awaitCondition("owner", "Ready", "");
         String uid = read(Copy.class, "owner").at("/metadata/uid").asText();
 
-        merge(path(Copy.class, "owner"), "{\"spec\": " + BAD + "}");
+        merge(path(Copy.class, "owner"), "{\"spec\": " + UNREADABLE_SPEC + "}");
         TestServer.await(
                 "the repair",
                 () -> read(Copy.class, "owner").at("/spec/word/text").asText().equals("a"));
@@ -264,7 +264,7 @@ class UnreadableObjectsTest {
 
     @Test
     void aControllerContinuesAndSeesTheDeletion() throws Exception {
-        apply(Source.class, "late", GOOD);
+        apply(Source.class, "late", READABLE_SPEC);
         TestServer.await("both", () -> SEEN.containsKey("early") && SEEN.containsKey("late"));
         assertThat(SEEN).containsEntry("early", "Unreadable").containsEntry("late", "present");
 

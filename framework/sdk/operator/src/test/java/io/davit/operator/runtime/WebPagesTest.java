@@ -163,8 +163,8 @@ class WebPagesTest {
         page.setSpec(new WebPage.Spec("Moin", null));
         server.client().resource(page).serverSideApply();
 
-        TestServer.await("the change is told", () -> reconciles().anyMatch(each -> each.contains("Difference")));
-        assertThat(reconciles())
+        TestServer.await("the change is told", () -> reconcileEvents().anyMatch(each -> each.contains("Difference")));
+        assertThat(reconcileEvents())
                 .anySatisfy(message -> assertThat(message)
                         .startsWith("Trigger: ")
                         .contains("\nDifference: ConfigMap default/told in data.index.html\n")
@@ -173,7 +173,7 @@ class WebPagesTest {
                 .noneMatch(message -> message.contains("Moin") || message.contains("default/hello"));
     }
 
-    private static Stream<String> reconciles() {
+    private static Stream<String> reconcileEvents() {
         return server
                 .client()
                 .v1()

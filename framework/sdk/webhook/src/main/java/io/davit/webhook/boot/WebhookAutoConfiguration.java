@@ -81,7 +81,7 @@ public final class WebhookAutoConfiguration {
                         application,
                         environment.getProperty("HOSTNAME", application))
                 .create(
-                        admission(beans, environment),
+                        admissionWebhooks(beans, environment),
                         List.copyOf(beans.getBeansOfType(ReviewEndpoint.class).values()),
                         conversions,
                         constraints.getIfAvailable(ConstraintCheck::none),
@@ -102,7 +102,7 @@ public final class WebhookAutoConfiguration {
                 .register(meters);
     }
 
-    private static List<AdmissionWebhook> admission(ListableBeanFactory beans, Environment environment) {
+    private static List<AdmissionWebhook> admissionWebhooks(ListableBeanFactory beans, Environment environment) {
         List<String> errors = new ArrayList<>();
         Map<OperatorPlan, Object> operators = read(
                 beans.getBeansWithAnnotation(Operator.class),

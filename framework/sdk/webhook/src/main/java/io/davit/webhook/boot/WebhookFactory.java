@@ -69,12 +69,13 @@ record WebhookFactory(
         boolean inCluster = properties.service() != null || !properties.register();
         AdmissionReviews reviews = properties.register()
                 ? new AdmissionReviews(mapper, constraints)
-                : new AdmissionReviews(mapper, constraints, DeclaredWebhooks.exempt(properties.excludedNamespaces()));
+                : new AdmissionReviews(
+                        mapper, constraints, DeclaredWebhooks.exemptRequests(properties.excludedNamespaces()));
         Webhooks created = new Webhooks(
                 new Webhooks.Settings(
                         isNeeded(!webhooks.isEmpty()
                                 || !endpoints.isEmpty()
-                                || !conversions.definitions().isEmpty()),
+                                || !conversions.crdNames().isEmpty()),
                         !inCluster && LOOPBACK_HOSTS.contains(properties.host()) ? properties.host() : WILDCARD_ADDRESS,
                         properties.port(),
                         properties.startTimeout(),
@@ -92,7 +93,7 @@ record WebhookFactory(
                                 namespace(),
                                 address(port),
                                 () -> entries(webhooks, endpoints),
-                                properties.conversions() ? conversions.definitions() : Set.of()));
+                                properties.conversions() ? conversions.crdNames() : Set.of()));
         endpoints.forEach(endpoint -> endpoint.onEntriesChanged(created::refresh));
         return created;
     }

@@ -93,10 +93,10 @@ public final class MountedCertificates implements Certificates {
 
     private Held read() {
         try {
-            Path generation = generation();
+            Path generation = resolveDataDirectory();
             return new Held(
-                    Credential.fromPem(bytes(generation, "tls.crt"), bytes(generation, "tls.key")),
-                    hasAuthorities ? Pem.certificates(bytes(generation, "ca.crt")) : List.of(),
+                    Credential.fromPem(readFile(generation, "tls.crt"), readFile(generation, "tls.key")),
+                    hasAuthorities ? Pem.certificates(readFile(generation, "ca.crt")) : List.of(),
                     clock.instant());
         } catch (IOException e) {
             throw new IllegalStateException("the webhooks' certificate cannot be read: " + e, e);
@@ -107,12 +107,12 @@ public final class MountedCertificates implements Certificates {
     }
 
     /** The kubelet replaces a volume's files atomically by swapping this symlink, possibly during a read. */
-    private Path generation() throws IOException {
+    private Path resolveDataDirectory() throws IOException {
         Path link = directory.resolve("..data");
         return Files.exists(link) ? link.toRealPath() : directory;
     }
 
-    private static byte[] bytes(Path generation, String name) throws IOException {
+    private static byte[] readFile(Path generation, String name) throws IOException {
         return Files.readAllBytes(generation.resolve(name));
     }
 }

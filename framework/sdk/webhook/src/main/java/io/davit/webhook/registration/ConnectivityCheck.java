@@ -50,11 +50,11 @@ record ConnectivityCheck(
     }
 
     private boolean isReachable(String bundle) {
-        configurations.writeTrial(List.of(probe.entry().at(address, bundle)));
+        configurations.writeTrial(List.of(probe.entry().toWebhook(address, bundle)));
         return switch (probe.send(client)) {
             case Probe.Reached ignored -> true;
             case Probe.NotCalled ignored -> false;
-            case Probe.Unanswered(String reason) ->
+            case Probe.Unreachable(String reason) ->
                 throw new ConnectivityCheckException("the connectivity check failed: " + reason);
         };
     }

@@ -43,7 +43,7 @@ final class ConversionRegistration {
                 .putObject("conversion")
                 .put("strategy", "Webhook")
                 .putObject("webhook");
-        ObjectNode config = mapper.valueToTree(webhookLocation.at(WebhookPaths.CONVERT, bundle));
+        ObjectNode config = mapper.valueToTree(webhookLocation.clientConfig(WebhookPaths.CONVERT, bundle));
         // A merge patch keeps unmentioned fields, and only one of url and service may be set.
         config.putNull(config.has("url") ? "service" : "url");
         webhook.set("clientConfig", config);
@@ -52,7 +52,7 @@ final class ConversionRegistration {
             Resource<CustomResourceDefinition> crd =
                     client.resources(CustomResourceDefinition.class).withName(name);
             if (!hasOneVersion(crd.get())) {
-                disown(crd, crd.patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
+                removeFieldManager(crd, crd.patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
             }
         }
     }
@@ -66,7 +66,7 @@ final class ConversionRegistration {
      * Removes the patch's entry from the managed fields. Server-side apply would keep an owned CA bundle when a chart drops the
      * conversion, and the API server would reject the resulting CRD.
      */
-    private void disown(Resource<CustomResourceDefinition> crd, CustomResourceDefinition patched) {
+    private void removeFieldManager(Resource<CustomResourceDefinition> crd, CustomResourceDefinition patched) {
         List<ManagedFieldsEntry> entries = patched.getMetadata().getManagedFields();
         ArrayNode patch = mapper.createArrayNode();
         for (int i = entries.size() - 1; i >= 0; i--) {
@@ -92,13 +92,13 @@ final class ConversionRegistration {
                 if (current.getMetadata().getManagedFields().equals(entries)) {
                     throw e;
                 }
-                disown(crd, current);
+                removeFieldManager(crd, current);
             }
         }
     }
 
     /** Returns whether every CRD uses the conversion webhook with exactly this CA bundle. */
-    boolean trust(String bundle) {
+    boolean usesCaBundle(String bundle) {
         return definitions.stream().allMatch(name -> {
             CustomResourceDefinition definition = client.apiextensions()
                     .v1()

@@ -15,8 +15,8 @@ import java.util.TreeSet;
  */
 public record NamespaceScope(Set<String> included, Set<String> excluded) {
 
-    private static final String NAME = "kubernetes.io/metadata.name";
-    private static final List<String> SYSTEM = List.of("kube-system", "kube-node-lease");
+    private static final String NAME_LABEL = "kubernetes.io/metadata.name";
+    private static final List<String> SYSTEM_NAMESPACES = List.of("kube-system", "kube-node-lease");
 
     public NamespaceScope {
         included = Set.copyOf(included);
@@ -30,7 +30,7 @@ public record NamespaceScope(Set<String> included, Set<String> excluded) {
      * @param ownNamespaces the namespaces in which the webhooks or their dependencies run
      */
     public static NamespaceScope of(Collection<String> included, Collection<String> ownNamespaces) {
-        Set<String> excluded = new TreeSet<>(SYSTEM);
+        Set<String> excluded = new TreeSet<>(SYSTEM_NAMESPACES);
         excluded.addAll(ownNamespaces);
         return new NamespaceScope(Set.copyOf(included), excluded);
     }
@@ -39,13 +39,13 @@ public record NamespaceScope(Set<String> included, Set<String> excluded) {
         LabelSelectorBuilder selector = new LabelSelectorBuilder();
         if (!included.isEmpty()) {
             selector.addNewMatchExpression()
-                    .withKey(NAME)
+                    .withKey(NAME_LABEL)
                     .withOperator("In")
                     .withValues(included.stream().sorted().toList())
                     .endMatchExpression();
         }
         return selector.addNewMatchExpression()
-                .withKey(NAME)
+                .withKey(NAME_LABEL)
                 .withOperator("NotIn")
                 .withValues(excluded.stream().sorted().toList())
                 .endMatchExpression()
@@ -53,6 +53,8 @@ public record NamespaceScope(Set<String> included, Set<String> excluded) {
     }
 
     static LabelSelector of(String namespace) {
-        return new LabelSelectorBuilder().addToMatchLabels(NAME, namespace).build();
+        return new LabelSelectorBuilder()
+                .addToMatchLabels(NAME_LABEL, namespace)
+                .build();
     }
 }

@@ -36,15 +36,15 @@ record Probe(String webhook, String namespace, String label) {
     /**
      * @param reason the API server's error message
      */
-    record Unanswered(String reason) implements Result {}
+    record Unreachable(String reason) implements Result {}
 
     /** @param name of the configuration */
     static Probe ofTrial(String name, String namespace) {
         // Other replicas may try at the same time.
-        return new Probe(trialOf(name), namespace, UUID.randomUUID().toString());
+        return new Probe(trialName(name), namespace, UUID.randomUUID().toString());
     }
 
-    static String trialOf(String name) {
+    static String trialName(String name) {
         return "trial." + name + ".davit.io";
     }
 
@@ -101,7 +101,7 @@ record Probe(String webhook, String namespace, String label) {
             if (!message.contains('"' + webhook + '"')) {
                 throw e;
             }
-            return message.contains(DENIAL_MESSAGE) ? new Reached() : new Unanswered(message);
+            return message.contains(DENIAL_MESSAGE) ? new Reached() : new Unreachable(message);
         }
     }
 }

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 public final class Registration {
 
     /** The message with which the webhook denies a {@link Probe}'s Lease. */
-    public static final String TRIAL_RESPONSE = Probe.DENIAL_MESSAGE;
+    public static final String PROBE_DENIAL_MESSAGE = Probe.DENIAL_MESSAGE;
 
     private final KubernetesClient client;
     private final WebhookLocation webhookLocation;
@@ -117,10 +117,10 @@ public final class Registration {
             configurations.write(entries, webhookLocation, bundle);
         }
         previous = entries;
-        if (!converted.trust(bundle)) {
+        if (!converted.usesCaBundle(bundle)) {
             converted.write(bundle);
         }
-        if (entries.contains(probe.entry()) && probe.send(client) instanceof Probe.Unanswered(String reason)) {
+        if (entries.contains(probe.entry()) && probe.send(client) instanceof Probe.Unreachable(String reason)) {
             throw new ConnectivityCheckException("the connectivity check failed: " + reason);
         }
     }
@@ -141,7 +141,7 @@ public final class Registration {
      *
      * @return whether they are unregistered
      */
-    public boolean withdraw() {
+    public boolean unregister() {
         return switch (webhookLocation) {
             case WebhookLocation.Beside ignored -> {
                 configurations.delete();
@@ -151,7 +151,7 @@ public final class Registration {
                 if (!Replicas.otherReadyPods(at, client).isEmpty()) {
                     yield false;
                 }
-                configurations.empty();
+                configurations.removeAllEntries();
                 yield true;
             }
         };

@@ -58,7 +58,7 @@ public final class Watchdog {
         return switch (probe.send(client)) {
             case Probe.Reached ignored -> Optional.empty();
             case Probe.NotCalled ignored -> Optional.of("the webhooks are not registered");
-            case Probe.Unanswered(String reason) -> Optional.of(reason);
+            case Probe.Unreachable(String reason) -> Optional.of(reason);
         };
     }
 
@@ -68,7 +68,7 @@ public final class Watchdog {
      */
     public void look() {
         try {
-            if (probe.send(client) instanceof Probe.Unanswered(String reason)) {
+            if (probe.send(client) instanceof Probe.Unreachable(String reason)) {
                 onUnreachable(reason);
             } else {
                 unreachableSince = null;
@@ -82,7 +82,7 @@ public final class Watchdog {
         Instant since = Objects.requireNonNullElseGet(unreachableSince, clock::instant);
         unreachableSince = since;
         if (!clock.instant().isBefore(since.plus(timeout))) {
-            configurations.empty(clock.instant());
+            configurations.removeAllEntries(clock.instant());
             unreachableSince = null;
             String message = "Unregistered the webhooks of %s, which have not responded since %s: %s"
                     .formatted(configurations.name(), since, reason);

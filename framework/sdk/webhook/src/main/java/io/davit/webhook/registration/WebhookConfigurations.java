@@ -25,13 +25,13 @@ import java.util.stream.Stream;
 /** An application's MutatingWebhookConfiguration and ValidatingWebhookConfiguration. */
 record WebhookConfigurations(KubernetesClient client, String name) {
 
-    private static final String MANAGER = "davit-webhook";
+    private static final String FIELD_MANAGER = "davit-webhook";
 
     /** Names the replica that wrote the entries. */
-    private static final String WRITER = "webhook.davit.io/registered-by";
+    private static final String WRITER_ANNOTATION = "webhook.davit.io/registered-by";
 
     /** The time at which a watchdog last removed the entries. */
-    private static final String UNREGISTERED = "webhook.davit.io/unregistered-at";
+    private static final String UNREGISTERED_ANNOTATION = "webhook.davit.io/unregistered-at";
 
     /**
      * The live state of the configurations.
@@ -57,8 +57,8 @@ record WebhookConfigurations(KubernetesClient client, String name) {
         }
 
         boolean has(List<WebhookEntry> entries) {
-            return essentials(mutating.stream()).equals(essentials(webhooks(entries, true)))
-                    && essentials(validating.stream()).equals(essentials(webhooks(entries, false)))
+            return comparableFields(mutating.stream()).equals(comparableFields(webhooks(entries, true)))
+                    && comparableFields(validating.stream()).equals(comparableFields(webhooks(entries, false)))
                     && entries.stream().allMatch(this::hasConditions);
         }
 
@@ -78,7 +78,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
         }
 
         /** Ignores selectors, because some managed clusters add namespaces to them. */
-        private static Set<List<Object>> essentials(Stream<ValidatingWebhook> entries) {
+        private static Set<List<Object>> comparableFields(Stream<ValidatingWebhook> entries) {
             return entries.map(entry -> List.<Object>of(entry.getName(), entry.getFailurePolicy(), entry.getRules()))
                     .collect(Collectors.toSet());
         }
@@ -93,7 +93,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                 mutating != null && validating != null,
                 validating == null
                         ? ""
-                        : validating.getMetadata().getAnnotations().getOrDefault(WRITER, ""),
+                        : validating.getMetadata().getAnnotations().getOrDefault(WRITER_ANNOTATION, ""),
                 Optional.ofNullable(validating).flatMap(WebhookConfigurations::unregisteredAt),
                 mutating == null
                         ? List.of()
@@ -103,14 +103,14 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                 validating == null
                         ? List.of()
                         : validating.getWebhooks().stream()
-                                .filter(entry -> !entry.getName().equals(Probe.trialOf(name)))
+                                .filter(entry -> !entry.getName().equals(Probe.trialName(name)))
                                 .toList());
     }
 
     private static Optional<Instant> unregisteredAt(HasMetadata configuration) {
         try {
             return Optional.ofNullable(
-                            configuration.getMetadata().getAnnotations().get(UNREGISTERED))
+                            configuration.getMetadata().getAnnotations().get(UNREGISTERED_ANNOTATION))
                     .map(Instant::parse);
         } catch (DateTimeParseException e) {
             return Optional.empty();
@@ -123,39 +123,40 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                         .filter(WebhookEntry::mutates)
                         .map(entry -> mutating(entry, webhookLocation, bundle))
                         .toList()),
-                MANAGER);
+                FIELD_MANAGER);
         ValidatingWebhookConfiguration validating = validating(entries.stream()
                 .filter(entry -> !entry.mutates())
-                .map(entry -> entry.at(webhookLocation, bundle))
+                .map(entry -> entry.toWebhook(webhookLocation, bundle))
                 .toList());
         if (webhookLocation instanceof WebhookLocation.InCluster at) {
-            validating.getMetadata().setAnnotations(Map.of(WRITER, at.pod()));
+            validating.getMetadata().setAnnotations(Map.of(WRITER_ANNOTATION, at.pod()));
         }
-        apply(validating, MANAGER);
+        apply(validating, FIELD_MANAGER);
     }
 
     private MutatingWebhook mutating(WebhookEntry entry, WebhookLocation webhookLocation, String bundle) {
-        MutatingWebhook webhook = convert(entry.at(webhookLocation, bundle), MutatingWebhook.class);
+        MutatingWebhook webhook = convert(entry.toWebhook(webhookLocation, bundle), MutatingWebhook.class);
         webhook.setReinvocationPolicy(entry.reinvoked() ? "IfNeeded" : "Never");
         return webhook;
     }
 
     /** Writes the entries of a connectivity check, keeping the others. */
     void writeTrial(List<ValidatingWebhook> entries) {
-        apply(validating(entries), MANAGER + "-trial");
+        apply(validating(entries), FIELD_MANAGER + "-trial");
     }
 
     /**
      * Removes all entries, regardless of who edited them. The objects are kept, because the installation's RBAC rules
      * cover only them.
      */
-    void empty() {
+    void removeAllEntries() {
         patch("{\"webhooks\":null}");
     }
 
     /** Also records the time, which the replicas report when they are back. */
-    void empty(Instant now) {
-        patch("{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}},\"webhooks\":null}".formatted(UNREGISTERED, now));
+    void removeAllEntries(Instant now) {
+        patch("{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}},\"webhooks\":null}"
+                .formatted(UNREGISTERED_ANNOTATION, now));
     }
 
     private void patch(String patch) {
@@ -181,7 +182,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                 if (webhookLocation instanceof WebhookLocation.InCluster) {
                     InstallationRole.adopt(client, name + "-webhook", each);
                 }
-                client.resource(each).fieldManager(MANAGER + "-owner").serverSideApply();
+                client.resource(each).fieldManager(FIELD_MANAGER + "-owner").serverSideApply();
             }
         }
     }

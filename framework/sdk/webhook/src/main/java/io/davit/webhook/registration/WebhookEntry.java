@@ -19,9 +19,9 @@ public record WebhookEntry(boolean mutates, String path, ValidatingWebhook webho
     /**
      * @param bundle the base64-encoded PEM CA bundle
      */
-    ValidatingWebhook at(WebhookLocation webhookLocation, String bundle) {
+    ValidatingWebhook toWebhook(WebhookLocation webhookLocation, String bundle) {
         return new ValidatingWebhookBuilder(webhook)
-                .withClientConfig(webhookLocation.at(path, bundle))
+                .withClientConfig(webhookLocation.clientConfig(path, bundle))
                 .build();
     }
 }

@@ -31,7 +31,7 @@ public sealed interface WebhookLocation {
      * @param path such as {@code /convert}
      * @param bundle the base64-encoded PEM CA bundle
      */
-    default WebhookClientConfig at(String path, String bundle) {
+    default WebhookClientConfig clientConfig(String path, String bundle) {
         WebhookClientConfigBuilder config = new WebhookClientConfigBuilder().withCaBundle(bundle);
         return switch (this) {
             case InCluster(String namespace, String service, int port, String ignored) ->

@@ -29,7 +29,7 @@ public final class AdmissionReviews {
 
     private static final String VERSION = "admission.k8s.io/v1";
     private static final String KIND = "AdmissionReview";
-    private static final int INVALID = 422;
+    private static final int UNPROCESSABLE_ENTITY = 422;
 
     /** A message that begins with a field, as those of Kubernetes do: {@code spec.schedule: …}. */
     private static final Pattern CAUSE =
@@ -63,8 +63,8 @@ public final class AdmissionReviews {
      * @throws MalformedReviewException if the body is not a valid review
      * @throws Exception if a method fails unexpectedly
      */
-    public Answer defaults(AdmissionWebhook webhook, byte[] body) throws Exception {
-        ObjectNode request = request(body);
+    public Answer mutate(AdmissionWebhook webhook, byte[] body) throws Exception {
+        ObjectNode request = parseRequest(body);
         if (exempt.test(request)) {
             return respond(request, response(true));
         }
@@ -78,7 +78,7 @@ public final class AdmissionReviews {
         JsonNode before = mapper.valueToTree(object);
         ObjectNode response = response(true);
         try {
-            JsonNode after = mapper.valueToTree(complete(webhook, object));
+            JsonNode after = mapper.valueToTree(applyDefaults(webhook, object));
             ArrayNode patch = FieldPatch.of(request.path("object"), before, after);
             if (!patch.isEmpty()) {
                 response.put("patchType", "JSONPatch").put("patch", mapper.writeValueAsBytes(patch));
@@ -98,7 +98,7 @@ public final class AdmissionReviews {
      * @throws Exception if a method fails unexpectedly
      */
     public Answer check(AdmissionWebhook webhook, byte[] body) throws Exception {
-        ObjectNode request = request(body);
+        ObjectNode request = parseRequest(body);
         if (exempt.test(request)) {
             return respond(request, response(true));
         }
@@ -136,7 +136,7 @@ public final class AdmissionReviews {
      * @throws MalformedReviewException if the body is not a valid review
      */
     public Answer reject(byte[] body, String message) {
-        ObjectNode request = request(body);
+        ObjectNode request = parseRequest(body);
         return respond(request, rejection(request, List.of(message)));
     }
 
@@ -145,7 +145,7 @@ public final class AdmissionReviews {
         List<String> problems = new ArrayList<>();
         HasMetadata complete;
         try {
-            complete = complete(webhook, object);
+            complete = applyDefaults(webhook, object);
         } catch (Stalled e) {
             return List.of(String.valueOf(e.getMessage()));
         } catch (Waiting e) {
@@ -164,16 +164,16 @@ public final class AdmissionReviews {
         return problems;
     }
 
-    private static HasMetadata complete(AdmissionWebhook webhook, HasMetadata object) throws Exception {
+    private static HasMetadata applyDefaults(AdmissionWebhook webhook, HasMetadata object) throws Exception {
         HasMetadata complete = object;
         for (BeanMethod defaults : webhook.defaults()) {
-            complete = defaults.complete(complete);
+            complete = defaults.applyDefaults(complete);
         }
         return complete;
     }
 
-    private ObjectNode request(byte[] body) {
-        ObjectNode request = ReviewEnvelope.request(body, VERSION, KIND, mapper);
+    private ObjectNode parseRequest(byte[] body) {
+        ObjectNode request = ReviewEnvelope.parseRequest(body, VERSION, KIND, mapper);
         if (!request.path("object").isObject()) {
             throw new MalformedReviewException(
                     "the AdmissionReview has no request.object; only CREATE and UPDATE are supported");
@@ -220,7 +220,7 @@ public final class AdmissionReviews {
     private ObjectNode rejection(ObjectNode request, List<String> problems) {
         ObjectNode response = response(false);
         ObjectNode status = response.putObject("status")
-                .put("code", INVALID)
+                .put("code", UNPROCESSABLE_ENTITY)
                 .put("reason", "Invalid")
                 .put("message", String.join("; ", problems));
         List<Matcher> causes = problems.stream().map(CAUSE::matcher).toList();

@@ -7,18 +7,18 @@ import io.davit.operator.runtime.reconcile.Specs;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
 /** A {@code @Check} or {@code @Defaults} method of a bean. */
-record BeanMethod(MethodInvoker methods, Step step) {
+record BeanMethod(MethodInvoker invoker, Step step) {
 
     /** Returns normally if the object is valid, and otherwise throws the method's exception. */
     void check(HasMetadata object, Admission<HasMetadata> admission) throws Exception {
-        methods.call(step, step.isForAdmissionOnly() ? new Object[] {object, admission} : new Object[] {object});
+        invoker.call(step, step.isForAdmissionOnly() ? new Object[] {object, admission} : new Object[] {object});
     }
 
     /** Returns the object with defaults applied. */
-    HasMetadata complete(HasMetadata object) throws Exception {
-        Object returned = methods.call(step, new Object[] {object});
+    HasMetadata applyDefaults(HasMetadata object) throws Exception {
+        Object returned = invoker.call(step, new Object[] {object});
         return returned instanceof HasMetadata resource
                 ? resource
-                : Specs.with(object, returned, methods.describe(step));
+                : Specs.with(object, returned, invoker.describe(step));
     }
 }

@@ -33,14 +33,14 @@ public final class ConversionReviews {
 
     private final ObjectMapper mapper;
     private final Map<String, Version> versions = new HashMap<>();
-    private final Set<String> definitions = new TreeSet<>();
+    private final Set<String> crdNames = new TreeSet<>();
 
     public ConversionReviews(ObjectMapper mapper) {
         this.mapper = mapper;
     }
 
     /** A spoke version, with its conversions to and from the storage version. */
-    private record Version(String stored, Step toStored, Step fromStored) {}
+    private record Version(String storageVersion, Step toStored, Step fromStored) {}
 
     /** A conversion from one class to another. */
     private record Step(
@@ -60,19 +60,19 @@ public final class ConversionReviews {
                         storedVersion,
                         new Step(other, storedVersion, object -> bean.toStored((O) object)),
                         new Step(stored, otherVersion, object -> bean.fromStored((S) object))));
-        definitions.add(CustomResource.getCRDName(other));
+        crdNames.add(CustomResource.getCRDName(other));
     }
 
     /** Returns the names of the CRDs that are converted, such as {@code cronjobs.batch.example.com}. */
-    public Set<String> definitions() {
-        return definitions;
+    public Set<String> crdNames() {
+        return crdNames;
     }
 
     /**
      * @throws MalformedReviewException if the body is not a valid review
      */
     public byte[] handle(byte[] body) {
-        ObjectNode request = ReviewEnvelope.request(body, VERSION, KIND, mapper);
+        ObjectNode request = ReviewEnvelope.parseRequest(body, VERSION, KIND, mapper);
         String desired = request.path("desiredAPIVersion").asText();
         ObjectNode response = mapper.createObjectNode();
         ArrayNode converted = response.putArray("convertedObjects");
@@ -98,7 +98,7 @@ public final class ConversionReviews {
         String kind = object.path("kind").asText();
         Version from = versions.get(key(existing, kind));
         Version to = versions.get(key(desired, kind));
-        if ((from == null ? existing : from.stored()).equals(to == null ? desired : to.stored())) {
+        if ((from == null ? existing : from.storageVersion()).equals(to == null ? desired : to.storageVersion())) {
             ObjectNode stored = from == null ? object : convert(object, from.toStored());
             return to == null ? stored : convert(stored, to.fromStored());
         }
@@ -112,7 +112,7 @@ public final class ConversionReviews {
         ObjectNode converted = mapper.createObjectNode();
         converted.put("apiVersion", step.apiVersion());
         converted.set("kind", object.get("kind"));
-        converted.set("metadata", metadata(object.path("metadata"), written.path("metadata")));
+        converted.set("metadata", mergeMetadata(object.path("metadata"), written.path("metadata")));
         written.properties().stream()
                 .filter(field -> !converted.has(field.getKey()))
                 .forEach(field -> converted.set(field.getKey(), field.getValue()));
@@ -124,7 +124,7 @@ public final class ConversionReviews {
      * Returns the original metadata plus the labels and annotations that the conversion added, which may hold data that
      * the target version cannot represent.
      */
-    private static JsonNode metadata(JsonNode before, JsonNode created) {
+    private static JsonNode mergeMetadata(JsonNode before, JsonNode created) {
         if (!(before instanceof ObjectNode existing)) {
             return before;
         }

@@ -28,30 +28,30 @@ final class FieldPatch {
      */
     static ArrayNode of(JsonNode object, JsonNode before, JsonNode after) {
         FieldPatch patch = new FieldPatch();
-        patch.change("", object, before, after);
+        patch.diff("", object, before, after);
         return patch.operations;
     }
 
-    private void change(String path, JsonNode object, @Nullable JsonNode before, JsonNode after) {
+    private void diff(String path, JsonNode object, @Nullable JsonNode before, JsonNode after) {
         if (after.equals(before)) {
             return;
         }
         if (object instanceof ObjectNode fields
                 && before instanceof ObjectNode old
                 && after instanceof ObjectNode now) {
-            changeFields(path, fields, old, now);
+            diffFields(path, fields, old, now);
         } else if (object.isArray()
                 && before != null
                 && before.isArray()
                 && after.isArray()
                 && object.size() == before.size()) {
-            changeElements(path, object, before, after);
+            diffElements(path, object, before, after);
         } else {
             add("replace", path, after);
         }
     }
 
-    private void changeFields(String path, ObjectNode object, ObjectNode before, ObjectNode after) {
+    private void diffFields(String path, ObjectNode object, ObjectNode before, ObjectNode after) {
         Set<String> names = new TreeSet<>();
         before.fieldNames().forEachRemaining(names::add);
         after.fieldNames().forEachRemaining(names::add);
@@ -68,13 +68,13 @@ final class FieldPatch {
                     add("add", field, desired);
                 }
             } else {
-                change(field, existing, before.get(name), desired);
+                diff(field, existing, before.get(name), desired);
             }
         }
     }
 
     /** Looks for added and removed elements between the common prefix and the common suffix. */
-    private void changeElements(String path, JsonNode object, JsonNode before, JsonNode after) {
+    private void diffElements(String path, JsonNode object, JsonNode before, JsonNode after) {
         int shorter = Math.min(before.size(), after.size());
         int first = 0;
         while (first < shorter && isSame(before.get(first), after.get(first))) {
@@ -89,7 +89,7 @@ final class FieldPatch {
         int changed = shorter - last;
         for (int i = 0; i < before.size(); i++) {
             if (i < changed || i >= before.size() - last) {
-                change(path + "/" + i, object.get(i), before.get(i), after.get(i < changed ? i : i + moved));
+                diff(path + "/" + i, object.get(i), before.get(i), after.get(i < changed ? i : i + moved));
             }
         }
         for (int i = before.size() - last - 1; i >= changed; i--) {

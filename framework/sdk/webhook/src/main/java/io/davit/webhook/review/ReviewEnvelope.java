@@ -16,7 +16,7 @@ final class ReviewEnvelope {
      *
      * @throws MalformedReviewException if the body is not a valid review
      */
-    static ObjectNode request(byte[] body, String apiVersion, String kind, ObjectMapper mapper) {
+    static ObjectNode parseRequest(byte[] body, String apiVersion, String kind, ObjectMapper mapper) {
         JsonNode review;
         try {
             review = mapper.readTree(body);

@@ -5,32 +5,32 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Limits the total size of in-flight requests, so that many large ones cannot exhaust the heap. */
 final class InFlightBytes {
 
-    private final AtomicLong free;
+    private final AtomicLong availableBytes;
 
     InFlightBytes(long max) {
-        this.free = new AtomicLong(max);
+        this.availableBytes = new AtomicLong(max);
     }
 
     /** One request's reservation, closed when its body is no longer needed. */
-    final class Share implements AutoCloseable {
+    final class Reservation implements AutoCloseable {
 
-        private final AtomicLong used = new AtomicLong();
+        private final AtomicLong reservedBytes = new AtomicLong();
 
         /**
          * @return false if the limit would be exceeded
          */
         boolean tryAcquire(int bytes) {
-            if (free.addAndGet(-bytes) < 0) {
-                free.addAndGet(bytes);
+            if (availableBytes.addAndGet(-bytes) < 0) {
+                availableBytes.addAndGet(bytes);
                 return false;
             }
-            used.addAndGet(bytes);
+            reservedBytes.addAndGet(bytes);
             return true;
         }
 
         @Override
         public void close() {
-            free.addAndGet(used.getAndSet(0));
+            availableBytes.addAndGet(reservedBytes.getAndSet(0));
         }
     }
 }

@@ -5,11 +5,11 @@ import java.time.Duration;
 /**
  * The resource limits for webhook requests.
  *
- * @param bodyBytes the maximum size of a request body
- * @param openBytes the maximum total size of in-flight requests
- * @param time the timeout if the API server specifies none
+ * @param maxBodyBytes the maximum size of a request body
+ * @param maxInFlightBytes the maximum total size of in-flight requests
+ * @param defaultTimeout the timeout if the API server specifies none
  */
-public record ReviewLimits(int bodyBytes, long openBytes, Duration time) {
+public record ReviewLimits(int maxBodyBytes, long maxInFlightBytes, Duration defaultTimeout) {
 
     /**
      * Request bodies may use one eighth of the heap. Parsed and with its response, a request needs several times its
@@ -33,14 +33,14 @@ public record ReviewLimits(int bodyBytes, long openBytes, Duration time) {
     private static final long MIN_MILLIS = 100;
 
     public ReviewLimits {
-        bodyBytes = (int) Math.min(bodyBytes, openBytes);
+        maxBodyBytes = (int) Math.min(maxBodyBytes, maxInFlightBytes);
     }
 
     /**
      * @param requested the request's {@code timeout} parameter, such as {@code 3s}; ignored if it is empty or malformed
      */
     Duration deadline(String requested) {
-        Duration total = time;
+        Duration total = defaultTimeout;
         if (requested.endsWith("s") && requested.length() < 8) {
             try {
                 total = Duration.ofMillis(

@@ -30,7 +30,7 @@ public final class ReviewServer implements AutoCloseable {
 
     private static final int EVENT_LOOPS = 2;
     private static final int IDLE_SECONDS = 300;
-    private static final int NOT_ALLOWED = 405;
+    private static final int METHOD_NOT_ALLOWED = 405;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -39,7 +39,7 @@ public final class ReviewServer implements AutoCloseable {
     private final ReviewLimits limits;
     private final Function<WebhookRequest, WebhookResponse> handler;
     private final InFlightBytes inFlightBytes;
-    private final AtomicInteger open = new AtomicInteger();
+    private final AtomicInteger inFlightRequests = new AtomicInteger();
     private volatile boolean draining;
     private volatile long lastRequestTime = System.nanoTime();
 
@@ -51,7 +51,7 @@ public final class ReviewServer implements AutoCloseable {
             Function<WebhookRequest, WebhookResponse> handler) {
         this.limits = limits;
         this.handler = handler;
-        this.inFlightBytes = new InFlightBytes(limits.openBytes());
+        this.inFlightBytes = new InFlightBytes(limits.maxInFlightBytes());
         this.vertx = Vertx.vertx(new VertxOptions()
                 .setEventLoopPoolSize(EVENT_LOOPS)
                 .setWorkerPoolSize(1)
@@ -101,7 +101,7 @@ public final class ReviewServer implements AutoCloseable {
 
     private void receive(HttpServerRequest request) {
         if (request.method() != HttpMethod.POST) {
-            send(request.response(), WebhookResponse.text(NOT_ALLOWED, "webhooks accept only POST requests"));
+            send(request.response(), WebhookResponse.text(METHOD_NOT_ALLOWED, "webhooks accept only POST requests"));
             return;
         }
         if (draining) {
@@ -109,16 +109,16 @@ public final class ReviewServer implements AutoCloseable {
             request.response().putHeader("Connection", "close");
         }
         Buffer body = Buffer.buffer();
-        InFlightBytes.Share share = inFlightBytes.new Share();
+        InFlightBytes.Reservation share = inFlightBytes.new Reservation();
         request.exceptionHandler(error -> share.close());
         request.handler(part -> {
-            if (body.length() + part.length() > limits.bodyBytes()) {
+            if (body.length() + part.length() > limits.maxBodyBytes()) {
                 reject(
                         request,
                         share,
                         WebhookResponse.text(
                                 WebhookResponse.TOO_LARGE,
-                                "the request body exceeds %d bytes".formatted(limits.bodyBytes())));
+                                "the request body exceeds %d bytes".formatted(limits.maxBodyBytes())));
             } else if (share.tryAcquire(part.length())) {
                 body.appendBuffer(part);
             } else {
@@ -140,7 +140,8 @@ public final class ReviewServer implements AutoCloseable {
     }
 
     /** Rejects the request without reading the rest of its body. */
-    private static void reject(HttpServerRequest request, InFlightBytes.Share share, WebhookResponse webhookResponse) {
+    private static void reject(
+            HttpServerRequest request, InFlightBytes.Reservation share, WebhookResponse webhookResponse) {
         request.handler(null);
         share.close();
         HttpServerResponse response = request.response();
@@ -150,12 +151,12 @@ public final class ReviewServer implements AutoCloseable {
         }
     }
 
-    private void respond(HttpServerRequest request, WebhookRequest webhookRequest, InFlightBytes.Share share) {
+    private void respond(HttpServerRequest request, WebhookRequest webhookRequest, InFlightBytes.Reservation share) {
         Duration time = limits.deadline(Objects.requireNonNullElse(request.getParam("timeout"), ""));
         HttpServerResponse response = request.response();
         AtomicReference<@Nullable Thread> at = new AtomicReference<>();
         AtomicBoolean responded = new AtomicBoolean();
-        open.incrementAndGet();
+        inFlightRequests.incrementAndGet();
         lastRequestTime = System.nanoTime();
         long timer = vertx.setTimer(time.toMillis(), late -> {
             if (responded.compareAndSet(false, true)) {
@@ -166,7 +167,7 @@ public final class ReviewServer implements AutoCloseable {
                 send(
                         response,
                         WebhookResponse.text(
-                                WebhookResponse.TIMEOUT,
+                                WebhookResponse.GATEWAY_TIMEOUT,
                                 "the webhook did not respond within " + time.toMillis() + " ms"));
             }
         });
@@ -182,7 +183,7 @@ public final class ReviewServer implements AutoCloseable {
                     send(response, webhookResponse);
                 }
             } finally {
-                open.decrementAndGet();
+                inFlightRequests.decrementAndGet();
             }
         });
     }
@@ -214,7 +215,8 @@ public final class ReviewServer implements AutoCloseable {
         long startTime = System.nanoTime();
         long end = startTime + TIMEOUT.plus(idleTimeout).toNanos();
         try {
-            while ((open.get() > 0 || System.nanoTime() - Math.max(startTime, lastRequestTime) < idleTimeout.toNanos())
+            while ((inFlightRequests.get() > 0
+                            || System.nanoTime() - Math.max(startTime, lastRequestTime) < idleTimeout.toNanos())
                     && System.nanoTime() < end) {
                 Thread.sleep(POLL_INTERVAL);
             }

@@ -11,7 +11,7 @@ public record WebhookResponse(int status, String type, byte[] body) {
 
     static final int TOO_LARGE = 413;
     static final int SERVICE_UNAVAILABLE = 503;
-    static final int TIMEOUT = 504;
+    static final int GATEWAY_TIMEOUT = 504;
 
     private static final int OK = 200;
 

@@ -130,10 +130,11 @@ class OlmTest {
             server.addNamespace("kube-system");
 
             await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThatThrownBy(() ->
-                                    client.resource(tooLong("default")).dryRun().create())
+                    .untilAsserted(() -> assertThatThrownBy(() -> client.resource(invalidBoat("default"))
+                                    .dryRun()
+                                    .create())
                             .hasMessageContaining("no berth is longer than 100"));
-            assertThat(client.resource(tooLong("kube-system")).create()).isNotNull();
+            assertThat(client.resource(invalidBoat("kube-system")).create()).isNotNull();
         }
     }
 
@@ -153,7 +154,7 @@ class OlmTest {
                 .run();
     }
 
-    private static Boat tooLong(String namespace) {
+    private static Boat invalidBoat(String namespace) {
         Boat boat = new Boat();
         boat.getMetadata().setName("eve");
         boat.getMetadata().setNamespace(namespace);

@@ -53,17 +53,17 @@ class RotationTest {
     /** Both were made years ago: the authority has less than two years left, the certificate less than two months. */
     private static Certificates expiringCertificates() {
         Instant now = Instant.now();
-        ServerIdentity old = ServerIdentity.create("webhooks", HOSTS, at(now.minus(Duration.ofDays(3000))))
-                .renewed(HOSTS, OVERLAP, at(now.minus(Duration.ofDays(310))));
+        ServerIdentity old = ServerIdentity.create("webhooks", HOSTS, fixedClock(now.minus(Duration.ofDays(3000))))
+                .renewed(HOSTS, OVERLAP, fixedClock(now.minus(Duration.ofDays(310))));
         return new InMemoryCertificates(old, HOSTS, OVERLAP, Clock.systemUTC());
     }
 
-    private static Clock at(Instant time) {
+    private static Clock fixedClock(Instant time) {
         return Clock.fixed(time, ZoneOffset.UTC);
     }
 
     @Test
-    void rotationFailsNoReview() throws InterruptedException {
+    void noRequestFailsDuringCertificateRotation() throws InterruptedException {
         Set<X509Certificate> shown = new HashSet<>();
         try (ReviewServer server = ReviewServer.start(
                         "127.0.0.1",

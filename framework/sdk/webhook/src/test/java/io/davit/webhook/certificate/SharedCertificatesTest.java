@@ -37,7 +37,7 @@ class SharedCertificatesTest {
     }
 
     @BeforeEach
-    void forget() {
+    void resetSecret() {
         secret = server.client().secrets().inNamespace("default").withName("pages-webhook");
         secret.delete();
     }

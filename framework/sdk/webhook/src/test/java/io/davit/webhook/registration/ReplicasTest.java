@@ -56,7 +56,7 @@ class ReplicasTest {
         server.close();
     }
 
-    private static void both(EndpointConditions conditions) {
+    private static void publishBothEndpoints(EndpointConditions conditions) {
         EndpointSlice slice = new EndpointSliceBuilder()
                 .withNewMetadata()
                 .withNamespace("default")
@@ -84,7 +84,7 @@ class ReplicasTest {
         client.resource(slice).forceConflicts().serverSideApply();
     }
 
-    private static int registered() {
+    private static int registeredWebhookCount() {
         return client.admissionRegistration()
                 .v1()
                 .validatingWebhookConfigurations()
@@ -96,28 +96,28 @@ class ReplicasTest {
 
     @Test
     void keepsTheRegistrationWhileAnotherReplicaRuns() {
-        both(new EndpointConditionsBuilder().withReady(true).build());
-        assertThat(registration.withdraw()).isFalse();
-        assertThat(registered()).isEqualTo(1);
+        publishBothEndpoints(new EndpointConditionsBuilder().withReady(true).build());
+        assertThat(registration.unregister()).isFalse();
+        assertThat(registeredWebhookCount()).isEqualTo(1);
     }
 
     @Test
     void unregistersWhenBothReplicasStop() {
-        both(new EndpointConditionsBuilder()
+        publishBothEndpoints(new EndpointConditionsBuilder()
                 .withReady(false)
                 .withTerminating(true)
                 .build());
-        assertThat(registration.withdraw()).isTrue();
-        assertThat(registered()).isZero();
+        assertThat(registration.unregister()).isTrue();
+        assertThat(registeredWebhookCount()).isZero();
     }
 
     @Test
     void unregistersWhenTheServicePublishesTerminatingPods() {
-        both(new EndpointConditionsBuilder()
+        publishBothEndpoints(new EndpointConditionsBuilder()
                 .withReady(true)
                 .withTerminating(true)
                 .build());
-        assertThat(registration.withdraw()).isTrue();
-        assertThat(registered()).isZero();
+        assertThat(registration.unregister()).isTrue();
+        assertThat(registeredWebhookCount()).isZero();
     }
 }

@@ -55,7 +55,7 @@ class AdmissionReviewsTest {
     }
 
     @Test
-    void passesTheUserInAndWarningsOut() throws Exception {
+    void passesTheUserAndReturnsWarnings() throws Exception {
         JsonNode response = check("jane", "null", "{\"name\":\"Ada\"}");
         assertThat(response.path("allowed").asBoolean()).isTrue();
         assertThat(response.path("warnings")).singleElement().hasToString("\"Ahoy, Jane, in a dry run\"");
@@ -63,7 +63,7 @@ class AdmissionReviewsTest {
     }
 
     @Test
-    void warnsOfWhatTheOperatorWillWaitFor() throws Exception {
+    void reportsWaitingAsAWarning() throws Exception {
         JsonNode response = check("joe", "null", "{\"name\":\"Ada\",\"colour\":\"ice\"}");
         assertThat(response.path("allowed").asBoolean()).isTrue();
         assertThat(response.path("warnings")).singleElement().hasToString("\"the harbour is frozen\"");
@@ -78,7 +78,7 @@ class AdmissionReviewsTest {
     @Test
     void appliesDefaultsAndKeepsUnknownFields() throws Exception {
         JsonNode response = mapper.readTree(
-                        reviews.defaults(boats, review("joe", "null", "{\"name\":\"Ada\",\"newer\":1}"))
+                        reviews.mutate(boats, review("joe", "null", "{\"name\":\"Ada\",\"newer\":1}"))
                                 .body())
                 .path("response");
         assertThat(response.path("patchType").asText()).isEqualTo("JSONPatch");
@@ -86,24 +86,24 @@ class AdmissionReviewsTest {
                 .isEqualTo("[{\"op\":\"add\",\"path\":\"/spec/colour\",\"value\":\"white\"}]");
 
         byte[] complete = review("joe", "null", "{\"name\":\"Ada\",\"colour\":\"red\"}");
-        assertThat(mapper.readTree(reviews.defaults(boats, complete).body()).path("response"))
+        assertThat(mapper.readTree(reviews.mutate(boats, complete).body()).path("response"))
                 .hasToString("{\"allowed\":true,\"uid\":\"1\"}");
     }
 
     @Test
     void rejectsAMalformedReview() {
-        assertBad("{", "not JSON: ");
-        assertBad("{}", "expected kind AdmissionReview in admission.k8s.io/v1, but got ''");
-        assertBad(
+        assertMalformed("{", "not JSON: ");
+        assertMalformed("{}", "expected kind AdmissionReview in admission.k8s.io/v1, but got ''");
+        assertMalformed(
                 "{'apiVersion':'v1','kind':'Pod'}",
                 "expected kind AdmissionReview in admission.k8s.io/v1, but got 'v1 Pod'");
         String envelope = "{'apiVersion':'admission.k8s.io/v1','kind':'AdmissionReview'%s}";
-        assertBad(envelope.formatted(""), "has no request");
-        assertBad(envelope.formatted(",'request':{}"), "has no request.uid");
-        assertBad(envelope.formatted(",'request':{'uid':'1'}"), "has no request.object");
+        assertMalformed(envelope.formatted(""), "has no request");
+        assertMalformed(envelope.formatted(",'request':{}"), "has no request.uid");
+        assertMalformed(envelope.formatted(",'request':{'uid':'1'}"), "has no request.object");
     }
 
-    private void assertBad(String body, String message) {
+    private void assertMalformed(String body, String message) {
         assertThatThrownBy(() -> reviews.check(boats, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(MalformedReviewException.class)
                 .hasMessageContaining(message);

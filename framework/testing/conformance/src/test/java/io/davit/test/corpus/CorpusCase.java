@@ -18,7 +18,7 @@ record CorpusCase(String file, ObjectNode content) {
         return file.substring(file.indexOf('-') + 1);
     }
 
-    boolean accepted() {
+    boolean isAccepted() {
         return file.startsWith("accepted-");
     }
 
@@ -26,7 +26,7 @@ record CorpusCase(String file, ObjectNode content) {
         return content.has("under");
     }
 
-    Optional<ObjectNode> before() {
+    Optional<ObjectNode> existingObject() {
         return Optional.ofNullable((ObjectNode) content.get("before"));
     }
 

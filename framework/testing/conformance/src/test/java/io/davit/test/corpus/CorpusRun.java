@@ -14,16 +14,16 @@ import tools.jackson.databind.node.ObjectNode;
 /** Installs a definition and asks what its cases ask, one after another. */
 final class CorpusRun {
 
-    private static final Map<String, String> PATCHES = Map.of(
+    private static final Map<String, String> PATCH_CONTENT_TYPES = Map.of(
             "merge", "application/merge-patch+json",
             "apply", "application/apply-patch+yaml",
             "json", "application/json-patch+json");
 
-    private final Wire wire;
-    private final Definition definition;
+    private final CorpusClient client;
+    private final CorpusCrd definition;
 
-    CorpusRun(Wire wire, Definition definition) {
-        this.wire = wire;
+    CorpusRun(CorpusClient client, CorpusCrd definition) {
+        this.client = client;
         this.definition = definition;
     }
 
@@ -39,20 +39,20 @@ final class CorpusRun {
 
     private void install() throws IOException, InterruptedException {
         String all = definition.crdPath().substring(0, definition.crdPath().lastIndexOf('/'));
-        Reply created = wire.post(all, definition.before().orElse(definition.crd()));
-        expect(201, created);
+        Reply created = client.post(all, definition.previousCrd().orElse(definition.crd()));
+        expectStatus(201, created);
         awaitEstablished();
-        if (definition.before().isPresent()) {
+        if (definition.previousCrd().isPresent()) {
             for (CorpusCase each : definition.cases()) {
                 if (each.createdUnderLaxerSchema()) {
-                    create(each.before().orElseThrow());
+                    create(each.existingObject().orElseThrow());
                 }
             }
             ObjectNode now = definition.crd().deepCopy();
-            JsonNode existing = wire.get(definition.crdPath()).body();
+            JsonNode existing = client.get(definition.crdPath()).body();
             ((ObjectNode) now.path("metadata"))
                     .set("resourceVersion", existing.path("metadata").path("resourceVersion"));
-            expect(200, wire.put(definition.crdPath(), now));
+            expectStatus(200, client.put(definition.crdPath(), now));
             awaitEstablished();
         }
     }
@@ -62,7 +62,7 @@ final class CorpusRun {
                 .pollInterval(Duration.ofMillis(50))
                 .alias(definition.name() + " is established")
                 .until(
-                        () -> wire.get(definition.crdPath()).body().path("status"),
+                        () -> client.get(definition.crdPath()).body().path("status"),
                         status -> status.path("conditions")
                                 .valueStream()
                                 .anyMatch(condition -> condition
@@ -73,21 +73,22 @@ final class CorpusRun {
     }
 
     private List<String> run(CorpusCase corpusCase) throws IOException, InterruptedException {
-        if (corpusCase.before().isPresent() && !corpusCase.createdUnderLaxerSchema()) {
-            create(corpusCase.before().get());
+        if (corpusCase.existingObject().isPresent() && !corpusCase.createdUnderLaxerSchema()) {
+            create(corpusCase.existingObject().get());
         }
-        List<String> found = new ArrayList<>(Recorded.differences(corpusCase.expectedResponse(), send(corpusCase)));
+        List<String> found =
+                new ArrayList<>(ResponseComparison.differences(corpusCase.expectedResponse(), send(corpusCase)));
         if (corpusCase.readAs().isPresent()) {
-            Reply read = wire.get(definition.path(corpusCase.readAs().get()) + "/" + corpusCase.name());
-            Recorded.differences(corpusCase.expectedResponse().path("read"), read)
+            Reply read = client.get(definition.path(corpusCase.readAs().get()) + "/" + corpusCase.name());
+            ResponseComparison.differences(corpusCase.expectedResponse().path("read"), read)
                     .forEach(each -> found.add("read: " + each));
         }
-        wire.delete(definition.path(definition.storageVersion()) + "/" + corpusCase.name());
+        client.delete(definition.path(definition.storageVersion()) + "/" + corpusCase.name());
         return found;
     }
 
     private void create(JsonNode object) throws IOException, InterruptedException {
-        expect(201, wire.post(definition.path(CorpusCase.version(object)), object));
+        expectStatus(201, client.post(definition.path(CorpusCase.version(object)), object));
     }
 
     private Reply send(CorpusCase corpusCase) throws IOException, InterruptedException {
@@ -95,26 +96,26 @@ final class CorpusRun {
         String query = corpusCase.query().isEmpty() ? "" : "?" + corpusCase.query();
         String one = definition.path(corpusCase.version()) + "/" + corpusCase.name() + corpusCase.subresource();
         return switch (corpusCase.verb()) {
-            case "create" -> wire.post(definition.path(corpusCase.version()) + query, body);
+            case "create" -> client.post(definition.path(corpusCase.version()) + query, body);
             case "update" -> {
                 ObjectNode metadata = (ObjectNode) body.path("metadata");
                 if (!metadata.has("resourceVersion")) {
-                    JsonNode existing = wire.get(one).body();
+                    JsonNode existing = client.get(one).body();
                     metadata.set("resourceVersion", existing.path("metadata").path("resourceVersion"));
                 }
-                yield wire.put(one + query, body);
+                yield client.put(one + query, body);
             }
             default -> {
                 boolean applies = corpusCase.verb().equals("apply");
                 String manager = (query.isEmpty() ? "?" : query + "&") + "fieldManager=corpus";
-                String type =
-                        Optional.ofNullable(PATCHES.get(corpusCase.verb())).orElseThrow();
-                yield wire.patch(one + (applies ? manager : query), type, body);
+                String type = Optional.ofNullable(PATCH_CONTENT_TYPES.get(corpusCase.verb()))
+                        .orElseThrow();
+                yield client.patch(one + (applies ? manager : query), type, body);
             }
         };
     }
 
-    private void expect(int code, Reply reply) {
+    private void expectStatus(int code, Reply reply) {
         if (reply.code() != code) {
             throw new AssertionError(definition.name() + ": not " + code + " but " + reply);
         }

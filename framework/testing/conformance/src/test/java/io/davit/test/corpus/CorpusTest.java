@@ -51,7 +51,7 @@ class CorpusTest {
 
     private static Path root;
     private static Set<String> knownFailures;
-    private static List<Definition> definitions;
+    private static List<CorpusCrd> definitions;
 
     @BeforeAll
     static void read(RunningDavit running) throws Exception {
@@ -59,20 +59,20 @@ class CorpusTest {
         knownFailures = new TreeSet<>(Files.readAllLines(root.resolve("known-differences.txt")));
         knownFailures.removeIf(line -> line.isBlank() || line.startsWith("#"));
         definitions = new ArrayList<>();
-        for (Path each : Definition.list(root)) {
+        for (Path each : CorpusCrd.list(root)) {
             if (Files.isDirectory(each)) {
-                definitions.add(Definition.read(each));
+                definitions.add(CorpusCrd.read(each));
             }
         }
-        Reply namespace = new Wire(running).post("/api/v1/namespaces", Json.parse("""
+        Reply namespace = new CorpusClient(running).post("/api/v1/namespaces", Json.parse("""
                                 {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "corpus"}}"""));
         assertThat(namespace.code()).isEqualTo(201);
     }
 
     @TestFactory
     Stream<DynamicNode> respondsAsRecorded(RunningDavit running) {
-        Wire wire = new Wire(running);
-        Map<Definition, Future<Map<String, List<String>>>> runs = new LinkedHashMap<>();
+        CorpusClient wire = new CorpusClient(running);
+        Map<CorpusCrd, Future<Map<String, List<String>>>> runs = new LinkedHashMap<>();
         ExecutorService threads = Executors.newFixedThreadPool(CONCURRENCY);
         definitions.stream()
                 .filter(CorpusTest::isSelected)
@@ -86,17 +86,17 @@ class CorpusTest {
     /** Each file has one definition that is refused, with the answer. */
     @TestFactory
     Stream<DynamicTest> rejectsAsRecorded(RunningDavit running) throws Exception {
-        Wire wire = new Wire(running);
-        return Definition.list(root.resolveSibling("corpus-refused")).stream()
+        CorpusClient wire = new CorpusClient(running);
+        return CorpusCrd.list(root.resolveSibling("corpus-refused")).stream()
                 .map(file -> dynamicTest(file.getFileName().toString(), () -> {
-                    ObjectNode rejected = Definition.yaml(file);
+                    ObjectNode rejected = CorpusCrd.readYaml(file);
                     String name = "refused/" + file.getFileName().toString().replace(".yaml", "");
                     Reply reply = wire.post(
                             "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", rejected.path("definition"));
                     verify(
                             name,
                             rejected.path("about").asString(""),
-                            Recorded.differences(rejected.path("answer"), reply));
+                            ResponseComparison.differences(rejected.path("answer"), reply));
                 }));
     }
 
@@ -105,11 +105,11 @@ class CorpusTest {
         assertThat(definitions).allSatisfy(each -> {
             assertThat(each.cases())
                     .as(each.name())
-                    .filteredOn(CorpusCase::accepted)
+                    .filteredOn(CorpusCase::isAccepted)
                     .hasSizeGreaterThan(2);
             assertThat(each.cases())
                     .as(each.name())
-                    .filteredOn(one -> !one.accepted())
+                    .filteredOn(one -> !one.isAccepted())
                     .hasSizeGreaterThan(3);
         });
     }
@@ -117,7 +117,8 @@ class CorpusTest {
     @Test
     void usesEveryFile() {
         assertThat(definitions)
-                .allSatisfy(each -> assertThat(each.unused()).as(each.name()).isEmpty());
+                .allSatisfy(
+                        each -> assertThat(each.unusedFiles()).as(each.name()).isEmpty());
         Set<String> names = new TreeSet<>(knownFailures);
         names.removeIf(name -> name.startsWith("refused/")
                 && Files.exists(root.resolveSibling("corpus-refused").resolve(name.substring(8) + ".yaml")));
@@ -126,11 +127,11 @@ class CorpusTest {
     }
 
     private static DynamicTest dynamicTestFor(
-            Map.Entry<Definition, Future<Map<String, List<String>>>> run, CorpusCase corpusCase) {
+            Map.Entry<CorpusCrd, Future<Map<String, List<String>>>> run, CorpusCase corpusCase) {
         return dynamicTest(corpusCase.file(), () -> verify(run, corpusCase));
     }
 
-    private static void verify(Map.Entry<Definition, Future<Map<String, List<String>>>> run, CorpusCase corpusCase)
+    private static void verify(Map.Entry<CorpusCrd, Future<Map<String, List<String>>>> run, CorpusCase corpusCase)
             throws InterruptedException {
         String name = run.getKey().name() + "/" + corpusCase.file();
         List<String> found;
@@ -153,7 +154,7 @@ class CorpusTest {
         assumeTrue(found.isEmpty(), "known to differ");
     }
 
-    private static boolean isSelected(Definition definition) {
+    private static boolean isSelected(CorpusCrd definition) {
         return Stream.of(System.getProperty("corpus", "").split(",")).anyMatch(definition.name()::contains);
     }
 

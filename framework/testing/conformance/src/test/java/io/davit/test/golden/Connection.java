@@ -59,23 +59,25 @@ final class Connection implements AutoCloseable {
     }
 
     /** Reads a whole answer. */
-    Answer readResponse(String method) throws IOException {
-        Answer head = head();
+    RawResponse readResponse(String method) throws IOException {
+        RawResponse head = readHead();
         boolean empty = method.equals("HEAD") || head.code() == 204 || head.code() == 304;
-        return empty ? head : new Answer(head.code(), head.headers(), body(head).readAllBytes());
+        return empty
+                ? head
+                : new RawResponse(head.code(), head.headers(), openBody(head).readAllBytes());
     }
 
     /** Reads an answer's head, skipping interim ones; the body is still to come. */
-    Answer head() throws IOException {
+    RawResponse readHead() throws IOException {
         while (true) {
-            int code = Integer.parseInt(line().split(" ", 3)[1]);
+            int code = Integer.parseInt(readLine().split(" ", 3)[1]);
             Map<String, List<String>> headers = new LinkedHashMap<>();
-            for (String line = line(); !line.isEmpty(); line = line()) {
+            for (String line = readLine(); !line.isEmpty(); line = readLine()) {
                 int colon = line.indexOf(':');
                 headers.computeIfAbsent(line.substring(0, colon).toLowerCase(Locale.ROOT), n -> new ArrayList<>())
                         .add(line.substring(colon + 1).strip());
             }
-            Answer response = new Answer(code, headers, new byte[0]);
+            RawResponse response = new RawResponse(code, headers, new byte[0]);
             reusable = !response.header("connection").equalsIgnoreCase("close");
             if (code >= 200 || code == 101) {
                 return response;
@@ -84,20 +86,20 @@ final class Connection implements AutoCloseable {
     }
 
     /** The body that follows a head. */
-    InputStream body(Answer head) {
+    InputStream openBody(RawResponse head) {
         if (head.header("transfer-encoding").equalsIgnoreCase("chunked")) {
-            return new Chunks();
+            return new ChunkedBody();
         }
         String length = head.header("content-length");
         if (length.isEmpty()) {
             reusable = false;
             return in;
         }
-        return new Counted(Long.parseLong(length));
+        return new FixedLengthBody(Long.parseLong(length));
     }
 
     /** From now on silence is no fault. */
-    void waitForever() throws IOException {
+    void disableReadTimeout() throws IOException {
         socket.setSoTimeout(0);
     }
 
@@ -114,7 +116,7 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    private String line() throws IOException {
+    private String readLine() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int b = in.read(); b != '\n'; b = in.read()) {
             if (b < 0) {
@@ -128,38 +130,38 @@ final class Connection implements AutoCloseable {
     }
 
     /** So many bytes. */
-    private final class Counted extends InputStream {
+    private final class FixedLengthBody extends InputStream {
 
-        private long left;
+        private long remaining;
 
-        private Counted(long length) {
-            left = length;
+        private FixedLengthBody(long length) {
+            remaining = length;
         }
 
         @Override
         public int read() throws IOException {
-            if (left == 0) {
+            if (remaining == 0) {
                 return -1;
             }
-            left--;
+            remaining--;
             return in.read();
         }
 
         @Override
         public int read(byte[] bytes, int from, int length) throws IOException {
-            if (left == 0) {
+            if (remaining == 0) {
                 return -1;
             }
-            int read = in.read(bytes, from, (int) Math.min(length, left));
-            left -= Math.max(read, 0);
+            int read = in.read(bytes, from, (int) Math.min(length, remaining));
+            remaining -= Math.max(read, 0);
             return read;
         }
     }
 
     /** A body in chunks. */
-    private final class Chunks extends InputStream {
+    private final class ChunkedBody extends InputStream {
 
-        private long left;
+        private long remaining;
         private boolean finished;
 
         @Override
@@ -170,28 +172,28 @@ final class Connection implements AutoCloseable {
 
         @Override
         public int read(byte[] bytes, int from, int length) throws IOException {
-            if (left == 0 && !finished) {
-                next();
+            if (remaining == 0 && !finished) {
+                nextChunk();
             }
             if (finished) {
                 return -1;
             }
-            int read = in.read(bytes, from, (int) Math.min(length, left));
+            int read = in.read(bytes, from, (int) Math.min(length, remaining));
             if (read < 0) {
                 throw new EOFException("the server closed the connection within a chunk");
             }
-            left -= read;
-            if (left == 0) {
-                line();
+            remaining -= read;
+            if (remaining == 0) {
+                readLine();
             }
             return read;
         }
 
-        private void next() throws IOException {
-            left = Long.parseLong(line().split(";", 2)[0].strip(), 16);
-            if (left == 0) {
+        private void nextChunk() throws IOException {
+            remaining = Long.parseLong(readLine().split(";", 2)[0].strip(), 16);
+            if (remaining == 0) {
                 finished = true;
-                while (!line().isEmpty()) {
+                while (!readLine().isEmpty()) {
                     reusable = true; // trailers are of no interest
                 }
             }

@@ -26,7 +26,7 @@ final class Differences {
     }
 
     private void compare(JsonNode want, JsonNode actual, String at) {
-        if (isAny(want)) {
+        if (isWildcard(want)) {
             return;
         }
         if (want.isObject() && want.path("code").asString("").equals("4xx")) {
@@ -40,20 +40,20 @@ final class Differences {
             return;
         }
         if (want.isObject() && actual.isObject()) {
-            fields(want, actual, at);
+            compareFields(want, actual, at);
         } else if (want.isArray() && actual.isArray()) {
-            elements(want, actual, at);
-        } else if (!same(want, actual)) {
+            compareElements(want, actual, at);
+        } else if (!isEqual(want, actual)) {
             differences.add(at + ": want " + truncate(want) + ", got " + truncate(actual));
         }
     }
 
-    private void fields(JsonNode want, JsonNode actual, String at) {
+    private void compareFields(JsonNode want, JsonNode actual, String at) {
         want.properties().forEach(e -> {
             JsonNode other = actual.get(e.getKey());
             if (other != null) {
                 compare(e.getValue(), other, at + "." + e.getKey());
-            } else if (!isAny(e.getValue())) {
+            } else if (!isWildcard(e.getValue())) {
                 differences.add(at + "." + e.getKey() + ": missing, want " + truncate(e.getValue()));
             }
         });
@@ -64,7 +64,7 @@ final class Differences {
         });
     }
 
-    private void elements(JsonNode want, JsonNode actual, String at) {
+    private void compareElements(JsonNode want, JsonNode actual, String at) {
         if (want.size() != actual.size()) {
             differences.add(at + ": want " + want.size() + " elements, got " + actual.size() + ": " + truncate(actual));
         }
@@ -73,7 +73,7 @@ final class Differences {
         }
     }
 
-    private static boolean same(JsonNode want, JsonNode actual) {
+    private static boolean isEqual(JsonNode want, JsonNode actual) {
         if (want.isNumber() && actual.isNumber()) {
             return want.isIntegralNumber() && actual.isIntegralNumber()
                     ? want.bigIntegerValue().equals(actual.bigIntegerValue())
@@ -82,7 +82,7 @@ final class Differences {
         return want.equals(actual);
     }
 
-    private static boolean isAny(JsonNode want) {
+    private static boolean isWildcard(JsonNode want) {
         return want.isString() && want.stringValue().equals("<any>");
     }
 

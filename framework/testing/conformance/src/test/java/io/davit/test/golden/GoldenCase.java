@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 record GoldenCase(String name, ObjectNode content) {
 
     /** All cases below a folder, by name. */
-    static List<GoldenCase> below(Path root) throws IOException {
+    static List<GoldenCase> loadAll(Path root) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
             return files.filter(file -> file.toString().endsWith(".yaml"))
                     .sorted()
@@ -49,7 +49,7 @@ record GoldenCase(String name, ObjectNode content) {
         return content.path("profile").asString("bare").equals("bare");
     }
 
-    Set<String> needs() {
+    Set<String> requirements() {
         Set<String> all = new HashSet<>();
         content.path("needs").forEach(each -> all.add(each.asString()));
         return all;
@@ -66,7 +66,7 @@ record GoldenCase(String name, ObjectNode content) {
     }
 
     /** A step's name; steps without one are numbered. */
-    String id(ObjectNode step) {
+    String stepId(ObjectNode step) {
         return step.path("id").asString("s" + (steps().indexOf(step) + 1));
     }
 

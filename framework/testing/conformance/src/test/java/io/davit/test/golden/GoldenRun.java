@@ -36,7 +36,7 @@ import tools.jackson.databind.node.StringNode;
 final class GoldenRun {
 
     /** Bodies as the tool that recorded the answers sent them: some answers quote the text. */
-    private static final ObjectWriter SPACED = Json.mapper()
+    private static final ObjectWriter SPACED_JSON_WRITER = Json.mapper()
             .writer()
             .with(new DefaultPrettyPrinter(Separators.createDefaultInstance()
                             .withObjectNameValueSpacing(Separators.Spacing.AFTER)
@@ -52,23 +52,23 @@ final class GoldenRun {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     /** For what is known to fail. */
-    private static final Duration LITTLE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration KNOWN_FAILURE_TIMEOUT = Duration.ofSeconds(1);
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]+)\\}");
     private static final Set<String> COMPARED_HEADERS =
             Set.of("content-type", "warning", "retry-after", "location", "allow");
 
     private final Server server;
-    private final GoldenCase golden;
+    private final GoldenCase goldenCase;
     private final Duration maxWait;
-    private final Consumer<Duration> time;
+    private final Consumer<Duration> advanceClock;
     private final Predicate<String> isKnownFailure;
     private final List<Problem> problems = new ArrayList<>();
     private final Map<String, String> variables = new LinkedHashMap<>();
-    private final Map<String, JsonNode> raw = new LinkedHashMap<>();
+    private final Map<String, JsonNode> rawResponses = new LinkedHashMap<>();
     private final Map<String, Watch> watches = new LinkedHashMap<>();
     private final List<String> namespaces = new ArrayList<>();
-    private final Normaliser normaliser;
+    private final Normalizer normalizer;
 
     /** Something that differs from what was recorded. */
     record Problem(String step, String text) {
@@ -81,22 +81,22 @@ final class GoldenRun {
 
     private GoldenRun(
             Server server,
-            GoldenCase golden,
+            GoldenCase goldenCase,
             Duration maxWait,
-            Consumer<Duration> time,
+            Consumer<Duration> advanceClock,
             Predicate<String> isKnownFailure) {
         this.server = server;
-        this.golden = golden;
+        this.goldenCase = goldenCase;
         this.maxWait = maxWait;
-        this.time = time;
+        this.advanceClock = advanceClock;
         this.isKnownFailure = isKnownFailure;
-        variables.put("ns", "golden-" + letters());
-        variables.put("ns2", "golden2-" + letters());
-        variables.put("id", "g" + letters());
-        variables.put("id2", "h" + letters());
+        variables.put("ns", "golden-" + randomSuffix());
+        variables.put("ns2", "golden2-" + randomSuffix());
+        variables.put("id", "g" + randomSuffix());
+        variables.put("id2", "h" + randomSuffix());
         Map<String, String> names = new LinkedHashMap<>();
         variables.forEach((name, value) -> names.put(value, "<" + name + ">"));
-        normaliser = new Normaliser(golden.text(), names, server.hostAndPort());
+        normalizer = new Normalizer(goldenCase.text(), names, server.hostAndPort());
     }
 
     /**
@@ -121,11 +121,11 @@ final class GoldenRun {
         Map<String, JsonNode> responses = new LinkedHashMap<>();
         try {
             prepare();
-            for (ObjectNode step : golden.steps()) {
+            for (ObjectNode step : goldenCase.steps()) {
                 JsonNode response = attempt(step);
                 if (response != null) {
-                    normaliser.register(response);
-                    responses.put(golden.id(step), response);
+                    normalizer.register(response);
+                    responses.put(goldenCase.stepId(step), response);
                 }
             }
             compare(responses);
@@ -141,7 +141,7 @@ final class GoldenRun {
         try {
             return perform(step);
         } catch (CaseFailed e) {
-            problems.add(new Problem(golden.id(step), ": " + e.getMessage()));
+            problems.add(new Problem(goldenCase.stepId(step), ": " + e.getMessage()));
             return null;
         }
     }
@@ -150,10 +150,10 @@ final class GoldenRun {
         List<ObjectNode> counted = new ArrayList<>();
         List<ObjectNode> off = new ArrayList<>();
         Map<String, JsonNode> shaped = new LinkedHashMap<>();
-        for (ObjectNode step : golden.steps()) {
-            String id = golden.id(step);
+        for (ObjectNode step : goldenCase.steps()) {
+            String id = goldenCase.stepId(step);
             JsonNode response = responses.get(id);
-            shaped.put(id, response == null ? Json.object() : shape(step, response));
+            shaped.put(id, response == null ? Json.object() : normalize(step, response));
             if (step.has("answer")
                     && problems.stream().noneMatch(each -> each.step().equals(id))) {
                 (isKnownFailure.test(id) ? off : counted).add(step);
@@ -163,7 +163,7 @@ final class GoldenRun {
                 counted.stream().map(step -> step.path("answer")).toList();
         List<JsonNode> actual =
                 counted.stream().map(step -> required(shaped, step)).toList();
-        boolean anew = counted.size() < golden.recordedResponseCount();
+        boolean anew = counted.size() < goldenCase.recordedResponseCount();
         if (anew) {
             desired = Renumbering.of(desired);
             actual = Renumbering.of(actual);
@@ -177,41 +177,42 @@ final class GoldenRun {
     }
 
     private JsonNode required(Map<String, JsonNode> shaped, ObjectNode step) {
-        return Objects.requireNonNull(shaped.get(golden.id(step)));
+        return Objects.requireNonNull(shaped.get(goldenCase.stepId(step)));
     }
 
     private void compare(ObjectNode step, JsonNode want, JsonNode actual) {
-        Set<String> loose =
-                texts(step.has("loose") ? step.path("loose") : golden.content().path("loose"));
-        UnaryOperator<JsonNode> neutral = step.has("kubectl") ? Kubectl::neutral : UnaryOperator.identity();
+        Set<String> loose = toStrings(
+                step.has("loose") ? step.path("loose") : goldenCase.content().path("loose"));
+        UnaryOperator<JsonNode> neutral =
+                step.has("kubectl") ? Kubectl::withoutVersionDifferences : UnaryOperator.identity();
         Differences.between(neutral.apply(want), neutral.apply(actual), loose)
-                .forEach(problem -> problems.add(new Problem(golden.id(step), problem)));
+                .forEach(problem -> problems.add(new Problem(goldenCase.stepId(step), problem)));
     }
 
     // ------------------------------------------------------------------ steps
 
     private @Nullable JsonNode perform(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
         if (step.has("open")) {
-            return open(step);
+            return openWatch(step);
         }
         if (step.has("collect")) {
             return collect(step);
         }
         if (step.has("kubectl")) {
-            return kubectl(step);
+            return runKubectl(step);
         }
         if (step.has("sleep")) {
             Thread.sleep((long) (step.path("sleep").asDouble() * 1000));
             return null;
         }
         ObjectNode response = execute(step);
-        raw.put(golden.id(step), response.has("body") ? response.path("body") : NullNode.instance);
+        rawResponses.put(goldenCase.stepId(step), response.has("body") ? response.path("body") : NullNode.instance);
         return response;
     }
 
-    private @Nullable JsonNode open(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
-        Watch watch = server.open(text(step.path("open")), headers(step), user(step));
-        watches.put(golden.id(step), watch);
+    private @Nullable JsonNode openWatch(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
+        Watch watch = server.openWatch(text(step.path("open")), headers(step), user(step));
+        watches.put(goldenCase.stepId(step), watch);
         if (watch.code() == 200) {
             return null;
         }
@@ -231,7 +232,7 @@ final class GoldenRun {
         ArrayNode events = watch.collect(count, within, seconds(step, "settle", 0.3));
         ObjectNode response = Json.object();
         response.set("events", events);
-        raw.put(golden.id(step), response.deepCopy());
+        rawResponses.put(goldenCase.stepId(step), response.deepCopy());
         if (step.path("closed").asBoolean(false)) {
             response.put(
                     "closed",
@@ -240,8 +241,8 @@ final class GoldenRun {
         return response;
     }
 
-    private JsonNode kubectl(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
-        JsonNode stdin = step.has("stdin") ? fill(step.path("stdin")) : StringNode.valueOf("");
+    private JsonNode runKubectl(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
+        JsonNode stdin = step.has("stdin") ? substitute(step.path("stdin")) : StringNode.valueOf("");
         return Kubectl.run(
                         server,
                         user(step),
@@ -253,14 +254,15 @@ final class GoldenRun {
 
     /** Asks, again and again where the step says until when. */
     private ObjectNode execute(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
-        JsonNode until = step.has("until") ? fill(step.path("until")) : Json.object();
+        JsonNode until = step.has("until") ? substitute(step.path("until")) : Json.object();
         Duration within = seconds(step, "within", 10);
         long end = System.nanoTime() + timeout(step).toNanos();
         boolean waitsForTheClock = within.compareTo(MINUTE) > 0;
         while (true) {
             ObjectNode response = executeOnce(step);
             boolean holds = until.properties().stream()
-                    .allMatch(e -> Path.word(Path.of(e.getKey()).get(response)).equals(Path.word(e.getValue())));
+                    .allMatch(
+                            e -> Path.toText(Path.of(e.getKey()).get(response)).equals(Path.toText(e.getValue())));
             if (holds) {
                 return response;
             }
@@ -270,7 +272,7 @@ final class GoldenRun {
                         "still not " + Json.text(until) + "; last: " + last.substring(0, Math.min(300, last.length())));
             }
             if (waitsForTheClock) {
-                time.accept(MINUTE);
+                advanceClock.accept(MINUTE);
                 waitsForTheClock = false;
             }
             Thread.sleep(100);
@@ -287,7 +289,7 @@ final class GoldenRun {
         return toResponse(server.send(request[0], request[1], headers, body, user(step)));
     }
 
-    private static ObjectNode toResponse(Answer received) {
+    private static ObjectNode toResponse(RawResponse received) {
         ObjectNode response = Json.object().put("code", received.code());
         ObjectNode headers = response.putObject("headers");
         received.headers().forEach((name, values) -> {
@@ -312,7 +314,7 @@ final class GoldenRun {
 
     private byte @Nullable [] body(ObjectNode step) throws CaseFailed {
         if (step.has("body")) {
-            return SPACED.writeValueAsBytes(fill(step.path("body")));
+            return SPACED_JSON_WRITER.writeValueAsBytes(substitute(step.path("body")));
         }
         if (step.has("text")) {
             return text(step.path("text")).getBytes(StandardCharsets.UTF_8);
@@ -324,12 +326,12 @@ final class GoldenRun {
 
     private Map<String, List<String>> headers(ObjectNode step) throws CaseFailed {
         Map<String, List<String>> headers = new LinkedHashMap<>();
-        for (Map.Entry<String, JsonNode> each : fill(step.path("headers")).properties()) {
+        for (Map.Entry<String, JsonNode> each : substitute(step.path("headers")).properties()) {
             List<String> values = new ArrayList<>();
             if (each.getValue().isArray()) {
-                each.getValue().forEach(value -> values.add(Path.word(value)));
+                each.getValue().forEach(value -> values.add(Path.toText(value)));
             } else if (!each.getValue().isNull()) {
-                values.add(Path.word(each.getValue()));
+                values.add(Path.toText(each.getValue()));
             }
             headers.put(each.getKey(), values);
         }
@@ -348,23 +350,23 @@ final class GoldenRun {
 
     /** How long to wait for something that has to happen. */
     private Duration timeout(ObjectNode step) {
-        return isKnownFailure.test(golden.id(step)) ? LITTLE_TIMEOUT : maxWait;
+        return isKnownFailure.test(goldenCase.stepId(step)) ? KNOWN_FAILURE_TIMEOUT : maxWait;
     }
 
     // ------------------------------------------------------------------ variables
 
     private String text(JsonNode value) throws CaseFailed {
-        return Path.word(fill(value));
+        return Path.toText(substitute(value));
     }
 
-    private JsonNode fill(JsonNode value) throws CaseFailed {
+    private JsonNode substitute(JsonNode value) throws CaseFailed {
         if (value.isString()) {
-            return filled(value.stringValue());
+            return substituteString(value.stringValue());
         }
         if (value.isArray()) {
             ArrayNode out = Json.array();
             for (JsonNode each : value) {
-                out.add(fill(each));
+                out.add(substitute(each));
             }
             return out;
         }
@@ -373,12 +375,12 @@ final class GoldenRun {
         }
         ObjectNode out = Json.object();
         for (Map.Entry<String, JsonNode> each : value.properties()) {
-            out.set(Path.word(filled(each.getKey())), fill(each.getValue()));
+            out.set(Path.toText(substituteString(each.getKey())), substitute(each.getValue()));
         }
         return out;
     }
 
-    private JsonNode filled(String text) throws CaseFailed {
+    private JsonNode substituteString(String text) throws CaseFailed {
         Matcher matcher = VARIABLE.matcher(text);
         if (matcher.matches()) {
             return lookUp(matcher.group(1));
@@ -386,7 +388,7 @@ final class GoldenRun {
         StringBuilder out = new StringBuilder();
         matcher.reset();
         while (matcher.find()) {
-            matcher.appendReplacement(out, Matcher.quoteReplacement(Path.word(lookUp(matcher.group(1)))));
+            matcher.appendReplacement(out, Matcher.quoteReplacement(Path.toText(lookUp(matcher.group(1)))));
         }
         return StringNode.valueOf(matcher.appendTail(out).toString());
     }
@@ -397,7 +399,7 @@ final class GoldenRun {
             return StringNode.valueOf(variable);
         }
         int colon = name.indexOf(':');
-        JsonNode previous = raw.get(colon < 0 ? name : name.substring(0, colon));
+        JsonNode previous = rawResponses.get(colon < 0 ? name : name.substring(0, colon));
         JsonNode found = Path.of(colon < 0 ? "" : name.substring(colon + 1)).get(previous);
         if (found == null) {
             throw new CaseFailed("${" + name + "}: nothing there");
@@ -407,18 +409,18 @@ final class GoldenRun {
 
     // ------------------------------------------------------------------ the comparable form
 
-    private JsonNode shape(ObjectNode step, JsonNode response) throws CaseFailed {
-        Set<String> keep = new HashSet<>(texts(golden.content().path("keep")));
-        keep.addAll(texts(step.path("keep")));
-        JsonNode out = normaliser.value(response, keep.contains("managedFields"));
+    private JsonNode normalize(ObjectNode step, JsonNode response) throws CaseFailed {
+        Set<String> keep = new HashSet<>(toStrings(goldenCase.content().path("keep")));
+        keep.addAll(toStrings(step.path("keep")));
+        JsonNode out = normalizer.normalize(response, keep.contains("managedFields"));
         if (step.has("pick") && out.get("body") instanceof ObjectNode body) {
-            pick(step, (ObjectNode) out, body);
+            pickPaths(step, (ObjectNode) out, body);
         }
         for (JsonNode path : step.path("ignore")) {
-            out = Path.of(path.asString()).change(out, old -> StringNode.valueOf("<any>"));
+            out = Path.of(path.asString()).transform(out, old -> StringNode.valueOf("<any>"));
         }
         for (JsonNode path : step.path("unordered")) {
-            out = Path.of(path.asString()).change(out, GoldenRun::sorted);
+            out = Path.of(path.asString()).transform(out, GoldenRun::sorted);
         }
         if (out instanceof ObjectNode object
                 && object.has("base64")
@@ -429,11 +431,11 @@ final class GoldenRun {
     }
 
     /** Only the picked paths of the body; an unexpected Status stays visible. */
-    private void pick(ObjectNode step, ObjectNode out, ObjectNode body) throws CaseFailed {
+    private void pickPaths(ObjectNode step, ObjectNode out, ObjectNode body) throws CaseFailed {
         ObjectNode picked = Json.object();
         boolean any = false;
         for (JsonNode path : step.path("pick")) {
-            JsonNode found = Path.of(normaliser.string(text(path))).get(body);
+            JsonNode found = Path.of(normalizer.normalizeString(text(path))).get(body);
             picked.set(path.asString(), found == null ? NullNode.instance : found);
             any = any || found != null;
         }
@@ -470,7 +472,7 @@ final class GoldenRun {
         return out;
     }
 
-    private static Set<String> texts(JsonNode list) {
+    private static Set<String> toStrings(JsonNode list) {
         Set<String> all = new HashSet<>();
         list.forEach(each -> all.add(each.asString("")));
         return all;
@@ -479,19 +481,19 @@ final class GoldenRun {
     // ------------------------------------------------------------------ before and after
 
     private void prepare() throws IOException, InterruptedException, CaseFailed {
-        String text = golden.text();
+        String text = goldenCase.text();
         for (String name : List.of("ns", "ns2")) {
-            if (text.contains("${" + name + "}") || name.equals("ns") && golden.usesKubectl()) {
+            if (text.contains("${" + name + "}") || name.equals("ns") && goldenCase.usesKubectl()) {
                 ObjectNode namespace = namespace(name);
-                if (golden.content().get("namespaceLabels") instanceof ObjectNode labels) {
+                if (goldenCase.content().get("namespaceLabels") instanceof ObjectNode labels) {
                     ((ObjectNode) namespace.path("metadata")).set("labels", labels);
                 }
-                Answer response = send("POST", "/api/v1/namespaces", namespace);
+                RawResponse response = send("POST", "/api/v1/namespaces", namespace);
                 if (response.code() != 201) {
                     throw new CaseFailed("cannot create namespace: " + response.code());
                 }
                 namespaces.add(name);
-                if (!golden.isApiOnly()) {
+                if (!goldenCase.isApiOnly()) {
                     ObjectNode wait = Json.object()
                             .put("id", "wait")
                             .put("do", "GET /api/v1/namespaces/${" + name + "}/serviceaccounts/default");
@@ -500,12 +502,12 @@ final class GoldenRun {
                 }
             }
         }
-        raw.put("_", Json.object());
+        rawResponses.put("_", Json.object());
     }
 
     private void cleanUp() throws IOException {
         watches.values().forEach(Watch::close);
-        for (JsonNode line : golden.content().path("finally")) {
+        for (JsonNode line : goldenCase.content().path("finally")) {
             try {
                 String[] request = text(line).split(" ", 2);
                 server.send(request[0], request[1], Map.of(), null, "admin");
@@ -529,12 +531,12 @@ final class GoldenRun {
         return namespace;
     }
 
-    private Answer send(String method, String path, ObjectNode body) throws IOException {
+    private RawResponse send(String method, String path, ObjectNode body) throws IOException {
         return server.send(
                 method, path, Map.of("Content-Type", List.of("application/json")), Json.bytes(body), "admin");
     }
 
-    private static String letters() {
+    private static String randomSuffix() {
         StringBuilder letters = new StringBuilder();
         for (int i = 0; i < 7; i++) {
             letters.append((char) ('a' + ThreadLocalRandom.current().nextInt(26)));

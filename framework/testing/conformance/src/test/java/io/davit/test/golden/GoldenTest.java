@@ -62,7 +62,7 @@ public class GoldenTest {
     /** Cases wait for one another's sleeps more than for the processor. */
     private static final int CONCURRENCY = 12;
 
-    private static final Semaphore SEATS = new Semaphore(CONCURRENCY, true);
+    private static final Semaphore PERMITS = new Semaphore(CONCURRENCY, true);
 
     private static final boolean STRICT = Boolean.getBoolean("golden.strict");
 
@@ -83,9 +83,9 @@ public class GoldenTest {
     void start() throws Exception {
         root = folder();
         List<String> listed = new ArrayList<>(Files.readAllLines(root.resolve("known-failures.txt")));
-        listed.addAll(differencesOfTheStore());
+        listed.addAll(storeSpecificDifferences());
         knownFailures = KnownFailures.of(listed);
-        isolatedCases = lines("alone.txt");
+        isolatedCases = readLines("alone.txt");
         davit = new GoldenServer(store(), root.resolve("users.csv"), CONTROLLERS);
     }
 
@@ -95,7 +95,7 @@ public class GoldenTest {
     }
 
     /** Further lines as in {@code known-failures.txt}. */
-    protected List<String> differencesOfTheStore() {
+    protected List<String> storeSpecificDifferences() {
         return List.of();
     }
 
@@ -118,14 +118,14 @@ public class GoldenTest {
     }
 
     private Stream<DynamicTest> replay(Predicate<GoldenCase> included) throws IOException {
-        List<GoldenCase> cases = GoldenCase.below(root).stream()
+        List<GoldenCase> cases = GoldenCase.loadAll(root).stream()
                 .filter(each -> each.isApiOnly() == CONTROLLERS.isEmpty() && isSelected(each.name()))
                 .filter(included)
                 .toList();
         Map<GoldenCase, Future<List<Problem>>> running = new LinkedHashMap<>();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         for (GoldenCase each : cases) {
-            if (!knownFailures.listsAll(each.name())) {
+            if (!knownFailures.containsAllSteps(each.name())) {
                 running.put(each, threads.submit(() -> run(each)));
             }
         }
@@ -136,7 +136,7 @@ public class GoldenTest {
 
     @Test
     void listsOnlyCasesThatExist() throws Exception {
-        List<GoldenCase> cases = GoldenCase.below(root);
+        List<GoldenCase> cases = GoldenCase.loadAll(root);
         Set<String> names = new TreeSet<>(isolatedCases);
         cases.forEach(each -> names.remove(each.name()));
         names.addAll(knownFailures.staleEntries(cases));
@@ -149,16 +149,16 @@ public class GoldenTest {
     private List<Problem> run(GoldenCase golden) throws Exception {
         boolean lone = isolatedCases.contains(golden.name());
         int required = lone ? CONCURRENCY : 1;
-        SEATS.acquire(required);
+        PERMITS.acquire(required);
         try {
             return GoldenRun.differences(
                     davit.server(),
                     golden,
                     TIMEOUT,
                     lone ? davit::advance : by -> {},
-                    step -> knownFailures.lists(golden.name(), step));
+                    step -> knownFailures.contains(golden.name(), step));
         } finally {
-            SEATS.release(required);
+            PERMITS.release(required);
         }
     }
 
@@ -171,7 +171,7 @@ public class GoldenTest {
             problems.add(new Problem("", "came to no end: " + e.getCause()));
         }
         RESULTS.put(golden.name(), problems);
-        adviseOnPassing(golden, problems);
+        reportUnexpectedPasses(golden, problems);
         List<Problem> unexpected = newProblems(golden, problems);
         if (!unexpected.isEmpty()) {
             String lines = unexpected.stream().map(Problem::toString).collect(Collectors.joining("\n  "));
@@ -182,11 +182,11 @@ public class GoldenTest {
     /** What is not known yet. */
     private List<Problem> newProblems(GoldenCase golden, List<Problem> problems) {
         return problems.stream()
-                .filter(each -> !knownFailures.lists(golden.name(), each.step()))
+                .filter(each -> !knownFailures.contains(golden.name(), each.step()))
                 .toList();
     }
 
-    private void adviseOnPassing(GoldenCase golden, List<Problem> problems) {
+    private void reportUnexpectedPasses(GoldenCase golden, List<Problem> problems) {
         List<String> passing = new ArrayList<>(knownFailures.steps(golden.name()));
         problems.forEach(each -> passing.remove(each.step()));
         if (!passing.isEmpty()) {
@@ -203,7 +203,7 @@ public class GoldenTest {
         return Stream.of(desired.split(",")).anyMatch(name::contains);
     }
 
-    private Set<String> lines(String file) throws Exception {
+    private Set<String> readLines(String file) throws Exception {
         Path list = root.resolve(file);
         Set<String> names = new TreeSet<>();
         if (Files.exists(list)) {

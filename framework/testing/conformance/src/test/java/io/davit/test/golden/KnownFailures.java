@@ -39,12 +39,12 @@ final class KnownFailures {
         return new KnownFailures(reasons);
     }
 
-    boolean lists(String name, String step) {
+    boolean contains(String name, String step) {
         Map<String, String> steps = reasons.getOrDefault(name, Map.of());
         return steps.containsKey(step) || steps.containsKey(ALL);
     }
 
-    boolean listsAll(String name) {
+    boolean containsAllSteps(String name) {
         return reasons.getOrDefault(name, Map.of()).containsKey(ALL);
     }
 
@@ -66,7 +66,7 @@ final class KnownFailures {
                 strangers.add(name);
                 continue;
             }
-            List<String> ids = golden.steps().stream().map(golden::id).toList();
+            List<String> ids = golden.steps().stream().map(golden::stepId).toList();
             steps(name).stream().filter(step -> !ids.contains(step)).forEach(step -> strangers.add(name + " " + step));
         }
         return strangers;

@@ -34,15 +34,15 @@ final class Kubectl {
     }
 
     /** What kubectl printed, with what differs from run to run replaced. */
-    record Printed(int exit, String out, String err) {
+    record Output(int exitCode, String out, String err) {
 
         ObjectNode json() {
-            ObjectNode response = Json.object().put("exit", exit).put("out", out);
+            ObjectNode response = Json.object().put("exit", exitCode).put("out", out);
             return err.isEmpty() ? response : response.put("err", err);
         }
     }
 
-    static Printed run(Server server, String user, String namespace, List<String> arguments, String stdin)
+    static Output run(Server server, String user, String namespace, List<String> arguments, String stdin)
             throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("kubectl");
         try {
@@ -69,16 +69,16 @@ final class Kubectl {
                 process.destroyForcibly();
                 throw new IOException("kubectl did not end within a minute: " + arguments);
             }
-            return new Printed(
+            return new Output(
                     process.exitValue(),
-                    comparable(Files.readString(folder.resolve("out"), StandardCharsets.UTF_8), folder),
-                    comparable(Files.readString(folder.resolve("err"), StandardCharsets.UTF_8), folder));
+                    normalizeText(Files.readString(folder.resolve("out"), StandardCharsets.UTF_8), folder),
+                    normalizeText(Files.readString(folder.resolve("err"), StandardCharsets.UTF_8), folder));
         } finally {
             delete(folder);
         }
     }
 
-    private static String comparable(String printed, Path folder) {
+    private static String normalizeText(String printed, Path folder) {
         String text = printed.replace(folder.toString(), "<dir>");
         text = LONG_TIME.matcher(AGE.matcher(text).replaceAll("<age>")).replaceAll("<time>");
         text = text.replaceAll("(Resource Version:\\s+|resourceVersion: \"?)\\d+", "$1<rv>");
@@ -89,11 +89,11 @@ final class Kubectl {
     }
 
     /** A recorded or a present result, without what depends on the release of kubectl (1.32 to 1.34) or on the order of its maps. */
-    static JsonNode neutral(JsonNode printed) {
+    static JsonNode withoutVersionDifferences(JsonNode printed) {
         JsonNode copy = printed.deepCopy();
         for (String stream : List.of("out", "err")) {
             if (copy instanceof ObjectNode result && result.path(stream).isString()) {
-                result.put(stream, neutral(result.path(stream).stringValue()));
+                result.put(stream, withoutVersionDifferences(result.path(stream).stringValue()));
             }
         }
         if (copy instanceof ObjectNode result && result.path("err").asString("").isEmpty()) {
@@ -102,7 +102,7 @@ final class Kubectl {
         return copy;
     }
 
-    private static String neutral(String printed) {
+    private static String withoutVersionDifferences(String printed) {
         String text = printed.replaceAll("deleted from \\S+ namespace", "deleted")
                 .replaceAll("(?m)^Error: ", "error: ")
                 .replaceAll("(?m)^ +creationTimestamp: null\\n", "")

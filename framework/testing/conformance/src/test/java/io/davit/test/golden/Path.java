@@ -44,14 +44,14 @@ final class Path {
     }
 
     /** A copy with everything at the place changed. */
-    JsonNode change(JsonNode from, UnaryOperator<JsonNode> change) {
-        return change(from, parts, change);
+    JsonNode transform(JsonNode from, UnaryOperator<JsonNode> change) {
+        return transform(from, parts, change);
     }
 
     /**
      * A value as the recording tool writes it into a text: {@code True}, {@code None}, {@code ['a', 'b']}, numbers and texts as they are.
      */
-    static String word(@Nullable JsonNode value) {
+    static String toText(@Nullable JsonNode value) {
         if (value == null || value.isNull()) {
             return "None";
         }
@@ -60,7 +60,7 @@ final class Path {
         }
         if (value.isArray()) {
             return value.valueStream()
-                    .map(each -> each.isString() ? "'" + each.stringValue() + "'" : word(each))
+                    .map(each -> each.isString() ? "'" + each.stringValue() + "'" : toText(each))
                     .collect(Collectors.joining(", ", "[", "]"));
         }
         return value.isString() ? value.stringValue() : Json.text(value);
@@ -74,14 +74,14 @@ final class Path {
             }
             String part = parts.get(i);
             if (part.equals("[]")) {
-                return each(at, parts.subList(i + 1, parts.size()));
+                return getEach(at, parts.subList(i + 1, parts.size()));
             }
-            at = part.startsWith("[") ? bracket(at, part.substring(1, part.length() - 1)) : at.get(part);
+            at = part.startsWith("[") ? getByBracket(at, part.substring(1, part.length() - 1)) : at.get(part);
         }
         return at == null || at.isNull() ? null : at;
     }
 
-    private static @Nullable JsonNode each(JsonNode from, List<String> rest) {
+    private static @Nullable JsonNode getEach(JsonNode from, List<String> rest) {
         if (!from.isArray()) {
             return null;
         }
@@ -93,7 +93,7 @@ final class Path {
         return all;
     }
 
-    private static @Nullable JsonNode bracket(JsonNode at, String inner) {
+    private static @Nullable JsonNode getByBracket(JsonNode at, String inner) {
         if (inner.startsWith("'")) {
             return at.get(unquote(inner));
         }
@@ -114,32 +114,32 @@ final class Path {
         if (equals < 0) {
             throw new IllegalArgumentException("bad path: [" + condition + "]");
         }
-        return word(of(condition.substring(0, equals)).get(element)).equals(condition.substring(equals + 1));
+        return toText(of(condition.substring(0, equals)).get(element)).equals(condition.substring(equals + 1));
     }
 
     private static String unquote(String inner) {
         return inner.substring(1, inner.endsWith("'") && inner.length() > 1 ? inner.length() - 1 : inner.length());
     }
 
-    private static JsonNode change(JsonNode at, List<String> parts, UnaryOperator<JsonNode> change) {
+    private static JsonNode transform(JsonNode at, List<String> parts, UnaryOperator<JsonNode> change) {
         if (parts.isEmpty()) {
             return change.apply(at);
         }
         String head = parts.getFirst();
         List<String> rest = parts.subList(1, parts.size());
         if (head.equals("**")) {
-            return changeChildren(change(at, rest, change), child -> change(child, parts, change));
+            return transformChildren(transform(at, rest, change), child -> transform(child, parts, change));
         }
         if (head.equals("[]")) {
-            return at.isArray() ? changeChildren(at, child -> change(child, rest, change)) : at;
+            return at.isArray() ? transformChildren(at, child -> transform(child, rest, change)) : at;
         }
         if (head.startsWith("[")) {
-            return changeBracket(at, head.substring(1, head.length() - 1), child -> change(child, rest, change));
+            return transformBracket(at, head.substring(1, head.length() - 1), child -> transform(child, rest, change));
         }
-        return changeField(at, head, child -> change(child, rest, change));
+        return transformField(at, head, child -> transform(child, rest, change));
     }
 
-    private static JsonNode changeChildren(JsonNode at, UnaryOperator<JsonNode> change) {
+    private static JsonNode transformChildren(JsonNode at, UnaryOperator<JsonNode> change) {
         if (at instanceof ObjectNode object) {
             ObjectNode copy = Json.object();
             object.properties().forEach(e -> copy.set(e.getKey(), change.apply(e.getValue())));
@@ -153,9 +153,9 @@ final class Path {
         return at;
     }
 
-    private static JsonNode changeBracket(JsonNode at, String inner, UnaryOperator<JsonNode> change) {
+    private static JsonNode transformBracket(JsonNode at, String inner, UnaryOperator<JsonNode> change) {
         if (inner.startsWith("'")) {
-            return changeField(at, unquote(inner), change);
+            return transformField(at, unquote(inner), change);
         }
         if (!(at instanceof ArrayNode array)) {
             return at;
@@ -170,7 +170,7 @@ final class Path {
         return copy;
     }
 
-    private static JsonNode changeField(JsonNode at, String name, UnaryOperator<JsonNode> change) {
+    private static JsonNode transformField(JsonNode at, String name, UnaryOperator<JsonNode> change) {
         JsonNode old = at.get(name);
         if (!(at instanceof ObjectNode object) || old == null) {
             return at;

@@ -45,14 +45,14 @@ class PathTest {
                 "z.y|{\"a\":{\"x/y\":1,\"n\":null},\"l\":[{\"name\":\"p\",\"v\":1},{\"name\":\"q\",\"v\":2,\"on\":true}]}"
             })
     void changesACopy(String path, String changed) {
-        assertThat(Json.text(Path.of(path).change(value, old -> StringNode.valueOf("!"))))
+        assertThat(Json.text(Path.of(path).transform(value, old -> StringNode.valueOf("!"))))
                 .isEqualTo(changed);
     }
 
     @Test
     void doesNotModifyTheOriginal() {
         String before = Json.text(value);
-        JsonNode copy = Path.of("**.v").change(value, old -> StringNode.valueOf("!"));
+        JsonNode copy = Path.of("**.v").transform(value, old -> StringNode.valueOf("!"));
         assertThat(copy).isNotEqualTo(value);
         assertThat(Json.text(value)).isEqualTo(before);
     }

@@ -29,7 +29,7 @@ final class Renumbering {
         Renumbering renumbering = new Renumbering();
         responses.forEach(renumbering::register);
         List<JsonNode> out = new ArrayList<>();
-        responses.forEach(each -> out.add(renumbering.value(each)));
+        responses.forEach(each -> out.add(renumbering.renumber(each)));
         return out;
     }
 
@@ -61,24 +61,24 @@ final class Renumbering {
         }
     }
 
-    private JsonNode value(JsonNode value) {
+    private JsonNode renumber(JsonNode value) {
         if (value.isString()) {
-            return StringNode.valueOf(text(value.stringValue()));
+            return StringNode.valueOf(renumberText(value.stringValue()));
         }
         if (value instanceof ObjectNode object) {
             ObjectNode out = Json.object();
-            object.properties().forEach(each -> out.set(text(each.getKey()), value(each.getValue())));
+            object.properties().forEach(each -> out.set(renumberText(each.getKey()), renumber(each.getValue())));
             return out;
         }
         if (value.isArray()) {
             ArrayNode out = Json.array();
-            value.forEach(each -> out.add(value(each)));
+            value.forEach(each -> out.add(renumber(each)));
             return out;
         }
         return value;
     }
 
-    private String text(String text) {
+    private String renumberText(String text) {
         return NUMBERED.matcher(text)
                 .replaceAll(m -> m.group(1).equals("rv")
                         ? "<rv:"

@@ -17,12 +17,12 @@ final class Server {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final byte[] EMPTY_BODY = new byte[0];
-    private static final String SAFE = "/?&=%:,+;@!'*~$()[]-._";
+    private static final String UNESCAPED_CHARACTERS = "/?&=%:,+;@!'*~$()[]-._";
 
     private final URI url;
     private final SSLContext tls;
     private final Map<String, String> tokens;
-    private final ConcurrentLinkedDeque<Connection> idle = new ConcurrentLinkedDeque<>();
+    private final ConcurrentLinkedDeque<Connection> idleConnections = new ConcurrentLinkedDeque<>();
 
     /**
      * @param tls trusts the server's certificate
@@ -51,9 +51,9 @@ final class Server {
     }
 
     /** Sends a request and reads the whole answer. A body of null is no body. */
-    Answer send(String method, String path, Map<String, List<String>> headers, byte @Nullable [] body, String user)
+    RawResponse send(String method, String path, Map<String, List<String>> headers, byte @Nullable [] body, String user)
             throws IOException {
-        Connection retained = idle.poll();
+        Connection retained = idleConnections.poll();
         if (retained != null) {
             try {
                 return exchange(retained, method, path, headers, body, user);
@@ -67,7 +67,7 @@ final class Server {
         return exchange(new Connection(url, tls, TIMEOUT), method, path, headers, body, user);
     }
 
-    private Answer exchange(
+    private RawResponse exchange(
             Connection connection,
             String method,
             String path,
@@ -75,10 +75,10 @@ final class Server {
             byte @Nullable [] body,
             String user)
             throws IOException {
-        connection.send(method, quote(path), headers(headers, user), body == null ? EMPTY_BODY : body);
-        Answer response = connection.readResponse(method);
+        connection.send(method, encodePath(path), headers(headers, user), body == null ? EMPTY_BODY : body);
+        RawResponse response = connection.readResponse(method);
         if (connection.reusable() && response.code() != 101) {
-            idle.push(connection);
+            idleConnections.push(connection);
         } else {
             connection.close();
         }
@@ -86,9 +86,9 @@ final class Server {
     }
 
     /** Begins a watch on a connection of its own. */
-    Watch open(String path, Map<String, List<String>> headers, String user) throws IOException {
+    Watch openWatch(String path, Map<String, List<String>> headers, String user) throws IOException {
         Connection connection = new Connection(url, tls, TIMEOUT);
-        connection.send("GET", quote(path), headers(headers, user), EMPTY_BODY);
+        connection.send("GET", encodePath(path), headers(headers, user), EMPTY_BODY);
         return new Watch(connection);
     }
 
@@ -109,11 +109,11 @@ final class Server {
     }
 
     /** Escapes what has no place in a request line; what is escaped already stays. */
-    private static String quote(String path) {
+    private static String encodePath(String path) {
         StringBuilder text = new StringBuilder();
         for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
             char c = (char) (b & 0xff);
-            if (c < 128 && (Character.isLetterOrDigit(c) || SAFE.indexOf(c) >= 0)) {
+            if (c < 128 && (Character.isLetterOrDigit(c) || UNESCAPED_CHARACTERS.indexOf(c) >= 0)) {
                 text.append(c);
             } else {
                 text.append(String.format("%%%02X", (int) c));

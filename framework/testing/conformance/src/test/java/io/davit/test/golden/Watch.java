@@ -16,14 +16,14 @@ import tools.jackson.databind.node.ArrayNode;
 final class Watch implements AutoCloseable {
 
     private final Connection connection;
-    private final Answer head;
+    private final RawResponse head;
     private final List<JsonNode> events = new ArrayList<>();
     private boolean closed;
 
     Watch(Connection connection) throws IOException {
         this.connection = connection;
-        this.head = connection.head();
-        connection.waitForever();
+        this.head = connection.readHead();
+        connection.disableReadTimeout();
         Thread.ofVirtual().name("watch").start(this::read);
     }
 
@@ -33,7 +33,7 @@ final class Watch implements AutoCloseable {
 
     private void read() {
         try (BufferedReader lines =
-                new BufferedReader(new InputStreamReader(connection.body(head), StandardCharsets.UTF_8))) {
+                new BufferedReader(new InputStreamReader(connection.openBody(head), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (!line.isBlank()) {
                     add(Json.parse(line));
@@ -42,7 +42,7 @@ final class Watch implements AutoCloseable {
         } catch (IOException e) {
             // A closed connection ends the stream, as its end does.
         } finally {
-            end();
+            markClosed();
         }
     }
 
@@ -51,7 +51,7 @@ final class Watch implements AutoCloseable {
         notifyAll();
     }
 
-    private synchronized void end() {
+    private synchronized void markClosed() {
         closed = true;
         notifyAll();
     }

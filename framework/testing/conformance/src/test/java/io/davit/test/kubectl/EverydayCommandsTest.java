@@ -44,15 +44,15 @@ class EverydayCommandsTest {
     void createNamespace(TestInfo test) {
         String name = test.getTestMethod().orElseThrow().getName().toLowerCase(Locale.ROOT);
         assertThat(root.run("create", "namespace", name).lines()).containsExactly("namespace/" + name + " created");
-        kubectl = root.in(name);
+        kubectl = root.inNamespace(name);
     }
 
     @Test
     void getSelectsSortsAndPages() {
         for (String name : List.of("c", "a", "b")) {
-            kubectl.run("create", "configmap", name, "--from-literal=k=" + name).ok();
+            kubectl.run("create", "configmap", name, "--from-literal=k=" + name).assertSuccess();
         }
-        kubectl.run("label", "configmap", "a", "b", "set=one").ok();
+        kubectl.run("label", "configmap", "a", "b", "set=one").assertSuccess();
         assertThat(names("get", "configmaps")).containsExactly("a", "b", "c");
         assertThat(names("get", "configmaps", "--sort-by={.data.k}")).containsExactly("a", "b", "c");
         assertThat(names("get", "configmaps", "--sort-by={.metadata.creationTimestamp}"))
@@ -66,26 +66,26 @@ class EverydayCommandsTest {
         assertThat(kubectl.run("get", "configmaps", "--show-labels").lines().get(1))
                 .endsWith("|set=one");
         assertThat(kubectl.run("get", "cm", "-A", "-o", "name").lines()).contains("configmap/a");
-        assertThat(kubectl.run("get", "cm", "a", "-o", "yaml").ok())
+        assertThat(kubectl.run("get", "cm", "a", "-o", "yaml").assertSuccess())
                 .startsWith("apiVersion: v1\ndata:\n  k: a\nkind: ConfigMap\n");
         assertThat(kubectl.run("get", "cm", "-o", "custom-columns=N:.metadata.name,K:.data.k")
                         .lines())
                 .containsExactly("N|K", "a|a", "b|b", "c|c");
-        KubectlSession.Printed none = kubectl.run("get", "configmap", "z");
-        assertThat(none.exit()).isEqualTo(1);
+        KubectlSession.Output none = kubectl.run("get", "configmap", "z");
+        assertThat(none.exitCode()).isEqualTo(1);
         assertThat(none.err()).isEqualTo("Error from server (NotFound): configmaps \"z\" not found\n");
     }
 
     @Test
     void getWatches() throws Exception {
-        kubectl.run("create", "configmap", "first").ok();
+        kubectl.run("create", "configmap", "first").assertSuccess();
         Path run = Files.createTempDirectory(folder, "watch");
         Process watch = kubectl.start(Map.of(), "", run, "get", "configmaps", "-w");
         try {
             await(run, "first");
-            kubectl.run("create", "configmap", "second", "--from-literal=k=v").ok();
+            kubectl.run("create", "configmap", "second", "--from-literal=k=v").assertSuccess();
             await(run, "second");
-            kubectl.run("delete", "configmap", "second").ok();
+            kubectl.run("delete", "configmap", "second").assertSuccess();
             assertThat(Files.readString(run.resolve("out"))).startsWith("NAME ").contains("\nsecond ");
         } finally {
             watch.destroy();
@@ -95,39 +95,40 @@ class EverydayCommandsTest {
 
     @Test
     void explainDescribesKinds() {
-        assertThat(kubectl.run("explain", "pods").ok())
+        assertThat(kubectl.run("explain", "pods").assertSuccess())
                 .contains("KIND:       Pod")
                 .contains("VERSION:    v1");
-        assertThat(kubectl.run("explain", "deployment.spec.replicas").ok()).contains("FIELD: replicas <integer>");
+        assertThat(kubectl.run("explain", "deployment.spec.replicas").assertSuccess())
+                .contains("FIELD: replicas <integer>");
         assertThat(kubectl.run("explain", "pod.spec.containers.livenessProbe", "--recursive")
-                        .ok())
+                        .assertSuccess())
                 .contains("httpGet")
                 .contains("httpHeaders")
                 .contains("periodSeconds");
-        KubectlSession.Printed none = kubectl.run("explain", "pod.spec.nothing");
-        assertThat(none.exit()).isEqualTo(1);
+        KubectlSession.Output none = kubectl.run("explain", "pod.spec.nothing");
+        assertThat(none.exitCode()).isEqualTo(1);
         assertThat(none.err()).contains("field \"nothing\" does not exist");
     }
 
     @Test
     void labelsAndAnnotationsChange() {
-        kubectl.run("create", "configmap", "a").ok();
+        kubectl.run("create", "configmap", "a").assertSuccess();
         assertThat(kubectl.run("label", "configmap", "a", "x=1").lines()).containsExactly("configmap/a labeled");
-        KubectlSession.Printed taken = kubectl.run("label", "configmap", "a", "x=2");
-        assertThat(taken.exit()).isEqualTo(1);
+        KubectlSession.Output taken = kubectl.run("label", "configmap", "a", "x=2");
+        assertThat(taken.exitCode()).isEqualTo(1);
         assertThat(taken.err()).contains("'x' already has a value (1), and --overwrite is false");
         assertThat(kubectl.run("label", "configmap", "a", "x=2", "--overwrite").lines())
                 .containsExactly("configmap/a labeled");
         assertThat(kubectl.run("label", "configmap", "a", "x-").lines()).containsExactly("configmap/a unlabeled");
         assertThat(kubectl.run("annotate", "configmap", "a", "note=one two").lines())
                 .containsExactly("configmap/a annotated");
-        KubectlSession.Printed invalid = kubectl.run("label", "configmap", "a", "x=-");
-        assertThat(invalid.exit()).isEqualTo(1);
+        KubectlSession.Output invalid = kubectl.run("label", "configmap", "a", "x=-");
+        assertThat(invalid.exitCode()).isEqualTo(1);
     }
 
     @Test
     void patchSupportsThreeTypes() {
-        kubectl.run("create", "deployment", "web", "--image=nginx:1").ok();
+        kubectl.run("create", "deployment", "web", "--image=nginx:1").assertSuccess();
         assertThat(kubectl.run(
                                 "patch",
                                 "deployment",
@@ -160,20 +161,20 @@ class EverydayCommandsTest {
     @Test
     void scaleSetsReplicas() {
         kubectl.run("create", "deployment", "web", "--image=nginx:1", "--replicas=2")
-                .ok();
+                .assertSuccess();
         assertThat(kubectl.run("scale", "deployment", "web", "--replicas=5").lines())
                 .containsExactly("deployment.apps/web scaled");
         assertThat(jsonpath("deployment/web", "{.spec.replicas}")).isEqualTo("5");
-        KubectlSession.Printed rejected =
+        KubectlSession.Output rejected =
                 kubectl.run("scale", "deployment", "web", "--current-replicas=9", "--replicas=1");
-        assertThat(rejected.exit()).isEqualTo(1);
+        assertThat(rejected.exitCode()).isEqualTo(1);
         assertThat(rejected.err()).contains("Expected replicas to be 9, was 5");
     }
 
     @Test
     void editSavesTheEditorsChanges() throws IOException {
-        kubectl.run("create", "configmap", "a", "--from-literal=k=old").ok();
-        Path editor = kubectl.file("editor.sh", "#!/bin/sh\nsed -i 's/k: old/k: new/' \"$1\"\n");
+        kubectl.run("create", "configmap", "a", "--from-literal=k=old").assertSuccess();
+        Path editor = kubectl.writeFile("editor.sh", "#!/bin/sh\nsed -i 's/k: old/k: new/' \"$1\"\n");
         Files.setPosixFilePermissions(editor, PosixFilePermissions.fromString("rwx------"));
         Map<String, String> environment = Map.of("KUBE_EDITOR", editor.toString(), "EDITOR", editor.toString());
         assertThat(kubectl.run(environment, "", "edit", "configmap", "a").lines())
@@ -186,36 +187,36 @@ class EverydayCommandsTest {
     @Test
     void diffShowsWhatApplyWouldChange() {
         String first = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {k: old}\n";
-        kubectl.withStdin(first, "apply", "-f", "-").ok();
-        assertThat(kubectl.withStdin(first, "diff", "-f", "-").ok()).isEmpty();
-        KubectlSession.Printed diff = kubectl.withStdin(first.replace("old", "new"), "diff", "-f", "-");
-        assertThat(diff.exit()).isEqualTo(1);
+        kubectl.withStdin(first, "apply", "-f", "-").assertSuccess();
+        assertThat(kubectl.withStdin(first, "diff", "-f", "-").assertSuccess()).isEmpty();
+        KubectlSession.Output diff = kubectl.withStdin(first.replace("old", "new"), "diff", "-f", "-");
+        assertThat(diff.exitCode()).isEqualTo(1);
         assertThat(diff.out()).contains("-  k: old").contains("+  k: new");
         assertThat(jsonpath("configmap/a", "{.data.k}")).isEqualTo("old");
     }
 
     @Test
     void waitObservesChanges() {
-        kubectl.run("create", "configmap", "a", "--from-literal=k=v").ok();
+        kubectl.run("create", "configmap", "a", "--from-literal=k=v").assertSuccess();
         assertThat(kubectl.run("wait", "configmap/a", "--for=jsonpath={.data.k}=v", "--timeout=5s")
                         .lines())
                 .containsExactly("configmap/a condition met");
-        kubectl.run("delete", "configmap", "a").ok();
+        kubectl.run("delete", "configmap", "a").assertSuccess();
         assertThat(kubectl.run("wait", "configmap/a", "--for=delete", "--timeout=5s")
-                        .exit())
+                        .exitCode())
                 .isZero();
-        KubectlSession.Printed never =
+        KubectlSession.Output never =
                 kubectl.run("wait", "namespace/default", "--for=jsonpath={.status.phase}=Gone", "--timeout=1s");
-        assertThat(never.exit()).isEqualTo(1);
+        assertThat(never.exitCode()).isEqualTo(1);
         assertThat(never.err()).contains("timed out waiting for the condition");
     }
 
     @Test
     void deleteSupportsThreePropagationPolicies() {
         for (String cascade : List.of("background", "orphan", "foreground")) {
-            kubectl.run("create", "deployment", cascade, "--image=nginx:1").ok();
+            kubectl.run("create", "deployment", cascade, "--image=nginx:1").assertSuccess();
             assertThat(kubectl.run("delete", "deployment", cascade, "--cascade=" + cascade, "--wait=false")
-                            .ok())
+                            .assertSuccess())
                     .contains("deployment.apps \"" + cascade + "\" deleted");
         }
         // A collector has to finish the last two; without one they stay, and say what they wait for.
@@ -224,7 +225,7 @@ class EverydayCommandsTest {
                                 "deployments",
                                 "-o",
                                 "jsonpath={range .items[*]}{.metadata.name}={.metadata.finalizers[0]} {end}")
-                        .ok())
+                        .assertSuccess())
                 .isEqualTo("foreground=foregroundDeletion orphan=orphan ");
     }
 
@@ -241,8 +242,8 @@ class EverydayCommandsTest {
                 .doesNotContain("pods");
         assertThat(kubectl.run("api-versions").lines())
                 .contains("v1", "apps/v1", "batch/v1", "rbac.authorization.k8s.io/v1", "apiextensions.k8s.io/v1");
-        assertThat(kubectl.run("version").ok()).contains("Server Version: v1.");
-        assertThat(kubectl.run("cluster-info").ok()).contains("is running at");
+        assertThat(kubectl.run("version").assertSuccess()).contains("Server Version: v1.");
+        assertThat(kubectl.run("cluster-info").assertSuccess()).contains("is running at");
     }
 
     @Test
@@ -274,29 +275,32 @@ class EverydayCommandsTest {
         assertThat(kubectl.run("get", "services").lines().getFirst())
                 .isEqualTo("NAME|TYPE|CLUSTER-IP|EXTERNAL-IP|PORT(S)|AGE");
         assertThat(jsonpath("service/np", "{.spec.ports[0].nodePort}")).matches("3\\d{4}");
-        KubectlSession.Printed again = kubectl.run("create", "configmap", "c");
-        assertThat(again.exit()).isEqualTo(1);
+        KubectlSession.Output again = kubectl.run("create", "configmap", "c");
+        assertThat(again.exitCode()).isEqualTo(1);
         assertThat(again.err()).contains("configmaps \"c\" already exists");
     }
 
     @Test
     void describeSupportsManyKinds() {
-        kubectl.run("create", "deployment", "web", "--image=nginx:1").ok();
-        kubectl.run("create", "service", "clusterip", "web", "--tcp=80").ok();
-        kubectl.run("run", "p", "--image=nginx:1").ok();
-        assertThat(kubectl.run("describe", "deployment", "web").ok()).contains("StrategyType:           RollingUpdate");
-        assertThat(kubectl.run("describe", "service", "web").ok()).contains("Type:                     ClusterIP");
-        assertThat(kubectl.run("describe", "pod", "p").ok())
+        kubectl.run("create", "deployment", "web", "--image=nginx:1").assertSuccess();
+        kubectl.run("create", "service", "clusterip", "web", "--tcp=80").assertSuccess();
+        kubectl.run("run", "p", "--image=nginx:1").assertSuccess();
+        assertThat(kubectl.run("describe", "deployment", "web").assertSuccess())
+                .contains("StrategyType:           RollingUpdate");
+        assertThat(kubectl.run("describe", "service", "web").assertSuccess())
+                .contains("Type:                     ClusterIP");
+        assertThat(kubectl.run("describe", "pod", "p").assertSuccess())
                 .containsPattern("Status: +Pending")
                 .contains("nginx:1");
-        assertThat(kubectl.run("describe", "namespace", "default").ok()).contains("Status:       Active");
+        assertThat(kubectl.run("describe", "namespace", "default").assertSuccess())
+                .contains("Status:       Active");
     }
 
     private String created(String... arguments) {
         String[] all = new String[arguments.length + 1];
         all[0] = "create";
         System.arraycopy(arguments, 0, all, 1, arguments.length);
-        String line = kubectl.run(all).ok().strip();
+        String line = kubectl.run(all).assertSuccess().strip();
         assertThat(line).endsWith(" created");
         return line.substring(0, line.length() - " created".length());
     }
@@ -311,7 +315,7 @@ class EverydayCommandsTest {
     }
 
     private String jsonpath(String object, String path) {
-        return kubectl.run("get", object, "-o", "jsonpath=" + path).ok();
+        return kubectl.run("get", object, "-o", "jsonpath=" + path).assertSuccess();
     }
 
     private static void await(Path run, String text) {

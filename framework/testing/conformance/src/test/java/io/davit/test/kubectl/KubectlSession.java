@@ -43,7 +43,7 @@ public final class KubectlSession {
     }
 
     /** The same in another namespace. */
-    public KubectlSession in(String other) {
+    public KubectlSession inNamespace(String other) {
         return new KubectlSession(folder, other);
     }
 
@@ -52,38 +52,40 @@ public final class KubectlSession {
     }
 
     /** Writes a file into the folder. */
-    public Path file(String name, String text) throws IOException {
+    public Path writeFile(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name), text);
     }
 
     /** What kubectl left behind. */
-    public record Printed(List<String> command, int exit, String out, String err) {
+    public record Output(List<String> command, int exitCode, String out, String err) {
 
         /** The standard output of a command that must have succeeded. */
-        public String ok() {
-            if (exit != 0) {
-                throw new AssertionError("kubectl " + String.join(" ", command) + "\nexit " + exit + "\n" + out + err);
+        public String assertSuccess() {
+            if (exitCode != 0) {
+                throw new AssertionError(
+                        "kubectl " + String.join(" ", command) + "\nexit " + exitCode + "\n" + out + err);
             }
             return out;
         }
 
         /** Without the blanks that align columns. */
         public List<String> lines() {
-            return ok().lines()
+            return assertSuccess()
+                    .lines()
                     .map(line -> line.strip().replaceAll(" {2,}", "|"))
                     .toList();
         }
     }
 
-    public Printed run(String... arguments) {
+    public Output run(String... arguments) {
         return run(Map.of(), "", arguments);
     }
 
-    public Printed withStdin(String stdin, String... arguments) {
+    public Output withStdin(String stdin, String... arguments) {
         return run(Map.of(), stdin, arguments);
     }
 
-    public Printed run(Map<String, String> environment, String stdin, String... arguments) {
+    public Output run(Map<String, String> environment, String stdin, String... arguments) {
         try {
             Path run = Files.createTempDirectory(folder, "run");
             Process process = start(environment, stdin, run, arguments);
@@ -91,7 +93,7 @@ public final class KubectlSession {
                 process.destroyForcibly();
                 throw new AssertionError("kubectl " + String.join(" ", arguments) + " did not end within a minute");
             }
-            return new Printed(
+            return new Output(
                     List.of(arguments),
                     process.exitValue(),
                     Files.readString(run.resolve("out")),

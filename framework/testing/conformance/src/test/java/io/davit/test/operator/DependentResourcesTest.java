@@ -32,7 +32,7 @@ class DependentResourcesTest {
             DavitExtension.builder().manifest("/backup-crd.yaml").build();
 
     /** Without a change, and without an event, for so long means at rest. */
-    private static final Duration REST = Duration.ofSeconds(2);
+    private static final Duration IDLE_PERIOD = Duration.ofSeconds(2);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
@@ -52,29 +52,29 @@ class DependentResourcesTest {
             Backup backup = client.resource(backup(serverSideApply ? "applied" : "updated"))
                     .create();
             awaitGeneration(backup, 1);
-            int created = awaitRest();
+            int created = awaitIdle();
             Map<String, String> versions = versions(backup);
             assertThat(versions).hasSize(4);
 
             // looking again changes nothing
-            named(backup).edit(existing -> {
+            resource(backup).edit(existing -> {
                 existing.getMetadata().setAnnotations(Map.of("look", "again"));
                 return existing;
             });
-            named(backup).edit(existing -> {
+            resource(backup).edit(existing -> {
                 existing.getMetadata().setAnnotations(Map.of("look", "once more"));
                 return existing;
             });
-            awaitRest();
+            awaitIdle();
             assertThat(versions(backup)).isEqualTo(versions);
 
             // one change is one update of what it concerns
-            named(backup).edit(existing -> {
+            resource(backup).edit(existing -> {
                 existing.getSpec().retention = 3;
                 return existing;
             });
             awaitGeneration(backup, 2);
-            int changed = awaitRest();
+            int changed = awaitIdle();
             assertThat(client.apps()
                             .deployments()
                             .withName(backup.getMetadata().getName() + "-workers")
@@ -93,7 +93,7 @@ class DependentResourcesTest {
         }
     }
 
-    private Resource<Backup> named(Backup backup) {
+    private Resource<Backup> resource(Backup backup) {
         return client.resources(Backup.class).withName(backup.getMetadata().getName());
     }
 
@@ -108,9 +108,11 @@ class DependentResourcesTest {
     }
 
     /** How often there was a reconciliation until there was none any more. */
-    private int awaitRest() {
+    private int awaitIdle() {
         AtomicInteger last = new AtomicInteger(-1);
-        return Await.atMost(TIMEOUT).during(REST).until(reconciler::count, count -> last.getAndSet(count) == count);
+        return Await.atMost(TIMEOUT)
+                .during(IDLE_PERIOD)
+                .until(reconciler::count, count -> last.getAndSet(count) == count);
     }
 
     /** The resource versions of the dependents by what they are. */

@@ -75,7 +75,7 @@ final class Workloads {
             return new StatefulSetBuilder()
                     .withMetadata(meta(backup, "store"))
                     .withNewSpec()
-                    .withServiceName(named(backup, "front"))
+                    .withServiceName(dependentName(backup, "front"))
                     .withNewSelector()
                     .withMatchLabels(labels(backup))
                     .endSelector()
@@ -134,7 +134,7 @@ final class Workloads {
                 .addNewVolume()
                 .withName("plan")
                 .withNewConfigMap()
-                .withName(named(backup, "plan"))
+                .withName(dependentName(backup, "plan"))
                 .endConfigMap()
                 .endVolume()
                 .endSpec()
@@ -143,13 +143,13 @@ final class Workloads {
 
     private static ObjectMeta meta(Backup backup, String description) {
         return new ObjectMetaBuilder()
-                .withName(named(backup, description))
+                .withName(dependentName(backup, description))
                 .withNamespace(backup.getMetadata().getNamespace())
                 .withLabels(labels(backup))
                 .build();
     }
 
-    private static String named(Backup backup, String description) {
+    private static String dependentName(Backup backup, String description) {
         return backup.getMetadata().getName() + "-" + description;
     }
 

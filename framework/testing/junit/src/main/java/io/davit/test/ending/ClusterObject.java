@@ -26,7 +26,7 @@ public final class ClusterObject {
         object.properties().forEach(field -> {
             switch (field.getKey()) {
                 case "apiVersion", "kind" -> {}
-                case "metadata" -> metadata(field.getValue(), fields);
+                case "metadata" -> addMetadata(field.getValue(), fields);
                 case "data" -> {
                     if (isSecret) {
                         field.getValue()
@@ -48,7 +48,7 @@ public final class ClusterObject {
         return new Item(object.path("kind").asText(), name, fields, isSecret);
     }
 
-    private static void metadata(JsonNode metadata, Map<String, String> fields) {
+    private static void addMetadata(JsonNode metadata, Map<String, String> fields) {
         metadata.properties().stream()
                 .filter(field -> METADATA.contains(field.getKey()))
                 .forEach(field -> add(".metadata." + field.getKey(), field.getValue(), fields));

@@ -24,8 +24,8 @@ public record Ending(List<Item> items) {
                     Map<String, String> fields = new TreeMap<>();
                     item.fields()
                             .forEach((path, value) ->
-                                    fields.put(neutral(path, homeNamespace), neutral(value, homeNamespace)));
-                    return new Item(item.group(), neutral(item.name(), homeNamespace), fields, item.isSecret());
+                                    fields.put(normalize(path, homeNamespace), normalize(value, homeNamespace)));
+                    return new Item(item.group(), normalize(item.name(), homeNamespace), fields, item.isSecret());
                 })
                 .toList());
     }
@@ -59,7 +59,7 @@ public record Ending(List<Item> items) {
         return new Ending(all);
     }
 
-    private static String neutral(String text, String homeNamespace) {
+    private static String normalize(String text, String homeNamespace) {
         return TIME.matcher(text.replace(homeNamespace, "~")).replaceAll("<time>");
     }
 }

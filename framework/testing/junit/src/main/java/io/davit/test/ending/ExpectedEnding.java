@@ -22,8 +22,8 @@ public final class ExpectedEnding {
     private final Ending first;
     private final Ending second;
     private final List<String> ignored;
-    private final Map<FieldOf, String> values;
-    private final Map<FieldOf, String> others;
+    private final Map<FieldKey, String> firstValues;
+    private final Map<FieldKey, String> secondValues;
 
     /** Derives the expected state from two fault-free runs. */
     public ExpectedEnding(Ending first, Ending second) {
@@ -35,17 +35,17 @@ public final class ExpectedEnding {
         this.first = first;
         this.second = second;
         this.ignored = List.copyOf(ignored);
-        this.values = values(itemsByLabel(first));
-        this.others = values(itemsByLabel(second));
+        this.firstValues = fieldValues(itemsByLabel(first));
+        this.secondValues = fieldValues(itemsByLabel(second));
     }
 
     /**
      * @param item the item's label, which is the same in every run
      */
-    private record FieldOf(String item, String path) implements Comparable<FieldOf> {
+    private record FieldKey(String item, String path) implements Comparable<FieldKey> {
 
         @Override
-        public int compareTo(FieldOf other) {
+        public int compareTo(FieldKey other) {
             int byItem = item.compareTo(other.item);
             return byItem == 0 ? path.compareTo(other.path) : byItem;
         }
@@ -60,18 +60,18 @@ public final class ExpectedEnding {
     public List<String> differences(Ending state) {
         Map<String, Item> expected = itemsByLabel(first);
         Map<String, Item> existing = itemsByLabel(state);
-        List<String> differences = new ArrayList<>(numbers(state));
+        List<String> differences = new ArrayList<>(countDifferences(state));
         if (differences.isEmpty()) {
-            List<String> missing = names(expected, existing);
+            List<String> missing = namesOnlyIn(expected, existing);
             if (!missing.isEmpty()) {
-                differences.add(
-                        String.join(", ", names(existing, expected)) + " instead of " + String.join(", ", missing));
+                differences.add(String.join(", ", namesOnlyIn(existing, expected)) + " instead of "
+                        + String.join(", ", missing));
             }
         }
-        Map<FieldOf, String> found = values(existing);
+        Map<FieldKey, String> found = fieldValues(existing);
         existing.forEach((label, item) -> {
             if (expected.containsKey(label)) {
-                differences.addAll(fields(label, item, found));
+                differences.addAll(fieldDifferences(label, item, found));
             }
         });
         differences.addAll(divergedFields(found));
@@ -79,7 +79,7 @@ public final class ExpectedEnding {
     }
 
     /** Describes the groups whose number of items differs. */
-    private List<String> numbers(Ending state) {
+    private List<String> countDifferences(Ending state) {
         Map<String, List<Item>> expected = itemsByGroup(first);
         Map<String, List<Item>> existing = itemsByGroup(state);
         return Stream.of(expected, existing)
@@ -101,38 +101,38 @@ public final class ExpectedEnding {
                 .toList();
     }
 
-    private List<String> fields(String label, Item item, Map<FieldOf, String> found) {
+    private List<String> fieldDifferences(String label, Item item, Map<FieldKey, String> found) {
         List<String> differences = new ArrayList<>();
-        Stream.of(values, found)
+        Stream.of(firstValues, found)
                 .flatMap(all -> all.keySet().stream())
                 .filter(of -> of.item().equals(label))
                 .distinct()
                 .sorted()
-                .filter(of -> Objects.equals(values.get(of), others.get(of)))
-                .filter(of -> !Objects.equals(values.get(of), found.get(of)))
+                .filter(of -> Objects.equals(firstValues.get(of), secondValues.get(of)))
+                .filter(of -> !Objects.equals(firstValues.get(of), found.get(of)))
                 .forEach(of -> differences.add(of
                         + (item.isSecret()
                                 ? " has a different value"
-                                : ": %s instead of %s".formatted(text(found.get(of)), text(values.get(of))))));
+                                : ": %s instead of %s".formatted(format(found.get(of)), format(firstValues.get(of))))));
         return differences;
     }
 
-    private static String text(@Nullable String value) {
+    private static String format(@Nullable String value) {
         return value == null ? "nothing" : "'" + value + "'";
     }
 
     /** Returns the fields that were equal to each other in both fault-free runs, but differ in this one. */
-    private List<String> divergedFields(Map<FieldOf, String> found) {
-        Map<String, FieldOf> leaders = new HashMap<>();
+    private List<String> divergedFields(Map<FieldKey, String> found) {
+        Map<String, FieldKey> leaders = new HashMap<>();
         List<String> diverged = new ArrayList<>();
-        for (Map.Entry<FieldOf, String> each : new TreeMap<>(values).entrySet()) {
-            FieldOf of = each.getKey();
+        for (Map.Entry<FieldKey, String> each : new TreeMap<>(firstValues).entrySet()) {
+            FieldKey of = each.getKey();
             String value = each.getValue();
-            String other = others.get(of);
+            String other = secondValues.get(of);
             if (other == null || value.equals(other)) {
                 continue;
             }
-            FieldOf leader = leaders.putIfAbsent(value + "\n" + other, of);
+            FieldKey leader = leaders.putIfAbsent(value + "\n" + other, of);
             if (leader != null
                     && found.containsKey(of)
                     && found.containsKey(leader)
@@ -144,7 +144,7 @@ public final class ExpectedEnding {
     }
 
     /** Returns the names of the items that are in {@code of} but not in {@code without}. */
-    private static List<String> names(Map<String, Item> of, Map<String, Item> without) {
+    private static List<String> namesOnlyIn(Map<String, Item> of, Map<String, Item> without) {
         return of.entrySet().stream()
                 .filter(each -> !without.containsKey(each.getKey()))
                 .map(each -> each.getValue().toString())
@@ -176,10 +176,10 @@ public final class ExpectedEnding {
                         each -> each.group().equals(item.group()) && each.name().equals(item.name()));
     }
 
-    private static Map<FieldOf, String> values(Map<String, Item> items) {
-        Map<FieldOf, String> values = new LinkedHashMap<>();
+    private static Map<FieldKey, String> fieldValues(Map<String, Item> items) {
+        Map<FieldKey, String> values = new LinkedHashMap<>();
         items.forEach((label, item) ->
-                item.fields().forEach((path, value) -> values.put(new FieldOf(label, path), value)));
+                item.fields().forEach((path, value) -> values.put(new FieldKey(label, path), value)));
         return values;
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** A snapshot of a test's beans before its first run, which is restored for each run. */
 public final class FirstState {
 
-    private final List<Runnable> steps = new ArrayList<>();
+    private final List<Runnable> restoreActions = new ArrayList<>();
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** Takes a deep snapshot of the beans' fields. */
@@ -29,7 +29,7 @@ public final class FirstState {
 
     /** Restores the snapshot. The beans must not be in use. */
     public void restore() {
-        steps.forEach(Runnable::run);
+        restoreActions.forEach(Runnable::run);
     }
 
     private void capture(@Nullable Object value) {
@@ -41,15 +41,15 @@ public final class FirstState {
             case Collection<?> all -> captureCollection(all);
             case AtomicInteger number -> {
                 int first = number.get();
-                steps.add(() -> number.set(first));
+                restoreActions.add(() -> number.set(first));
             }
             case AtomicLong number -> {
                 long first = number.get();
-                steps.add(() -> number.set(first));
+                restoreActions.add(() -> number.set(first));
             }
             case AtomicBoolean flag -> {
                 boolean first = flag.get();
-                steps.add(() -> flag.set(first));
+                restoreActions.add(() -> flag.set(first));
             }
             case AtomicReference<?> reference -> captureReference(reference);
             case Record ignored -> {}
@@ -60,7 +60,7 @@ public final class FirstState {
 
     private <K, V> void captureMap(Map<K, V> map) {
         Map<K, V> first = new LinkedHashMap<>(map);
-        steps.add(() -> {
+        restoreActions.add(() -> {
             if (!map.equals(first)) {
                 map.clear();
                 map.putAll(first);
@@ -71,7 +71,7 @@ public final class FirstState {
 
     private <E> void captureCollection(Collection<E> all) {
         List<E> first = new ArrayList<>(all);
-        steps.add(() -> {
+        restoreActions.add(() -> {
             if (!first.equals(new ArrayList<>(all))) {
                 all.clear();
                 all.addAll(first);
@@ -82,7 +82,7 @@ public final class FirstState {
 
     private <V> void captureReference(AtomicReference<V> reference) {
         V first = reference.get();
-        steps.add(() -> reference.set(first));
+        restoreActions.add(() -> reference.set(first));
         capture(first);
     }
 
@@ -90,9 +90,9 @@ public final class FirstState {
         if (!field.trySetAccessible()) {
             return;
         }
-        Object first = OutsideWorld.value(field, owner);
+        Object first = OutsideWorld.readField(field, owner);
         if (!Modifier.isFinal(field.getModifiers())) {
-            steps.add(() -> set(field, owner, first));
+            restoreActions.add(() -> set(field, owner, first));
         }
         capture(first);
     }

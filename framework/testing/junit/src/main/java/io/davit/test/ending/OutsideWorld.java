@@ -44,15 +44,15 @@ public final class OutsideWorld {
                 map.entrySet().stream()
                         .map(entry -> new Item(
                                 ENTRY + field,
-                                text(entry.getKey(), MAX_DEPTH),
-                                Map.of("", text(entry.getValue(), MAX_DEPTH)),
+                                describe(entry.getKey(), MAX_DEPTH),
+                                Map.of("", describe(entry.getValue(), MAX_DEPTH)),
                                 false))
                         .sorted(java.util.Comparator.comparing(Item::name))
                         .forEach(items::add);
             case Collection<?> all ->
-                all.forEach(each -> items.add(new Item(ENTRY + field, text(each, MAX_DEPTH), Map.of(), false)));
+                all.forEach(each -> items.add(new Item(ENTRY + field, describe(each, MAX_DEPTH), Map.of(), false)));
             default -> {
-                String text = text(value, MAX_DEPTH);
+                String text = describe(value, MAX_DEPTH);
                 if (!text.isEmpty()) {
                     items.add(new Item(field, "", Map.of("", text), false));
                 }
@@ -79,10 +79,10 @@ public final class OutsideWorld {
     }
 
     private static @Nullable Object read(Field field, Object bean) {
-        return field.trySetAccessible() ? value(field, bean) : null;
+        return field.trySetAccessible() ? readField(field, bean) : null;
     }
 
-    static @Nullable Object value(Field field, Object bean) {
+    static @Nullable Object readField(Field field, Object bean) {
         try {
             return field.get(bean);
         } catch (IllegalAccessException e) {
@@ -91,21 +91,22 @@ public final class OutsideWorld {
     }
 
     /** Returns an empty string for a value without describable state. */
-    private static String text(@Nullable Object value, int depth) {
+    private static String describe(@Nullable Object value, int depth) {
         if (depth < 0) {
             return "";
         }
         return switch (value) {
             case null -> "null";
-            case Optional<?> optional -> optional.map(each -> text(each, depth)).orElse("");
-            case AtomicReference<?> reference -> text(reference.get(), depth);
+            case Optional<?> optional ->
+                optional.map(each -> describe(each, depth)).orElse("");
+            case AtomicReference<?> reference -> describe(reference.get(), depth);
             case Map<?, ?> map ->
                 map.entrySet().stream()
-                        .map(entry -> text(entry.getKey(), depth - 1) + "=" + text(entry.getValue(), depth - 1))
+                        .map(entry -> describe(entry.getKey(), depth - 1) + "=" + describe(entry.getValue(), depth - 1))
                         .sorted()
                         .collect(Collectors.joining(", ", "{", "}"));
             case Collection<?> all ->
-                all.stream().map(each -> text(each, depth - 1)).collect(Collectors.joining(", ", "[", "]"));
+                all.stream().map(each -> describe(each, depth - 1)).collect(Collectors.joining(", ", "[", "]"));
             case CharSequence ignored -> value.toString();
             case Number ignored -> value.toString();
             case Boolean ignored -> value.toString();
@@ -115,14 +116,14 @@ public final class OutsideWorld {
             default -> {
                 if (value.getClass().isArray()) {
                     yield Stream.iterate(0, i -> i < Array.getLength(value), i -> i + 1)
-                            .map(i -> text(Array.get(value, i), depth - 1))
+                            .map(i -> describe(Array.get(value, i), depth - 1))
                             .collect(Collectors.joining(", ", "[", "]"));
                 }
                 if (isApplicationType(value.getClass())) {
                     yield depth == 0
                             ? ""
                             : fields(value.getClass()).stream()
-                                    .map(field -> field.getName() + "=" + text(read(field, value), depth - 1))
+                                    .map(field -> field.getName() + "=" + describe(read(field, value), depth - 1))
                                     .collect(Collectors.joining(", ", "(", ")"));
                 }
                 yield isValue(value.getClass()) ? value.toString() : "";

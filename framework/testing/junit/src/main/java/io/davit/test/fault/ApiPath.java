@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param namespace null for cluster-scoped kinds and for all namespaces
  * @param resource the plural resource name, such as {@code secrets}
  * @param name empty for a collection
- * @param part the subresource, or empty
+ * @param subresource the subresource, or empty
  * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-uris">Resource URIs</a>
  */
-record ApiPath(String apiVersion, @Nullable String namespace, String resource, String name, String part) {
+record ApiPath(String apiVersion, @Nullable String namespace, String resource, String name, String subresource) {
 
     /** Returns null for a non-resource path such as {@code /version}. */
     static @Nullable ApiPath of(String path) {

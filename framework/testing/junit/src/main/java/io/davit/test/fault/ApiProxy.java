@@ -83,7 +83,7 @@ public final class ApiProxy implements AutoCloseable {
     private final WriteReader reader;
     private final HttpServer httpServer;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final OpenWatches watches = new OpenWatches(this::touch);
+    private final OpenWatches watches = new OpenWatches(this::recordActivity);
     private final AtomicInteger inFlight = new AtomicInteger();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile FaultPlan plan;
@@ -91,7 +91,7 @@ public final class ApiProxy implements AutoCloseable {
     private volatile long lastActivity = System.nanoTime();
     private volatile long latency;
     private volatile boolean delaysEvents;
-    private volatile boolean dead;
+    private volatile boolean crashed;
 
     /**
      * The bearer token that the proxy requires, so that other local processes cannot use the operator's permissions.
@@ -180,12 +180,12 @@ public final class ApiProxy implements AutoCloseable {
 
     /** Returns whether the operator process has crashed. */
     public boolean isDead() {
-        return dead;
+        return crashed;
     }
 
     @Override
     public void close() {
-        dead = true;
+        crashed = true;
         watches.dropSilently();
         closed.countDown();
         httpServer.stop(0);
@@ -194,11 +194,11 @@ public final class ApiProxy implements AutoCloseable {
 
     /** Makes an external call of the process, or injects the planned fault at it. A crashed process makes no more calls. */
     public @Nullable Object call(String method, Key resource, Callable<@Nullable Object> call) throws Exception {
-        haltIfDead();
-        Fault fault = plan.meet(Write.call(method, resource, testNamespace));
+        haltIfCrashed();
+        Fault fault = plan.onWrite(Write.call(method, resource, testNamespace));
         if (fault == Fault.DEATH_BEFORE_CALL) {
-            die();
-            haltIfDead();
+            crash();
+            haltIfCrashed();
         } else if (fault == Fault.FAILED_CALL) {
             throw new ConnectException("Connection refused (injected fault)");
         }
@@ -210,10 +210,10 @@ public final class ApiProxy implements AutoCloseable {
         } finally {
             current.callEnded();
             if (fault == Fault.DEATH_AFTER_CALL) {
-                die();
+                crash();
             }
         }
-        haltIfDead();
+        haltIfCrashed();
         if (fault == Fault.LOST_RESULT) {
             throw new SocketTimeoutException("Read timed out (injected fault)");
         }
@@ -221,8 +221,8 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     /** Blocks a crashed process until it is closed, and then throws the exception that the runtime does not log. */
-    private void haltIfDead() {
-        if (dead) {
+    private void haltIfCrashed() {
+        if (crashed) {
             try {
                 closed.await();
             } catch (InterruptedException e) {
@@ -233,7 +233,7 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     private void handle(HttpExchange exchange) throws IOException {
-        if (dead) {
+        if (crashed) {
             return;
         }
         try {
@@ -251,7 +251,7 @@ public final class ApiProxy implements AutoCloseable {
                 try {
                     respond(exchange, body);
                 } finally {
-                    touch();
+                    recordActivity();
                     latency = Math.max(Math.min(lastActivity - startTime, MAX_LATENCY.toNanos()), latency / 2);
                     inFlight.decrementAndGet();
                 }
@@ -259,13 +259,13 @@ public final class ApiProxy implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
-            if (!dead) {
+            if (!crashed) {
                 exchange.close();
             }
         }
     }
 
-    private void touch() {
+    private void recordActivity() {
         lastActivity = System.nanoTime();
     }
 
@@ -284,9 +284,9 @@ public final class ApiProxy implements AutoCloseable {
                 exchange.getRequestURI(),
                 exchange.getRequestHeaders().getFirst("Content-Type"),
                 body);
-        Fault fault = write == null ? null : plan.meet(write);
+        Fault fault = write == null ? null : plan.onWrite(write);
         if (fault == Fault.DEATH_BEFORE) {
-            die();
+            crash();
             return;
         }
         if (fault == Fault.CONFLICT) {
@@ -298,21 +298,21 @@ public final class ApiProxy implements AutoCloseable {
                             + " cannot be fulfilled: the object has been modified; please apply your changes to the latest version and try again");
             return;
         }
-        disturb(fault, exchange.getRequestURI());
-        if (dead) {
+        disruptWatches(fault, exchange.getRequestURI());
+        if (crashed) {
             return;
         }
         HttpResponse<byte[]> response = send(exchange, body, BodyHandlers.ofByteArray());
         if (write != null && response.statusCode() < 300) {
             Write created = reader.withCreatedName(write, response.body());
-            plan.done(created);
+            plan.recordCompleted(created);
             observer.wrote(created, response.body());
         }
         if (fault == Fault.DEATH_AFTER) {
-            die();
+            crash();
         } else if (fault == Fault.LOST_ANSWER) {
             reject(exchange, 504, "Timeout", "Timeout: request did not complete within the allotted timeout");
-        } else if (!dead) {
+        } else if (!crashed) {
             boolean isList = exchange.getRequestMethod().equals("GET") && response.statusCode() == 200;
             reply(
                     exchange,
@@ -352,7 +352,7 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     /** Disrupts the watches until the operator has done all that it can without new events. */
-    private void disturb(@Nullable Fault fault, URI written) {
+    private void disruptWatches(@Nullable Fault fault, URI written) {
         if (fault == Fault.ENDED_WATCHES) {
             watches.closeAll();
         } else if (fault == Fault.LATE_WATCH || fault == Fault.EXPIRED_WATCHES) {
@@ -371,14 +371,14 @@ public final class ApiProxy implements AutoCloseable {
                     Thread.currentThread().interrupt();
                 }
                 watches.resume();
-                touch();
+                recordActivity();
                 delaysEvents = false;
             });
         }
     }
 
     private void watch(HttpExchange exchange) throws IOException, InterruptedException {
-        String request = objects(exchange.getRequestURI());
+        String request = watchKey(exchange.getRequestURI());
         if (watches.hasExpired(request)) {
             reject(exchange, 410, "Expired", "too old resource version");
             return;
@@ -399,21 +399,26 @@ public final class ApiProxy implements AutoCloseable {
         }
         UnreadableNeighbor neighbor = neighborAt(exchange);
         if (neighbor != null) {
-            exchange.getResponseBody().write(neighbor.event(since(exchange.getRequestURI()), testNamespace));
+            exchange.getResponseBody()
+                    .write(neighbor.event(startResourceVersion(exchange.getRequestURI()), testNamespace));
         }
-        watches.carry(
-                exchange, kind(exchange.getRequestURI()), request, since(exchange.getRequestURI()), response.body());
+        watches.forward(
+                exchange,
+                kind(exchange.getRequestURI()),
+                request,
+                startResourceVersion(exchange.getRequestURI()),
+                response.body());
     }
 
     /** Identifies a watch's objects, regardless of its starting {@code resourceVersion}. */
-    private static String objects(URI uri) {
+    private static String watchKey(URI uri) {
         return Stream.of(uri.getPath() + "&" + uri.getRawQuery())
                 .flatMap(all -> Stream.of(all.split("&")))
                 .filter(part -> part.startsWith("/") || part.contains("Selector="))
                 .collect(Collectors.joining("&"));
     }
 
-    private static long since(URI uri) {
+    private static long startResourceVersion(URI uri) {
         return Stream.of(uri.getRawQuery().split("&"))
                 .filter(part -> part.matches("resourceVersion=\\d{1,18}"))
                 .mapToLong(part -> Long.parseLong(part.substring(part.indexOf('=') + 1)))
@@ -428,12 +433,12 @@ public final class ApiProxy implements AutoCloseable {
                 : path.apiVersion() + "/" + server.kinds().of(path.apiVersion(), path.resource());
     }
 
-    private void die() {
+    private void crash() {
         synchronized (this) {
-            if (dead) {
+            if (crashed) {
                 return;
             }
-            dead = true;
+            crashed = true;
         }
         watches.dropSilently();
         observer.died();
@@ -441,7 +446,7 @@ public final class ApiProxy implements AutoCloseable {
 
     private <T> HttpResponse<T> send(HttpExchange exchange, byte[] body, BodyHandler<T> handler)
             throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(server.at(exchange.getRequestURI()))
+        HttpRequest.Builder request = HttpRequest.newBuilder(server.resolve(exchange.getRequestURI()))
                 .method(
                         exchange.getRequestMethod(),
                         body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));

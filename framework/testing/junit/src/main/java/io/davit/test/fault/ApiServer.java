@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 public final class ApiServer implements AutoCloseable {
 
     private final HttpClient client;
-    private final Config operators;
+    private final Config operatorConfig;
     private final String url;
     private final KindNames kinds;
 
-    private ApiServer(HttpClient client, Config operators, String url, KindNames kinds) {
+    private ApiServer(HttpClient client, Config operatorConfig, String url, KindNames kinds) {
         this.client = client;
-        this.operators = operators;
+        this.operatorConfig = operatorConfig;
         this.url = url;
         this.kinds = kinds;
     }
@@ -49,16 +49,18 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /** Resolves a request path against the API server's URL, which may have a path prefix. */
-    URI at(URI uri) {
+    URI resolve(URI uri) {
         return URI.create(url + uri.getRawPath() + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery()));
     }
 
     /** Returns the operators' Authorization header, or null if they use only a client certificate. */
     @Nullable
     String authorization() {
-        String token = operators.getOauthTokenProvider() != null
-                ? operators.getOauthTokenProvider().getToken()
-                : operators.getOauthToken() != null ? operators.getOauthToken() : operators.getAutoOAuthToken();
+        String token = operatorConfig.getOauthTokenProvider() != null
+                ? operatorConfig.getOauthTokenProvider().getToken()
+                : operatorConfig.getOauthToken() != null
+                        ? operatorConfig.getOauthToken()
+                        : operatorConfig.getAutoOAuthToken();
         return token == null ? null : "Bearer " + token;
     }
 

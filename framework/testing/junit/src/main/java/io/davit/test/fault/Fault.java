@@ -48,10 +48,10 @@ public enum Fault {
     /** An external call has its effect, but fails as if it had timed out. */
     LOST_RESULT("the result of %s is lost");
 
-    private final String text;
+    private final String description;
 
-    Fault(String text) {
-        this.text = text;
+    Fault(String description) {
+        this.description = description;
     }
 
     /** Whether it happens at a write of the operators. */
@@ -70,7 +70,7 @@ public enum Fault {
     }
 
     /** Describes the fault. Tests and seeds identify faults by this text, so it must not change. */
-    String at(String write, String kind) {
-        return text.formatted(write, kind);
+    String describe(String write, String kind) {
+        return description.formatted(write, kind);
     }
 }

@@ -112,17 +112,17 @@ public final class FaultPlan {
     }
 
     /** Records the write and returns the fault to inject at it. */
-    synchronized @Nullable Fault meet(Write write) {
+    synchronized @Nullable Fault onWrite(Write write) {
         writes.add(write);
         return planned != null
-                        && write.admits(planned.fault())
+                        && write.supports(planned.fault())
                         && planned.write().isEquivalentTo(write)
                         && ++matchCount == planned.nth()
                 ? planned.fault()
                 : null;
     }
 
-    synchronized void done(Write object) {
+    synchronized void recordCompleted(Write object) {
         objects.add(object);
     }
 }

@@ -19,7 +19,7 @@ final class OpenWatches {
     private static final int MAX_VERSION_LENGTH = 40;
     private static final Pattern VERSION = Pattern.compile("\"resourceVersion\":\"(\\d{1,18})\"");
 
-    private final Set<Open> open = new HashSet<>();
+    private final Set<OpenWatch> watches = new HashSet<>();
     /** One entry per watch, because several may have the same request. */
     private final List<String> expired = new ArrayList<>();
 
@@ -35,14 +35,14 @@ final class OpenWatches {
         this.onEvent = onEvent;
     }
 
-    private static final class Open {
+    private static final class OpenWatch {
 
         final String kind;
         final String request;
         final InputStream events;
         long deliveredRevision;
 
-        Open(String kind, String request, long deliveredRevision, InputStream events) {
+        OpenWatch(String kind, String request, long deliveredRevision, InputStream events) {
             this.kind = kind;
             this.request = request;
             this.deliveredRevision = deliveredRevision;
@@ -61,8 +61,9 @@ final class OpenWatches {
      * @param request identifies the watch, also across reconnects
      * @param since the starting {@code resourceVersion}
      */
-    void carry(HttpExchange exchange, String kind, String request, long since, InputStream events) throws IOException {
-        Open watch = new Open(kind, request, since, events);
+    void forward(HttpExchange exchange, String kind, String request, long since, InputStream events)
+            throws IOException {
+        OpenWatch watch = new OpenWatch(kind, request, since, events);
         add(watch);
         try {
             OutputStream client = exchange.getResponseBody();
@@ -92,20 +93,20 @@ final class OpenWatches {
      * Returns whether all unfiltered watches of a kind have delivered the events up to this {@code resourceVersion}.
      */
     synchronized boolean haveDelivered(String kind, long revision) {
-        return open.stream()
+        return watches.stream()
                 .filter(watch -> watch.kind.equals(kind) && !watch.hasSelector())
                 .allMatch(watch -> watch.deliveredRevision >= revision);
     }
 
     /** Returns the last delivered {@code resourceVersion} of each watch, sorted. */
     synchronized long[] revisions() {
-        return open.stream()
+        return watches.stream()
                 .mapToLong(watch -> watch.deliveredRevision)
                 .sorted()
                 .toArray();
     }
 
-    private synchronized void deliver(Open watch, String events) {
+    private synchronized void deliver(OpenWatch watch, String events) {
         VERSION.matcher(events)
                 .results()
                 .forEach(match ->
@@ -119,13 +120,13 @@ final class OpenWatches {
 
     /** Closes all watches. */
     synchronized void closeAll() {
-        open.forEach(watch -> closeAll(watch.events));
+        watches.forEach(watch -> closeAll(watch.events));
     }
 
     /** Closes all watches and blocks new ones until {@link #resume}. Each then gets 410 Gone. */
     synchronized void expire() {
         closed = true;
-        open.forEach(watch -> expired.add(watch.request));
+        watches.forEach(watch -> expired.add(watch.request));
         closeAll();
     }
 
@@ -162,16 +163,16 @@ final class OpenWatches {
         }
     }
 
-    private synchronized void add(Open watch) {
-        open.add(watch);
+    private synchronized void add(OpenWatch watch) {
+        watches.add(watch);
         if (muted) {
             closeAll(watch.events);
         }
     }
 
     /** @return whether the operator must not notice */
-    private synchronized boolean remove(Open watch) {
-        open.remove(watch);
+    private synchronized boolean remove(OpenWatch watch) {
+        watches.remove(watch);
         return muted;
     }
 

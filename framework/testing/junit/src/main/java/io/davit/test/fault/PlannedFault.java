@@ -23,8 +23,8 @@ public record PlannedFault(Fault fault, Write write, int nth) {
         for (Fault fault : Fault.values()) {
             List<Write> before = new ArrayList<>();
             for (Write created :
-                    first.stream().filter(each -> each.admits(fault)).toList()) {
-                Write write = second.contains(created) ? created : created.ofAnyName();
+                    first.stream().filter(each -> each.supports(fault)).toList()) {
+                Write write = second.contains(created) ? created : created.withAnyName();
                 before.add(created);
                 all.add(new PlannedFault(fault, write, (int)
                         before.stream().filter(write::isEquivalentTo).count()));
@@ -44,7 +44,7 @@ public record PlannedFault(Fault fault, Write write, int nth) {
      */
     @Override
     public String toString() {
-        return fault.at((nth == 1 ? "" : "the " + ordinal() + " ") + "'" + write + "'", write.kind());
+        return fault.describe((nth == 1 ? "" : "the " + ordinal() + " ") + "'" + write + "'", write.kind());
     }
 
     private String ordinal() {

@@ -39,12 +39,12 @@ public record Write(
     }
 
     /** Returns whether the fault can be injected here. */
-    boolean admits(Fault fault) {
+    boolean supports(Fault fault) {
         return verb.equals(CALL) ? fault.isAtCall() : fault.isAtWrite();
     }
 
     /** Returns this write with a wildcard name, for names that are random. */
-    Write ofAnyName() {
+    Write withAnyName() {
         return new Write(verb, part, apiVersion, kind, namespace, ANY);
     }
 
@@ -55,7 +55,7 @@ public record Write(
 
     /** Returns whether the other write corresponds to this one, in this run or another. */
     boolean isEquivalentTo(Write other) {
-        return equals(other) || (name.equals(ANY) && equals(other.ofAnyName()));
+        return equals(other) || (name.equals(ANY) && equals(other.withAnyName()));
     }
 
     /** Returns a description such as {@code apply Secret login} or {@code apply status of Schema shop}. */

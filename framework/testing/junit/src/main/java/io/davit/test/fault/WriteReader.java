@@ -44,11 +44,11 @@ final class WriteReader {
         }
         return new Write(
                 verb(method, contentType),
-                path.part(),
+                path.subresource(),
                 path.apiVersion(),
                 kind,
-                path.namespace() == null ? null : neutral(path.namespace()),
-                neutral(name));
+                path.namespace() == null ? null : normalizeName(path.namespace()),
+                normalizeName(name));
     }
 
     /** Returns the write with the object name from the response. */
@@ -62,7 +62,7 @@ final class WriteReader {
                 write.apiVersion(),
                 write.kind(),
                 write.namespace(),
-                neutral(name(response)));
+                normalizeName(name(response)));
     }
 
     private static String verb(String method, @Nullable String contentType) {
@@ -83,7 +83,7 @@ final class WriteReader {
         }
     }
 
-    private String neutral(String name) {
+    private String normalizeName(String name) {
         return name.replace(testNamespace, Write.HOME);
     }
 }

@@ -41,7 +41,7 @@ class BelievesItsCache implements Reconciler<Order> {
     @Override
     public UpdateControl<Order> reconcile(Order order, Context<Order> context) throws InterruptedException {
         if (context.getSecondaryResources(ConfigMap.class).isEmpty()) {
-            context.getClient().resource(Invoices.numbered(order)).create();
+            context.getClient().resource(Invoices.withGeneratedName(order)).create();
         }
         if (context.getSecondaryResources(Secret.class).isEmpty()) {
             context.getClient().resource(key(order)).serverSideApply();

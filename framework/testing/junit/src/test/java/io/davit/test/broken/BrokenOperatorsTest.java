@@ -37,7 +37,7 @@ class BrokenOperatorsTest {
     static LauncherSession session;
 
     @BeforeAll
-    static void open() {
+    static void openSession() {
         session = LauncherFactory.openSession();
     }
 
@@ -67,7 +67,7 @@ class BrokenOperatorsTest {
         return messages;
     }
 
-    private static Order order(TestCluster cluster) {
+    private static Order applyOrder(TestCluster cluster) {
         Order order = cluster.apply(ORDER);
         return cluster.await(Order.class, order.name(), it -> it.getStatus() != null);
     }
@@ -77,7 +77,7 @@ class BrokenOperatorsTest {
 
         @ExploreFaults
         void createsAnInvoice(TestCluster cluster) {
-            order(cluster);
+            applyOrder(cluster);
         }
     }
 
@@ -108,7 +108,7 @@ class BrokenOperatorsTest {
 
         @ExploreFaults("the watch is late to tell of 'create ConfigMap tea-*'")
         void createsAnInvoice(TestCluster cluster) {
-            order(cluster);
+            applyOrder(cluster);
         }
     }
 
@@ -132,7 +132,7 @@ class BrokenOperatorsTest {
 
         @ExploreFaults
         void releasesWhatWasReserved(TestCluster cluster) {
-            Order order = order(cluster);
+            Order order = applyOrder(cluster);
             cluster.delete(order);
             cluster.awaitDeleted(order);
         }
@@ -148,7 +148,7 @@ class BrokenOperatorsTest {
 
         @ExploreFaults
         void createsAnInvoice(TestCluster cluster) {
-            order(cluster);
+            applyOrder(cluster);
         }
     }
 
@@ -172,7 +172,7 @@ class BrokenOperatorsTest {
 
         @ExploreFaults
         void sendsTheItem(KubernetesClient client) {
-            order(cluster);
+            applyOrder(cluster);
             assertThat(client.resources(Order.class).withName("tea").get()).isNotNull();
         }
     }
@@ -240,7 +240,7 @@ class BrokenOperatorsTest {
     abstract static class Restarting {
 
         @ExploreFaults(atWrites = false, include = OptionalFault.RESTART_BETWEEN_CHANGES)
-        void changesTheOrder(TestCluster cluster) {
+        void reconcilesAnUpdatedOrder(TestCluster cluster) {
             cluster.awaitReady(cluster.apply(ORDER));
             cluster.awaitReady(cluster.apply(ORDER.replace("item: tea", "item: coffee")));
         }
@@ -261,7 +261,7 @@ class BrokenOperatorsTest {
                 value = "the operator restarts before the 2nd 'apply Order tea' of the test",
                 disposable = "StatefulSet")
         void acceptsTheLoss(TestCluster cluster) {
-            changesTheOrder(cluster);
+            reconcilesAnUpdatedOrder(cluster);
         }
     }
 
@@ -293,8 +293,8 @@ class BrokenOperatorsTest {
     static class Remembering {
 
         @ExploreFaults
-        void takesTheOrder(TestCluster cluster) {
-            order(cluster);
+        void reconcilesANewOrder(TestCluster cluster) {
+            applyOrder(cluster);
         }
     }
 
@@ -311,8 +311,8 @@ class BrokenOperatorsTest {
     static class Changing {
 
         @ExploreFaults(atWrites = false, include = OptionalFault.RESTART_BETWEEN_CHANGES)
-        void changesTheOrder(TestCluster cluster) {
-            order(cluster);
+        void reconcilesAnUpdatedOrder(TestCluster cluster) {
+            applyOrder(cluster);
             cluster.apply(ORDER.replace("item: tea", "item: coffee"));
         }
     }
@@ -329,8 +329,8 @@ class BrokenOperatorsTest {
     static class NeverChanging {
 
         @ExploreFaults(include = OptionalFault.RESTART_BETWEEN_CHANGES)
-        void takesTheOrder(TestCluster cluster) {
-            order(cluster);
+        void reconcilesANewOrder(TestCluster cluster) {
+            applyOrder(cluster);
         }
     }
 
@@ -345,7 +345,7 @@ class BrokenOperatorsTest {
 
         @ExploreFaults("dependents are restored from a backup at the end of the test")
         void createsALogin(TestCluster cluster) {
-            order(cluster);
+            applyOrder(cluster);
         }
     }
 
@@ -360,8 +360,8 @@ class BrokenOperatorsTest {
     static class Reading {
 
         @ExploreFaults("a list has an unreadable Order")
-        void takesTheOrder(TestCluster cluster) {
-            order(cluster);
+        void reconcilesANewOrder(TestCluster cluster) {
+            applyOrder(cluster);
         }
     }
 
@@ -375,8 +375,8 @@ class BrokenOperatorsTest {
     static class CleaningUp {
 
         @Test
-        void leavesItsOrderToTheCleanUp(TestCluster cluster) {
-            order(cluster);
+        void leavesItsResourceForTestCleanup(TestCluster cluster) {
+            applyOrder(cluster);
         }
     }
 

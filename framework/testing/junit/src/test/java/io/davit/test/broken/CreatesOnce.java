@@ -16,7 +16,7 @@ class CreatesOnce implements Reconciler<Order> {
         if (order.getStatus() != null) {
             return UpdateControl.noUpdate();
         }
-        context.getClient().resource(Invoices.numbered(order)).create();
+        context.getClient().resource(Invoices.withGeneratedName(order)).create();
         order.setStatus(new Order.Status("done"));
         return UpdateControl.patchStatus(order);
     }

@@ -22,7 +22,7 @@ final class Invoices {
     }
 
     /** The server completes the name. */
-    static ConfigMap numbered(Order order) {
+    static ConfigMap withGeneratedName(Order order) {
         return new ConfigMapBuilder(of(order))
                 .editMetadata()
                 .withGenerateName(order.name() + "-")

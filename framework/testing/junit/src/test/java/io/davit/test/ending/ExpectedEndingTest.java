@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ExpectedEndingTest {
 
-    static Item map(String name, String color) {
+    static Item configMap(String name, String color) {
         return new Item("ConfigMap", name, Map.of(".data.colour", color), false);
     }
 
@@ -23,34 +23,35 @@ class ExpectedEndingTest {
     }
 
     /** In a namespace of its own. */
-    static Ending end(String homeNamespace, Item... items) {
+    static Ending finalState(String homeNamespace, Item... items) {
         return Ending.of(Arrays.asList(items), homeNamespace);
     }
 
     @Test
     void acceptsAnIdenticalFinalState() {
         ExpectedEnding expected = new ExpectedEnding(
-                end("run-1", map("sea", "blue of run-1"), login("a")),
-                end("run-2", map("sea", "blue of run-2"), login("b")));
-        assertThat(expected.differences(end("run-3", map("sea", "blue of run-3"), login("c"))))
+                finalState("run-1", configMap("sea", "blue of run-1"), login("a")),
+                finalState("run-2", configMap("sea", "blue of run-2"), login("b")));
+        assertThat(expected.differences(finalState("run-3", configMap("sea", "blue of run-3"), login("c"))))
                 .isEmpty();
     }
 
     @Test
     void countsObjectsWithRandomNames() {
-        ExpectedEnding expected =
-                new ExpectedEnding(end("run-1", map("sea-x", "blue")), end("run-2", map("sea-y", "blue")));
-        assertThat(expected.differences(end("run-3", map("sea-z", "blue")))).isEmpty();
-        assertThat(expected.differences(end("run-3", map("sea-z", "blue"), map("sea-u", "blue"))))
+        ExpectedEnding expected = new ExpectedEnding(
+                finalState("run-1", configMap("sea-x", "blue")), finalState("run-2", configMap("sea-y", "blue")));
+        assertThat(expected.differences(finalState("run-3", configMap("sea-z", "blue"))))
+                .isEmpty();
+        assertThat(expected.differences(finalState("run-3", configMap("sea-z", "blue"), configMap("sea-u", "blue"))))
                 .containsExactly("ConfigMap: 2 instead of 1 (sea-z, sea-u)");
-        assertThat(expected.differences(end("run-3", map("sea-z", "red"))))
+        assertThat(expected.differences(finalState("run-3", configMap("sea-z", "red"))))
                 .containsExactly("one ConfigMap .data.colour: 'red' instead of 'blue'");
     }
 
     @Test
     void ignoresOnlyTheNamedFields() {
-        Ending defaultValue = end("run-1", map("sea", "blue"));
-        Ending other = end("run-2", map("sea", "red"));
+        Ending defaultValue = finalState("run-1", configMap("sea", "blue"));
+        Ending other = finalState("run-2", configMap("sea", "red"));
 
         assertThat(new ExpectedEnding(defaultValue, defaultValue, List.of("data")).differences(other))
                 .isEmpty();
@@ -62,35 +63,37 @@ class ExpectedEndingTest {
 
     @Test
     void reportsMissingObjects() {
-        ExpectedEnding expected =
-                new ExpectedEnding(end("run-1", map("sea", "blue")), end("run-2", map("sea", "blue")));
-        assertThat(expected.differences(end("run-3"))).containsExactly("ConfigMap: 0 instead of 1");
-        assertThat(expected.differences(end("run-3", map("sky", "blue"))))
+        ExpectedEnding expected = new ExpectedEnding(
+                finalState("run-1", configMap("sea", "blue")), finalState("run-2", configMap("sea", "blue")));
+        assertThat(expected.differences(finalState("run-3"))).containsExactly("ConfigMap: 0 instead of 1");
+        assertThat(expected.differences(finalState("run-3", configMap("sky", "blue"))))
                 .containsExactly("ConfigMap sky instead of ConfigMap sea");
     }
 
     @Test
     void redactsSecrets() {
-        ExpectedEnding expected = new ExpectedEnding(end("run-1", login("hush")), end("run-2", login("hush")));
-        assertThat(expected.differences(end("run-3", login("quiet"))))
+        ExpectedEnding expected =
+                new ExpectedEnding(finalState("run-1", login("hush")), finalState("run-2", login("hush")));
+        assertThat(expected.differences(finalState("run-3", login("quiet"))))
                 .containsExactly("Secret login .data.password has a different value");
     }
 
     @Test
     void detectsEqualValuesThatDiverge() {
-        ExpectedEnding expected =
-                new ExpectedEnding(end("run-1", login("a"), user("a")), end("run-2", login("b"), user("b")));
-        assertThat(expected.differences(end("run-3", login("c"), user("c")))).isEmpty();
-        assertThat(expected.differences(end("run-3", login("c"), user("d"))))
+        ExpectedEnding expected = new ExpectedEnding(
+                finalState("run-1", login("a"), user("a")), finalState("run-2", login("b"), user("b")));
+        assertThat(expected.differences(finalState("run-3", login("c"), user("c"))))
+                .isEmpty();
+        assertThat(expected.differences(finalState("run-3", login("c"), user("d"))))
                 .containsExactly("Secret login .data.password and entry of Database.users login are no longer equal");
     }
 
     @Test
     void ignoresTimes() {
         ExpectedEnding expected = new ExpectedEnding(
-                end("run-1", map("sea", "since 2026-01-01T10:00:00Z")),
-                end("run-2", map("sea", "since 2026-01-01T10:00:00Z")));
-        assertThat(expected.differences(end("run-3", map("sea", "since 2027-01-01T10:00:00.5Z"))))
+                finalState("run-1", configMap("sea", "since 2026-01-01T10:00:00Z")),
+                finalState("run-2", configMap("sea", "since 2026-01-01T10:00:00Z")));
+        assertThat(expected.differences(finalState("run-3", configMap("sea", "since 2027-01-01T10:00:00.5Z"))))
                 .isEmpty();
     }
 

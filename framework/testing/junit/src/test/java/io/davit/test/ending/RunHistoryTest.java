@@ -32,7 +32,7 @@ class RunHistoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Secret", "ConfigMap"})
-    void reportsOneMoreReplacementOfAGeneratedValue(String kind) {
+    void reportsAnExtraReplacementOfAGeneratedValue(String kind) {
         Consumer<RunHistory> generate = run -> run.written(item(kind, "db", ".data.key", UUID.randomUUID()), "");
 
         assertThat(reported(generate.andThen(generate), run -> {})).isEmpty();
@@ -48,7 +48,7 @@ class RunHistoryTest {
     }
 
     @Test
-    void reportsADeletionOnlyIfTheObjectReturns() {
+    void reportsADeletionOnlyIfTheObjectIsRecreated() {
         Item claim = item("PersistentVolumeClaim", "data-a", ".spec.volumeMode", "Block");
         Consumer<RunHistory> create = run -> run.written(claim, "data-");
         Consumer<RunHistory> delete = run -> run.deleted(claim.group(), claim.name());
@@ -86,7 +86,7 @@ class RunHistoryTest {
     }
 
     @Test
-    void acceptsTheUsualRemovalUnderAnotherGeneratedId() {
+    void acceptsABaselineRemovalWithAnotherGeneratedId() {
         Consumer<RunHistory> openAndClose = run -> {
             run.outside(List.of(item("entry of Bank.accounts", UUID.randomUUID().toString(), "", "shop")), false);
             run.outside(List.of(), false);

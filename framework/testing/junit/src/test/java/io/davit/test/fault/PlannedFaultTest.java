@@ -34,11 +34,11 @@ class PlannedFaultTest {
     @Test
     void firesOnlyOnce() {
         FaultPlan plan = new FaultPlan(new PlannedFault(Fault.CONFLICT, write("apply", "login"), 2));
-        assertThat(plan.meet(write("apply", "login"))).isNull();
-        assertThat(plan.meet(write("apply", "key"))).isNull();
+        assertThat(plan.onWrite(write("apply", "login"))).isNull();
+        assertThat(plan.onWrite(write("apply", "key"))).isNull();
         assertThat(plan.isDone()).isFalse();
-        assertThat(plan.meet(write("apply", "login"))).isEqualTo(Fault.CONFLICT);
-        assertThat(plan.meet(write("apply", "login"))).isNull();
+        assertThat(plan.onWrite(write("apply", "login"))).isEqualTo(Fault.CONFLICT);
+        assertThat(plan.onWrite(write("apply", "login"))).isNull();
         assertThat(plan.isDone()).isTrue();
         assertThat(plan.writes()).hasSize(4);
     }

@@ -8,13 +8,13 @@ import org.springframework.stereotype.Component;
 @Component
 public class Harbour {
 
-    private final List<String> left = new CopyOnWriteArrayList<>();
+    private final List<String> departed = new CopyOnWriteArrayList<>();
 
-    void left(String ship) {
-        left.add(ship);
+    void recordDeparture(String ship) {
+        departed.add(ship);
     }
 
-    List<String> left() {
-        return left;
+    List<String> recordDeparture() {
+        return departed;
     }
 }

@@ -51,6 +51,6 @@ class Ships {
 
     @Cleanup
     void leave(Ship ship) {
-        harbour.left(Resources.name(ship));
+        harbour.recordDeparture(Resources.name(ship));
     }
 }

@@ -29,6 +29,6 @@ class ShipsTest {
         cluster.await(ConfigMap.class, "barge", it -> true);
         cluster.delete(ship);
         cluster.awaitDeleted(ship);
-        assertThat(harbour.left()).containsExactly("barge");
+        assertThat(harbour.recordDeparture()).containsExactly("barge");
     }
 }

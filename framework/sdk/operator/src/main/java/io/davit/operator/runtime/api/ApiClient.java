@@ -44,13 +44,13 @@ public final class ApiClient {
     /** The response size above which a list continues with smaller pages. */
     private static final long PAGE_BYTES = 4 << 20;
 
-    static final String APPLY = "application/apply-patch+yaml";
-    private static final String MERGE = "application/merge-patch+json";
+    static final String APPLY_PATCH = "application/apply-patch+yaml";
+    private static final String MERGE_PATCH = "application/merge-patch+json";
     private static final String JSON = "application/json";
 
     private final RequestSender requests;
     private final KubernetesJson json;
-    private final AppliedFields applied;
+    private final AppliedFields appliedFields;
     private final Reachability reachability;
     private final Map<CacheId, EchoDecoder<?>> echoDecoders;
     private final @Nullable String cacheManager;
@@ -77,7 +77,7 @@ public final class ApiClient {
             @Nullable String cacheManager) {
         this.requests = requests;
         this.json = json;
-        this.applied = new AppliedFields(json.mapper());
+        this.appliedFields = new AppliedFields(json.mapper());
         this.reachability = reachability;
         this.echoDecoders = echoDecoders;
         this.cacheManager = cacheManager;
@@ -95,7 +95,7 @@ public final class ApiClient {
 
     /** Returns a copy that sends only its reads to the API server. */
     public ApiClient writingTo(WriteHandler handler) {
-        return new ApiClient(requests.writingTo(handler), json, reachability, echoDecoders, cacheManager);
+        return new ApiClient(requests.withWriteHandler(handler), json, reachability, echoDecoders, cacheManager);
     }
 
     /**
@@ -136,7 +136,7 @@ public final class ApiClient {
         String path = kind.path(
                 metadata.path("namespace").asText(null), metadata.path("name").asText());
         String query = "?force=true&fieldManager=" + encode(manager) + (mode == Mode.DRY_RUN ? "&dryRun=All" : "");
-        return observed(patch(path + query, APPLY, object, kind), manager);
+        return observed(patch(path + query, APPLY_PATCH, object, kind), manager);
     }
 
     /** Applies the status subresource. */
@@ -145,18 +145,18 @@ public final class ApiClient {
         String path = kind.path(
                 metadata.path("namespace").asText(null), metadata.path("name").asText());
         String query = "/status?force=true&fieldManager=" + encode(manager);
-        return observed(patch(path + query, APPLY, object, kind), manager);
+        return observed(patch(path + query, APPLY_PATCH, object, kind), manager);
     }
 
     /** Sends a JSON merge patch. */
     public <T extends HasMetadata> T merge(Kind<T> kind, ObjectMeta of, ObjectNode patch, String manager) {
         String path = kind.path(of.getNamespace(), of.getName()) + "?fieldManager=" + encode(manager);
-        return observed(patch(path, MERGE, patch, kind), manager);
+        return observed(patch(path, MERGE_PATCH, patch, kind), manager);
     }
 
     private <T extends HasMetadata> T patch(String path, String contentType, ObjectNode body, Kind<T> kind) {
         EchoDecoder<T> echoes = echoDecoder(kind.type());
-        RequestSender.Reading<T> reading =
+        RequestSender.BodyParser<T> reading =
                 echoes == null ? bodyDecoder(kind) : response -> echoes.decode(response, 0, response.length);
         Supplier<T> request =
                 () -> requests.parse("PATCH", path, requests.sendForBytes("PATCH", path, contentType, body), reading);
@@ -174,7 +174,7 @@ public final class ApiClient {
                         observed(decoder(type).decodeForCache(source, offset, length), id.manager())));
     }
 
-    private <T extends HasMetadata> RequestSender.Reading<T> bodyDecoder(Kind<T> kind) {
+    private <T extends HasMetadata> RequestSender.BodyParser<T> bodyDecoder(Kind<T> kind) {
         return body -> decoder(kind.type()).decode(body, 0, body.length);
     }
 
@@ -309,7 +309,7 @@ public final class ApiClient {
         String next = "";
         ListPage<T> page;
         do {
-            String part = page(path, limit, next);
+            String part = pagePath(path, limit, next);
             page = requests.readCompressed(
                     part, acceptHeader(type, "List"), body -> ListPage.read(body, json.mapper(), type));
             long bytes = 1;
@@ -331,7 +331,7 @@ public final class ApiClient {
         String next = "";
         ListMeta metadata;
         do {
-            try (InputStream body = open(page(path, PAGE_SIZE, next), acceptHeader(type, "List"))) {
+            try (InputStream body = open(pagePath(path, PAGE_SIZE, next), acceptHeader(type, "List"))) {
                 metadata = ListStream.read(body, json.mapper(), type, action);
             }
             next = Objects.requireNonNullElse(metadata.getContinue(), "");
@@ -339,8 +339,8 @@ public final class ApiClient {
         return metadata.getResourceVersion();
     }
 
-    private static String page(String path, long limit, String next) {
-        return with(path, "limit=" + limit + (next.isEmpty() ? "" : "&continue=" + encode(next)));
+    private static String pagePath(String path, long limit, String next) {
+        return withQuery(path, "limit=" + limit + (next.isEmpty() ? "" : "&continue=" + encode(next)));
     }
 
     /**
@@ -353,7 +353,7 @@ public final class ApiClient {
         String query = "watch=true&allowWatchBookmarks=true&resourceVersion=%s&timeoutSeconds=%d"
                 .formatted(encode(revision), time.toSeconds());
         return new WatchStream<>(
-                requests.stream(with(path, query), acceptHeader(type, ""), time),
+                requests.stream(withQuery(path, query), acceptHeader(type, ""), time),
                 json.mapper(),
                 type,
                 echoDecoder(type));
@@ -365,7 +365,7 @@ public final class ApiClient {
                 : JSON;
     }
 
-    private static String with(String path, String query) {
+    private static String withQuery(String path, String query) {
         return path + (path.contains("?") ? "&" : "?") + query;
     }
 
@@ -380,7 +380,7 @@ public final class ApiClient {
         List<ManagedFieldsEntry> managedFields = meta.getManagedFields();
         if (managedFields != null && !managedFields.isEmpty()) {
             meta.setManagedFields(null); // first, because the digest serializes the object
-            meta.recordApplied(applied.digest(object, managedFields, manager));
+            meta.recordApplied(appliedFields.digest(object, managedFields, manager));
         }
         return object;
     }

@@ -36,7 +36,7 @@ final class AppliedFields {
     /** Returns the digest of the fields that the manager applied, or 0 if there are none. */
     long digest(HasMetadata object, List<ManagedFieldsEntry> managedFields, String manager) {
         Map<String, Object> fields = fields(managedFields, manager);
-        return fields == null ? 0 : Digest.of(part(json.valueToTree(object), fields));
+        return fields == null ? 0 : Digest.of(extract(json.valueToTree(object), fields));
     }
 
     private static @Nullable Map<String, Object> fields(List<ManagedFieldsEntry> entries, String manager) {
@@ -53,12 +53,12 @@ final class AppliedFields {
 
     /** Returns the value restricted to the given {@code FieldsV1} set. */
     @SuppressWarnings("unchecked")
-    JsonNode part(JsonNode value, Map<String, Object> fields) {
+    JsonNode extract(JsonNode value, Map<String, Object> fields) {
         if (fields.isEmpty() || (fields.size() == 1 && fields.containsKey(".") && !value.isContainerNode())) {
             return value;
         }
         if (value.isArray()) {
-            return items(value, fields);
+            return extractItems(value, fields);
         }
         ObjectNode object = NODES.objectNode();
         fields.forEach((path, below) -> {
@@ -66,7 +66,7 @@ final class AppliedFields {
                 String name = path.substring(2);
                 JsonNode field = value.get(name);
                 if (field != null) {
-                    object.set(name, part(field, (Map<String, Object>) below));
+                    object.set(name, extract(field, (Map<String, Object>) below));
                 }
             }
         });
@@ -77,7 +77,7 @@ final class AppliedFields {
      * Returns the items selected by path elements such as {@code k:{"name":"web"}} and {@code v:"a"}, in list order.
      */
     @SuppressWarnings("unchecked")
-    private JsonNode items(JsonNode list, Map<String, Object> fields) {
+    private JsonNode extractItems(JsonNode list, Map<String, Object> fields) {
         Map<JsonNode, Map<String, Object>> applied = new HashMap<>();
         Set<String> keys = new TreeSet<>();
         fields.forEach((path, below) -> {
@@ -93,7 +93,7 @@ final class AppliedFields {
         for (JsonNode item : list) {
             Map<String, Object> below = applied.get(keys.isEmpty() ? item : key(item, keys));
             if (below != null) {
-                items.add(part(item, below));
+                items.add(extract(item, below));
             }
         }
         return items;

@@ -21,7 +21,9 @@ public final class CachedJson {
         json.get(json.position(), source);
         try (JsonParser parser = ObjectDecoder.parser(source, source.length)) {
             parser.nextToken();
-            if (!enter(parser, "metadata") || !enter(parser, "managedFields") || !parser.isExpectedStartArrayToken()) {
+            if (!moveToField(parser, "metadata")
+                    || !moveToField(parser, "managedFields")
+                    || !parser.isExpectedStartArrayToken()) {
                 return source;
             }
             int start = (int) parser.currentTokenLocation().getByteOffset() + 1;
@@ -37,7 +39,7 @@ public final class CachedJson {
     }
 
     /** Moves from the start of an object to the value of one of its fields, and returns whether there is one. */
-    private static boolean enter(JsonParser parser, String field) throws IOException {
+    private static boolean moveToField(JsonParser parser, String field) throws IOException {
         if (!parser.hasToken(JsonToken.START_OBJECT)) {
             return false;
         }

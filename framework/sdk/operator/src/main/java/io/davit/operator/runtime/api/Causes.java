@@ -26,7 +26,7 @@ public final class Causes {
         List<String> messages = new ArrayList<>();
         boolean connecting = chain(failure).anyMatch(ConnectException.class::isInstance);
         chain(failure)
-                .filter(each -> !wrapsOnly(each))
+                .filter(each -> !isPlainWrapper(each))
                 .map(each -> message(each, connecting))
                 .forEach(text -> {
                     if (messages.stream().noneMatch(previous -> previous.contains(text))) {
@@ -39,7 +39,7 @@ public final class Causes {
     /** Like {@link #describe}, after the class name of the first exception that is more than a wrapper. */
     public static String summarize(Throwable failure) {
         String type = chain(failure)
-                .filter(each -> !wrapsOnly(each) || each instanceof ConnectException)
+                .filter(each -> !isPlainWrapper(each) || each instanceof ConnectException)
                 .findFirst()
                 .orElse(failure)
                 .getClass()
@@ -48,7 +48,7 @@ public final class Causes {
         return description.equals(type) ? type : type + ": " + description;
     }
 
-    private static boolean wrapsOnly(Throwable failure) {
+    private static boolean isPlainWrapper(Throwable failure) {
         String message = failure.getMessage();
         Throwable cause = failure.getCause();
         return cause != null && (message == null || message.equals(cause.toString()));
@@ -75,7 +75,7 @@ public final class Causes {
     }
 
     /** Passes an error that was caught to the thread's uncaught exception handler, which may end the process. */
-    public static void report(Throwable error) {
+    public static void reportUncaught(Throwable error) {
         Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), error);
     }
 

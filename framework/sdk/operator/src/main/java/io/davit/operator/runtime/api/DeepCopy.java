@@ -24,7 +24,7 @@ public final class DeepCopy {
         }
         if (object.getMetadata() instanceof ObservedMeta observed) {
             ObservedMeta meta = ObservedMeta.of(copy);
-            meta.status(observed.conditions(), observed.observedGeneration());
+            meta.recordStatus(observed.conditions(), observed.observedGeneration());
             meta.recordApplied(observed.appliedDigest());
         }
         return copy;

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  */
 final class Durations {
 
-    private static final Pattern PART =
+    private static final Pattern COMPONENT_PATTERN =
             Pattern.compile("([0-9]{1,19}(?:\\.[0-9]{0,19})?|\\.[0-9]{1,19}) ?([A-Za-zµμ]{1,20}) ?");
 
     private Durations() {}
@@ -35,13 +35,13 @@ final class Durations {
             return Optional.of(Duration.ZERO);
         }
         Duration sum = Duration.ZERO;
-        Matcher part = PART.matcher(text);
+        Matcher part = COMPONENT_PATTERN.matcher(text);
         try {
             do {
                 if (!part.region(start, text.length()).lookingAt()) {
                     return Optional.empty();
                 }
-                sum = sum.plus(times(new BigDecimal(part.group(1)), unit(part.group(2))));
+                sum = sum.plus(multiply(new BigDecimal(part.group(1)), parseUnit(part.group(2))));
                 start = part.end();
             } while (start < text.length());
         } catch (ParseException | ArithmeticException e) {
@@ -51,7 +51,7 @@ final class Durations {
     }
 
     /** Resolves a unit with fabric8's parser, which supports neither signs nor fractions. */
-    private static Duration unit(String name) throws ParseException {
+    private static Duration parseUnit(String name) throws ParseException {
         String canonical = switch (name) {
             case "μs" -> "us";
             case "hr" -> "h";
@@ -61,7 +61,7 @@ final class Durations {
         return io.fabric8.kubernetes.api.model.Duration.parse("1" + canonical).getDuration();
     }
 
-    private static Duration times(BigDecimal count, Duration unit) {
+    private static Duration multiply(BigDecimal count, Duration unit) {
         BigDecimal seconds = count.multiply(BigDecimal.valueOf(unit.toNanos(), 9));
         return Duration.ofSeconds(
                 seconds.toBigInteger().longValueExact(),

@@ -27,7 +27,7 @@ final class EchoDecoder<T> {
     private record Decoded<T>(ByteBuffer json, T object) {}
 
     private final Decoder<T> decoder;
-    private final AtomicInteger writes = new AtomicInteger();
+    private final AtomicInteger inFlightWrites = new AtomicInteger();
     private final Lock lock = new ReentrantLock();
     private final Deque<Decoded<T>> unmatched = new ArrayDeque<>();
     private final AtomicInteger unmatchedBytes = new AtomicInteger();
@@ -38,17 +38,17 @@ final class EchoDecoder<T> {
 
     /** Runs a write, which must also decode its response. */
     T write(Supplier<T> request) {
-        writes.incrementAndGet();
+        inFlightWrites.incrementAndGet();
         try {
             return request.get();
         } finally {
-            writes.decrementAndGet();
+            inFlightWrites.decrementAndGet();
         }
     }
 
     /** Returns whether a watch event may be that of a write. */
     boolean isExpecting() {
-        return writes.get() > 0 || unmatchedBytes.get() > 0;
+        return inFlightWrites.get() > 0 || unmatchedBytes.get() > 0;
     }
 
     /** Keeps a reference to the array. The lock covers decoding, because both copies usually arrive together. */
@@ -69,7 +69,7 @@ final class EchoDecoder<T> {
                 }
             }
             T object = decoder.decode(source, offset, size);
-            if (writes.get() > 0) {
+            if (inFlightWrites.get() > 0) {
                 unmatched.add(new Decoded<>(json, object));
                 unmatchedBytes.addAndGet(size);
                 while (unmatchedBytes.get() > MAX_BYTES) {

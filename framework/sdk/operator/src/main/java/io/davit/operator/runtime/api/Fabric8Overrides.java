@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Fabric8Overrides extends JacksonAnnotationIntrospector {
 
     private static final long serialVersionUID = 1;
-    private static final String FABRIC8 = "io.fabric8.";
+    private static final String FABRIC8_PACKAGE = "io.fabric8.";
 
     @Override
     public @Nullable Object findDeserializer(Annotated annotated) {
@@ -37,14 +37,16 @@ final class Fabric8Overrides extends JacksonAnnotationIntrospector {
             return declared;
         }
         if (annotated instanceof AnnotatedMember member) {
-            return isOpaque(member.getDeclaringClass()) ? Raw.class : declared;
+            return isOpaque(member.getDeclaringClass()) ? RawDeserializer.class : declared;
         }
         Class<?> type = annotated.getRawType();
         if (type == HasMetadata.class || type == KubernetesResource.class) {
-            return new Embedded(null);
+            return new EmbeddedResourceDeserializer(null);
         }
         // A class inherits the annotation from KubernetesResource, and would be read as some other class.
-        return type.isInterface() || type.getName().startsWith(FABRIC8) || HasMetadata.class.isAssignableFrom(type)
+        return type.isInterface()
+                        || type.getName().startsWith(FABRIC8_PACKAGE)
+                        || HasMetadata.class.isAssignableFrom(type)
                 ? declared
                 : null;
     }
@@ -61,7 +63,7 @@ final class Fabric8Overrides extends JacksonAnnotationIntrospector {
     /** Watch events and admission requests carry objects that the server has validated. */
     private static boolean isOpaque(Class<?> owner) {
         return owner != WatchEvent.class
-                && owner.getName().startsWith(FABRIC8)
+                && owner.getName().startsWith(FABRIC8_PACKAGE)
                 && !owner.getPackageName().contains(".admission.");
     }
 
@@ -69,7 +71,7 @@ final class Fabric8Overrides extends JacksonAnnotationIntrospector {
      * Keeps a {@code RawExtension} field of a built-in kind raw, such as the parameters of a ResourceClaim. fabric8 decodes it by its {@code kind},
      * which fails or changes it if it only resembles that kind.
      */
-    static final class Raw extends JsonDeserializer<RawExtension> {
+    static final class RawDeserializer extends JsonDeserializer<RawExtension> {
         @Override
         public RawExtension deserialize(JsonParser parser, DeserializationContext context) throws IOException {
             return new RawExtension(context.readValue(parser, Object.class));
@@ -77,22 +79,23 @@ final class Fabric8Overrides extends JacksonAnnotationIntrospector {
     }
 
     /** Reads a resource in a spec as its kind or else, since the API server validates only its metadata, as a generic one. */
-    private static final class Embedded extends JsonDeserializer<Object> implements ContextualDeserializer {
+    private static final class EmbeddedResourceDeserializer extends JsonDeserializer<Object>
+            implements ContextualDeserializer {
 
-        private final @Nullable JsonDeserializer<Object> byKind;
+        private final @Nullable JsonDeserializer<Object> kindDeserializer;
 
-        Embedded(@Nullable JsonDeserializer<Object> byKind) {
-            this.byKind = byKind;
+        EmbeddedResourceDeserializer(@Nullable JsonDeserializer<Object> kindDeserializer) {
+            this.kindDeserializer = kindDeserializer;
         }
 
         @Override
         public JsonDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property)
                 throws JsonMappingException {
-            JsonDeserializer<Object> found = byKind(context);
+            JsonDeserializer<Object> found = findKindDeserializer(context);
             boolean inSpec = property != null
                     && property.getMember() != null
-                    && !property.getMember().getDeclaringClass().getName().startsWith(FABRIC8);
-            return inSpec ? new Embedded(found) : found;
+                    && !property.getMember().getDeclaringClass().getName().startsWith(FABRIC8_PACKAGE);
+            return inSpec ? new EmbeddedResourceDeserializer(found) : found;
         }
 
         @Override
@@ -100,15 +103,18 @@ final class Fabric8Overrides extends JacksonAnnotationIntrospector {
             JsonNode tree = context.readTree(parser);
             try (JsonParser treeParser = tree.traverse(parser.getCodec())) {
                 treeParser.nextToken();
-                return byKind(context).deserialize(treeParser, context);
+                return findKindDeserializer(context).deserialize(treeParser, context);
             } catch (JsonMappingException e) {
                 return context.readTreeAsValue(tree, GenericKubernetesResource.class);
             }
         }
 
         /** The client's own instance, which knows the kinds that were registered with it. */
-        private JsonDeserializer<Object> byKind(DeserializationContext context) throws JsonMappingException {
-            return byKind != null ? byKind : context.deserializerInstance(null, KubernetesDeserializer.class);
+        private JsonDeserializer<Object> findKindDeserializer(DeserializationContext context)
+                throws JsonMappingException {
+            return kindDeserializer != null
+                    ? kindDeserializer
+                    : context.deserializerInstance(null, KubernetesDeserializer.class);
         }
     }
 }

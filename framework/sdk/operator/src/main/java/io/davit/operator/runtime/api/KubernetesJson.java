@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 public final class KubernetesJson {
 
     private static final String CONDITIONS = "conditions";
-    static final String GENERATION = "observedGeneration";
+    static final String OBSERVED_GENERATION = "observedGeneration";
     private static final int BUFFER_POOL_SIZE = 16;
     private static final boolean HAS_JACKSON_3 =
             KubernetesJson.class.getResource("/tools/jackson/databind/JsonNode.class") != null;
@@ -66,9 +66,9 @@ public final class KubernetesJson {
         mapper.setAnnotationIntrospector(new Fabric8Overrides());
         mapper.addHandler(new StatusFields());
         SimpleModule module = new SimpleModule("davit");
-        module.setDeserializerModifier(new Readers());
+        module.setDeserializerModifier(new DeserializerModifier());
         module.addDeserializer(String.class, new SharedStrings());
-        module.addDeserializer(Void.class, new NoStatus());
+        module.addDeserializer(Void.class, new VoidStatusDeserializer());
         if (HAS_JACKSON_3) {
             Jackson3Trees.addTo(module);
         }
@@ -108,7 +108,7 @@ public final class KubernetesJson {
                 Object beanOrClass,
                 String name)
                 throws IOException {
-            if (name.equals(CONDITIONS) || name.equals(GENERATION)) {
+            if (name.equals(CONDITIONS) || name.equals(OBSERVED_GENERATION)) {
                 context.setAttribute(name, parser.readValueAsTree());
             } else {
                 parser.skipChildren();
@@ -121,7 +121,7 @@ public final class KubernetesJson {
      * Reads the status of a {@code CustomResource<Spec, Void>}, which has no status class but still has the framework's
      * status fields.
      */
-    private static final class NoStatus extends JsonDeserializer<@Nullable Void> {
+    private static final class VoidStatusDeserializer extends JsonDeserializer<@Nullable Void> {
 
         @Override
         public @Nullable Void deserialize(JsonParser parser, DeserializationContext context) throws IOException {
@@ -135,7 +135,7 @@ public final class KubernetesJson {
         }
     }
 
-    private static final class Readers extends BeanDeserializerModifier {
+    private static final class DeserializerModifier extends BeanDeserializerModifier {
 
         private static final long serialVersionUID = 1;
 
@@ -180,11 +180,11 @@ public final class KubernetesJson {
         @Override
         public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
             context.setAttribute(CONDITIONS, null);
-            context.setAttribute(GENERATION, null);
+            context.setAttribute(OBSERVED_GENERATION, null);
             Object read = super.deserialize(parser, context);
             if (read instanceof CustomResource<?, ?> resource && resource.getMetadata() != null) {
-                ObservedMeta.of(resource)
-                        .status(conditions(parser, context), generation((JsonNode) context.getAttribute(GENERATION)));
+                ObservedMeta.of(resource).recordStatus(conditions(parser, context), generation((JsonNode)
+                        context.getAttribute(OBSERVED_GENERATION)));
             }
             return read;
         }

@@ -37,7 +37,7 @@ record ListPage<T>(ListMeta metadata, List<T> items, List<ByteBuffer> sources) {
             // Decoding each item on its own parses it twice, so only a page that needs it pays for that.
             ObjectDecoder<T> decoder = new ObjectDecoder<>(json, type);
             try (JsonParser from = ObjectDecoder.parser(body, body.length)) {
-                return read(from, body, json, () -> decoder.next(from, body));
+                return read(from, body, json, () -> decoder.decodeNext(from, body));
             }
         }
     }
@@ -49,7 +49,7 @@ record ListPage<T>(ListMeta metadata, List<T> items, List<ByteBuffer> sources) {
         ListMeta metadata = forEachItem(from, json, () -> {
             JsonLocation start = from.currentTokenLocation();
             items.add(item.read());
-            sources.add(ObjectDecoder.since(start, from, body));
+            sources.add(ObjectDecoder.consumedSince(start, from, body));
         });
         return new ListPage<>(metadata, items, sources);
     }

@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
 /** Reads a page of a list response as it arrives, and holds one item in memory at a time. */
 final class ListStream {
 
-    private static final JsonFactory COPIES = JsonFactory.builder()
+    private static final JsonFactory JSON_FACTORY = JsonFactory.builder()
             .streamWriteConstraints(StreamWriteConstraints.builder()
                     .maxNestingDepth(Integer.MAX_VALUE)
                     .build())
@@ -42,7 +42,7 @@ final class ListStream {
 
     private static byte[] copy(JsonParser from) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator to = COPIES.createGenerator(bytes)) {
+        try (JsonGenerator to = JSON_FACTORY.createGenerator(bytes)) {
             to.copyCurrentStructure(from);
         }
         return bytes.toByteArray();

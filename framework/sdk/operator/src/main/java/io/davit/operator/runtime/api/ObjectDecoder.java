@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class ObjectDecoder<T extends HasMetadata> {
 
     /** The API server accepts deeper nesting and longer names and numbers than Jackson does by default. */
-    private static final JsonFactory UNLIMITED = JsonFactory.builder()
+    private static final JsonFactory UNLIMITED_JSON_FACTORY = JsonFactory.builder()
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(Integer.MAX_VALUE)
@@ -57,24 +57,24 @@ final class ObjectDecoder<T extends HasMetadata> {
         this.type = type;
     }
 
-    /** A parser that can {@linkplain #next find the end} of any object. */
+    /** A parser that can {@linkplain #decodeNext find the end} of any object. */
     static JsonParser parser(byte[] source, int length) throws IOException {
-        return UNLIMITED.createParser(source, 0, length);
+        return UNLIMITED_JSON_FACTORY.createParser(source, 0, length);
     }
 
     static JsonParser parser(InputStream source) throws IOException {
-        return UNLIMITED.createParser(source);
+        return UNLIMITED_JSON_FACTORY.createParser(source);
     }
 
     /** Decodes the object that starts at the parser's current token, and moves the parser to its end. */
-    T next(JsonParser from, byte[] source) throws IOException {
+    T decodeNext(JsonParser from, byte[] source) throws IOException {
         int start = (int) from.currentTokenLocation().getByteOffset();
         from.skipChildren();
         return decode(source, start, (int) from.currentLocation().getByteOffset() - start);
     }
 
     /** Returns a view of what the parser has consumed since the location. */
-    static ByteBuffer since(JsonLocation start, JsonParser from, byte[] source) {
+    static ByteBuffer consumedSince(JsonLocation start, JsonParser from, byte[] source) {
         int offset = (int) start.getByteOffset();
         return ByteBuffer.wrap(source, offset, (int) from.currentLocation().getByteOffset() - offset);
     }
@@ -84,9 +84,9 @@ final class ObjectDecoder<T extends HasMetadata> {
         try {
             return json.readValue(source, offset, length, type);
         } catch (IOException | RuntimeException | StackOverflowError e) {
-            try (JsonParser from = UNLIMITED.createParser(source, offset, length)) {
+            try (JsonParser from = UNLIMITED_JSON_FACTORY.createParser(source, offset, length)) {
                 from.nextToken();
-                if (tree(from, 0) instanceof ObjectNode tree
+                if (readTree(from, 0) instanceof ObjectNode tree
                         && tree.path("metadata").isObject()) {
                     return placeholder(tree, e);
                 }
@@ -98,7 +98,7 @@ final class ObjectDecoder<T extends HasMetadata> {
     /** Like {@link #decode}, but skips {@link UpdatedFields}. */
     T decodeForCache(byte[] source, int offset, int length) throws IOException {
         try {
-            return UpdatedFields.skippedBy(json.readerFor(type)).readValue(source, offset, length);
+            return UpdatedFields.configure(json.readerFor(type)).readValue(source, offset, length);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             return decode(source, offset, length);
         }
@@ -173,7 +173,7 @@ final class ObjectDecoder<T extends HasMetadata> {
         return true;
     }
 
-    private static JsonNode tree(JsonParser from, int depth) throws IOException {
+    private static JsonNode readTree(JsonParser from, int depth) throws IOException {
         if (depth > MAX_DEPTH) {
             from.skipChildren();
             return NODES.nullNode();
@@ -183,14 +183,14 @@ final class ObjectDecoder<T extends HasMetadata> {
                 ObjectNode object = NODES.objectNode();
                 for (String name = from.nextFieldName(); name != null; name = from.nextFieldName()) {
                     from.nextToken();
-                    object.set(name, tree(from, depth + 1));
+                    object.set(name, readTree(from, depth + 1));
                 }
                 yield object;
             }
             case START_ARRAY -> {
                 ArrayNode array = NODES.arrayNode();
                 while (from.nextToken() != JsonToken.END_ARRAY) {
-                    array.add(tree(from, depth + 1));
+                    array.add(readTree(from, depth + 1));
                 }
                 yield array;
             }

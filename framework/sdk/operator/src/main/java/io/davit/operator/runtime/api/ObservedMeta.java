@@ -66,7 +66,7 @@ public final class ObservedMeta extends ObjectMeta {
         return appliedDigest;
     }
 
-    void status(List<Condition> newConditions, @Nullable Long generation) {
+    void recordStatus(List<Condition> newConditions, @Nullable Long generation) {
         conditions = newConditions;
         observedGeneration = generation;
     }

@@ -31,7 +31,7 @@ public final class Placeholders {
                     DeserializationConfig config, BeanDescription description, JsonDeserializer<?> deserializer) {
                 Class<?> type = description.getBeanClass();
                 return types.contains(type)
-                        ? new OrPlaceholder(deserializer, json.mapper(), type.asSubclass(HasMetadata.class))
+                        ? new PlaceholderDeserializer(deserializer, json.mapper(), type.asSubclass(HasMetadata.class))
                         : deserializer;
             }
         };
@@ -40,22 +40,23 @@ public final class Placeholders {
         return new KubernetesSerialization(mapper, true);
     }
 
-    private static final class OrPlaceholder extends DelegatingDeserializer {
+    private static final class PlaceholderDeserializer extends DelegatingDeserializer {
 
         private static final long serialVersionUID = 1;
 
-        private final ObjectMapper strict;
+        private final ObjectMapper strictMapper;
         private final Class<? extends HasMetadata> type;
 
-        OrPlaceholder(JsonDeserializer<?> delegate, ObjectMapper strict, Class<? extends HasMetadata> type) {
+        PlaceholderDeserializer(
+                JsonDeserializer<?> delegate, ObjectMapper strictMapper, Class<? extends HasMetadata> type) {
             super(delegate);
-            this.strict = strict;
+            this.strictMapper = strictMapper;
             this.type = type;
         }
 
         @Override
         protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> delegate) {
-            return new OrPlaceholder(delegate, strict, type);
+            return new PlaceholderDeserializer(delegate, strictMapper, type);
         }
 
         @Override
@@ -64,8 +65,8 @@ public final class Placeholders {
             try (JsonParser buffered = object.asParserOnFirstToken()) {
                 return super.deserialize(buffered, context);
             } catch (IOException | RuntimeException e) {
-                byte[] source = strict.writeValueAsBytes(object);
-                return new ObjectDecoder<>(strict, type).decode(source, 0, source.length);
+                byte[] source = strictMapper.writeValueAsBytes(object);
+                return new ObjectDecoder<>(strictMapper, type).decode(source, 0, source.length);
             }
         }
     }

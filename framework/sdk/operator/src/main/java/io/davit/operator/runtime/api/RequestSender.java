@@ -28,7 +28,7 @@ record RequestSender(
         HttpClient singleRetryClient,
         ObjectMapper json,
         Duration timeout,
-        @Nullable WriteHandler writes) {
+        @Nullable WriteHandler writeHandler) {
 
     private static final String JSON = "application/json";
 
@@ -45,10 +45,10 @@ record RequestSender(
     }
 
     RequestSender withClient(KubernetesClient other) {
-        return new RequestSender(other, withSingleRetry(other), json, timeout, writes);
+        return new RequestSender(other, withSingleRetry(other), json, timeout, writeHandler);
     }
 
-    RequestSender writingTo(WriteHandler handler) {
+    RequestSender withWriteHandler(WriteHandler handler) {
         return new RequestSender(client, singleRetryClient, json, timeout, handler);
     }
 
@@ -57,7 +57,7 @@ record RequestSender(
     }
 
     /** Accepts gzip, as client-go does: the API server compresses large responses, which saves decrypting them. */
-    <R> R readCompressed(String path, String accept, Reading<R> reading) {
+    <R> R readCompressed(String path, String accept, BodyParser<R> reading) {
         byte[] body = exchange(
                 client.getHttpClient(), "GET", path, request(path, accept).header("Accept-Encoding", "gzip"));
         return parse("GET", path, body, bytes -> reading.read(decompress(bytes)));
@@ -74,11 +74,11 @@ record RequestSender(
     }
 
     /** Parses a response body. */
-    interface Reading<R> {
+    interface BodyParser<R> {
         R read(byte[] body) throws IOException;
     }
 
-    <R> R read(String path, String accept, Reading<R> reading) {
+    <R> R read(String path, String accept, BodyParser<R> reading) {
         return parse("GET", path, read(path, accept), reading);
     }
 
@@ -91,12 +91,12 @@ record RequestSender(
      * @return the raw response body
      */
     byte[] sendForBytes(String method, String path, String contentType, @Nullable Object body) {
-        if (writes != null) {
-            return serialize(method, path, writes.handle(method, path, contentType, json.valueToTree(body)))
+        if (writeHandler != null) {
+            return serialize(method, path, writeHandler.handle(method, path, contentType, json.valueToTree(body)))
                     .getBytes(StandardCharsets.UTF_8);
         }
         HttpRequest.Builder request = request(path, JSON).method(method, contentType, serialize(method, path, body));
-        if (contentType.equals(ApiClient.APPLY)) {
+        if (contentType.equals(ApiClient.APPLY_PATCH)) {
             // The client retries each 500 for many seconds, during which an invalid object would hold a worker.
             try {
                 return exchange(singleRetryClient, method, path, request);
@@ -126,9 +126,9 @@ record RequestSender(
             return response.body();
         }
         try (InputStream body = response.body()) {
-            throw rejected("GET", path, response.code(), body.readAllBytes());
+            throw toException("GET", path, response.code(), body.readAllBytes());
         } catch (IOException e) {
-            throw rejected("GET", path, response.code(), new byte[0]);
+            throw toException("GET", path, response.code(), new byte[0]);
         }
     }
 
@@ -149,7 +149,7 @@ record RequestSender(
         }
     }
 
-    <R> R parse(String method, String path, byte[] body, Reading<R> reading) {
+    <R> R parse(String method, String path, byte[] body, BodyParser<R> reading) {
         try {
             return reading.read(body);
         } catch (IOException e) {
@@ -161,7 +161,7 @@ record RequestSender(
     private byte[] exchange(HttpClient http, String method, String path, HttpRequest.Builder request) {
         HttpResponse<byte[]> response = awaitResponse(http, method, path, request, timeout, byte[].class);
         if (!response.isSuccessful()) {
-            throw rejected(method, path, response.code(), response.body());
+            throw toException(method, path, response.code(), response.body());
         }
         return response.body();
     }
@@ -185,7 +185,7 @@ record RequestSender(
             if (cause instanceof KubernetesClientException rejected && rejected.getCode() > 0) {
                 throw rejected;
             }
-            Causes.findOutOfMemoryError(cause).ifPresent(Causes::report);
+            Causes.findOutOfMemoryError(cause).ifPresent(Causes::reportUncaught);
             throw new KubernetesClientException(method + " " + path + " failed: " + Causes.describe(cause), cause);
         } catch (TimeoutException e) {
             throw new KubernetesClientException(method + " " + path + " timed out after " + timeout, e);
@@ -195,7 +195,7 @@ record RequestSender(
         }
     }
 
-    private KubernetesClientException rejected(String method, String path, int code, byte @Nullable [] body) {
+    private KubernetesClientException toException(String method, String path, int code, byte @Nullable [] body) {
         try {
             Status status = json.readValue(body == null ? new byte[0] : decompress(body), Status.class);
             if (status.getMessage() != null) {

@@ -35,10 +35,10 @@ final class SchemaFormats extends BeanDeserializerModifier {
 
     private static final Map<Class<?>, Function<String, Optional<?>>> PARSERS = Map.of(
             Duration.class, Durations::parse,
-            OffsetDateTime.class, SchemaFormats::dateTime,
-            Instant.class, text -> dateTime(text).map(OffsetDateTime::toInstant),
-            ZonedDateTime.class, text -> dateTime(text).map(OffsetDateTime::toZonedDateTime),
-            Date.class, text -> dateTime(text).map(time -> Date.from(time.toInstant())));
+            OffsetDateTime.class, SchemaFormats::parseDateTime,
+            Instant.class, text -> parseDateTime(text).map(OffsetDateTime::toInstant),
+            ZonedDateTime.class, text -> parseDateTime(text).map(OffsetDateTime::toZonedDateTime),
+            Date.class, text -> parseDateTime(text).map(time -> Date.from(time.toInstant())));
 
     @Override
     public JsonDeserializer<?> modifyDeserializer(
@@ -47,7 +47,7 @@ final class SchemaFormats extends BeanDeserializerModifier {
         return parser == null ? deserializer : new Reader(parser, deserializer);
     }
 
-    private static Optional<OffsetDateTime> dateTime(String text) {
+    private static Optional<OffsetDateTime> parseDateTime(String text) {
         Matcher parts = DATE_TIME.matcher(text);
         if (!parts.matches()) {
             return Optional.empty();

@@ -31,7 +31,7 @@ final class StatusProperty extends SettableBeanProperty.Delegating {
         TokenBuffer status = context.bufferAsCopyOfValue(parser);
         if (isDefault(status)) {
             context.setAttribute(
-                    KubernetesJson.GENERATION, context.getNodeFactory().numberNode(UNOBSERVED));
+                    KubernetesJson.OBSERVED_GENERATION, context.getNodeFactory().numberNode(UNOBSERVED));
             return;
         }
         try (JsonParser buffered = status.asParserOnFirstToken()) {
@@ -41,7 +41,7 @@ final class StatusProperty extends SettableBeanProperty.Delegating {
 
     private static boolean isDefault(TokenBuffer status) throws IOException {
         try (JsonParser parser = status.asParserOnFirstToken()) {
-            return KubernetesJson.GENERATION.equals(parser.nextFieldName())
+            return KubernetesJson.OBSERVED_GENERATION.equals(parser.nextFieldName())
                     && parser.nextLongValue(0) == UNOBSERVED
                     && parser.nextToken() == JsonToken.END_OBJECT;
         }

@@ -21,7 +21,7 @@ final class UpdatedFields extends DelegatingDeserializer {
         super(delegate);
     }
 
-    static ObjectReader skippedBy(ObjectReader reader) {
+    static ObjectReader configure(ObjectReader reader) {
         return reader.withAttribute(UpdatedFields.class, true);
     }
 

@@ -64,7 +64,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     /** Nothing has changed up to this revision. */
     public record Bookmark<T extends HasMetadata>(String revision) implements Event<T> {}
 
-    private interface ObjectReading<T> {
+    private interface ObjectParser<T> {
         T read() throws IOException;
     }
 
@@ -79,17 +79,17 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     private final LineReader lines;
     private final ObjectMapper json;
     private final Supplier<ObjectReader> objects;
-    private final @Nullable EchoDecoder<T> echoes;
+    private final @Nullable EchoDecoder<T> echoDecoder;
     private final ObjectDecoder<T> decoder;
     private boolean truncated;
 
-    WatchStream(InputStream source, ObjectMapper json, Class<T> kind, @Nullable EchoDecoder<T> echoes) {
+    WatchStream(InputStream source, ObjectMapper json, Class<T> kind, @Nullable EchoDecoder<T> echoDecoder) {
         this.source = source;
         this.lines = new LineReader(source);
         this.json = json;
-        this.echoes = echoes;
+        this.echoDecoder = echoDecoder;
         // Creating a reader introspects the class, which an idle watch never needs.
-        this.objects = SingletonSupplier.of(() -> UpdatedFields.skippedBy(json.readerFor(kind)));
+        this.objects = SingletonSupplier.of(() -> UpdatedFields.configure(json.readerFor(kind)));
         this.decoder = new ObjectDecoder<>(json, kind);
     }
 
@@ -123,11 +123,13 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
 
     private @Nullable Event<T> decode(byte[] line) {
         try (JsonParser from = json.createParser(line)) {
-            Event<T> echo = echoes != null && echoes.isExpecting() ? decodeEcho(line, echoes) : null;
-            return echo != null ? echo : event(from, line, () -> objects.get().readValue(from));
+            Event<T> echo = echoDecoder != null && echoDecoder.isExpecting() ? decodeEcho(line, echoDecoder) : null;
+            return echo != null
+                    ? echo
+                    : readEvent(from, line, () -> objects.get().readValue(from));
         } catch (IOException | RuntimeException | StackOverflowError first) {
             try (JsonParser from = ObjectDecoder.parser(line, line.length)) {
-                return event(from, line, () -> decoder.next(from, line));
+                return readEvent(from, line, () -> decoder.decodeNext(from, line));
             } catch (IOException e) {
                 throw new UncheckedIOException("the server sent a malformed watch event", e);
             }
@@ -150,7 +152,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     }
 
     /** Reads the fields in the order in which every API server writes them: first the type, then the object. Null for a blank line. */
-    private @Nullable Event<T> event(JsonParser from, byte[] line, ObjectReading<T> object) throws IOException {
+    private @Nullable Event<T> readEvent(JsonParser from, byte[] line, ObjectParser<T> object) throws IOException {
         if (from.nextToken() == null) {
             return null;
         }
@@ -164,10 +166,10 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
                     event = switch (type) {
                         case "ADDED", "MODIFIED" -> {
                             JsonLocation start = from.currentTokenLocation();
-                            yield new Upserted<>(object.read(), ObjectDecoder.since(start, from, line));
+                            yield new Upserted<>(object.read(), ObjectDecoder.consumedSince(start, from, line));
                         }
                         case "DELETED" -> new Deleted<>(object.read());
-                        case "ERROR" -> throw problem(json.readValue(from, Status.class));
+                        case "ERROR" -> throw toException(json.readValue(from, Status.class));
                         // Parsed as a tree, so that an idle watch never triggers introspection of the kind's class.
                         default ->
                             new Bookmark<>(json.<JsonNode>readTree(from)
@@ -183,7 +185,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
         return event;
     }
 
-    private static KubernetesClientException problem(Status status) {
+    private static KubernetesClientException toException(Status status) {
         return new KubernetesClientException(
                 status.getMessage(), Objects.requireNonNullElse(status.getCode(), 500), status);
     }

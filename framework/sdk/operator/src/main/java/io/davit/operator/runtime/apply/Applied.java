@@ -7,9 +7,9 @@ import java.util.List;
  * The result of applying an object.
  *
  * @param object the live object
- * @param fields the first few changed fields
+ * @param changedFields the first few changed fields
  */
-public record Applied<T extends HasMetadata>(T object, Outcome outcome, List<String> fields) {
+public record Applied<T extends HasMetadata>(T object, Outcome outcome, List<String> changedFields) {
 
     /** Whether something was written. */
     public enum Outcome {

@@ -83,24 +83,25 @@ public final class Applier {
             return new Applied<>(live, Applied.Outcome.UNCHANGED, List.of());
         }
         ApplyHistory before = histories.get(cacheKey);
-        if (before == null && matchesOnTheServer(kind, manifest, live)) {
+        if (before == null && matchesOnServer(kind, manifest, live)) {
             recordApply(cacheKey, manifest.digest(), digestOf(live), false);
             return new Applied<>(live, Applied.Outcome.UNCHANGED, List.of());
         }
         List<String> fields = FieldDiff.between(manifest.tree(), api.tree(live));
         if (before != null && before.isLoop(MAX_WRITES, System.nanoTime())) {
-            throw new WriteLoopException(cause(kind, manifest, before, fields, method));
+            throw new WriteLoopException(describeCause(kind, manifest, before, fields, method));
         }
-        ObjectNode body =
-                decidedFrom == null ? manifest.onlyFor(live) : manifest.onlyIf(decidedVersion(decidedFrom, live));
+        ObjectNode body = decidedFrom == null
+                ? manifest.withUidOf(live)
+                : manifest.withResourceVersion(baseResourceVersion(decidedFrom, live));
         T response;
         try {
-            response = change(kind, body, live, informerCache);
+            response = update(kind, body, live, informerCache);
         } catch (KubernetesClientException e) {
-            Optional<String> strategy = StrategyChange.neededFor(e, manifest);
+            Optional<String> strategy = StrategyChange.findStrategyField(e, manifest);
             if (strategy.isPresent()) {
                 StrategyChange.perform(api, live, strategy.get(), manifest, metadata.operator());
-                response = change(kind, manifest.onlyFor(live), live, informerCache);
+                response = update(kind, manifest.withUidOf(live), live, informerCache);
             } else if (settings.recreate() && Recreation.isForImmutableField(e)) {
                 Manifest replacement = manifests.write(desired, key, resource, settings, null, method);
                 T created = recreate(kind, replacement, live, resource, settings, informerCache);
@@ -132,7 +133,7 @@ public final class Applier {
     /**
      * Returns the {@code resourceVersion} on which the desired state is based, so that a newer one is not overwritten.
      */
-    private static <T extends HasMetadata> String decidedVersion(List<T> decidedFrom, T live) {
+    private static <T extends HasMetadata> String baseResourceVersion(List<T> decidedFrom, T live) {
         return decidedFrom.stream()
                 .filter(object -> Key.of(object).equals(Key.of(live)))
                 .map(object -> object.getMetadata().getResourceVersion())
@@ -146,10 +147,10 @@ public final class Applier {
             return true;
         }
         ApplyHistory history = histories.get(cacheKey);
-        return history != null && history.desired() == manifest.digest() && history.appliedDigest() == applied;
+        return history != null && history.desiredDigest() == manifest.digest() && history.appliedDigest() == applied;
     }
 
-    private <T extends HasMetadata> boolean matchesOnTheServer(Kind<T> kind, Manifest manifest, T live) {
+    private <T extends HasMetadata> boolean matchesOnServer(Kind<T> kind, Manifest manifest, T live) {
         try {
             T response = api.apply(kind, manifest.tree(), metadata.operator(), Mode.DRY_RUN);
             return digestOf(response) == digestOf(live)
@@ -173,7 +174,9 @@ public final class Applier {
         Key key = manifest.key();
         try {
             return informerCache.write(
-                    key, () -> api.apply(kind, manifest.onlyIf(CREATE_ONLY_VERSION), metadata.operator(), Mode.WRITE));
+                    key,
+                    () -> api.apply(
+                            kind, manifest.withResourceVersion(CREATE_ONLY_VERSION), metadata.operator(), Mode.WRITE));
         } catch (KubernetesClientException e) {
             if (e.getCode() != 409) {
                 throw e;
@@ -189,7 +192,7 @@ public final class Applier {
         }
     }
 
-    private <T extends HasMetadata> T change(Kind<T> kind, ObjectNode body, T live, InformerCache<T> informerCache) {
+    private <T extends HasMetadata> T update(Kind<T> kind, ObjectNode body, T live, InformerCache<T> informerCache) {
         try {
             return informerCache.write(Key.of(live), () -> api.apply(kind, body, metadata.operator(), Mode.WRITE));
         } catch (KubernetesClientException e) {
@@ -211,7 +214,7 @@ public final class Applier {
             ComponentSettings settings,
             InformerCache<T> informerCache) {
         Recreation.validate(api, kind, replacement);
-        ownership.confirm(resource);
+        ownership.verifyOwner(resource);
         ownership.delete(live, Recreation.propagation(settings, replacement.tree(), api.tree(live)), informerCache);
         try {
             return create(kind, replacement, resource, settings, informerCache);
@@ -240,7 +243,7 @@ public final class Applier {
         }
         if (metadata.isOrphaned(live, resource)) {
             if (OwnershipMetadata.owners(live).size() == 1 && !metadata.isRetained(live, settings)) {
-                ownership.confirm(resource);
+                ownership.verifyOwner(resource);
                 delete(live, informerCache);
             }
             throw new Waiting(
@@ -261,17 +264,17 @@ public final class Applier {
                         : before.next(desired, applied, written, now));
     }
 
-    private <T extends HasMetadata> String cause(
+    private <T extends HasMetadata> String describeCause(
             Kind<T> kind, Manifest manifest, ApplyHistory before, List<String> fields, String method) {
         Key key = manifest.key();
         String object = kind.describe(key.namespace(), key.name());
         String field = fields.isEmpty() ? "a field" : fields.getFirst();
-        if (before.desired() != manifest.digest()) {
+        if (before.desiredDigest() != manifest.digest()) {
             return "%s returns a different %s for %s on every call; it must depend only on its parameters"
                     .formatted(method, field, object);
         }
         String other = api.get(kind, key.namespace(), key.name())
-                .flatMap(found -> FieldManagers.lastExcept(found, metadata.operator()))
+                .flatMap(found -> FieldManagers.lastOtherManager(found, metadata.operator()))
                 .orElse("another client");
         return "%s and %s both set %s of %s; omit the field from %s, or stop the other writer"
                 .formatted(metadata.operator(), other, field, object, method);

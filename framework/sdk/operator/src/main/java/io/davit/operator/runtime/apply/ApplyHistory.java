@@ -3,24 +3,24 @@ package io.davit.operator.runtime.apply;
 /**
  * The cached result of earlier applies or comparisons of an object.
  *
- * @param desired the digest of the desired state
+ * @param desiredDigest the digest of the desired state
  * @param appliedDigest the digest of the fields that the API server recorded for it
- * @param writes the number of writes since {@code windowStart}
+ * @param writeCount the number of writes since {@code windowStart}
  * @param windowStart the start of the counting window, in {@link System#nanoTime}
  */
-record ApplyHistory(long desired, long appliedDigest, int writes, long windowStart) {
+record ApplyHistory(long desiredDigest, long appliedDigest, int writeCount, long windowStart) {
 
     private static final long WINDOW_NANOS = 60_000_000_000L;
 
     /** Returns the state after another apply, which may have skipped the write. */
     ApplyHistory next(long newDesired, long newApplied, boolean written, long now) {
         boolean expired = now - windowStart > WINDOW_NANOS;
-        int before = expired ? 0 : writes;
+        int before = expired ? 0 : writeCount;
         return new ApplyHistory(newDesired, newApplied, before + (written ? 1 : 0), expired ? now : windowStart);
     }
 
     /** Returns whether another write would exceed the limit per minute. */
     boolean isLoop(int limit, long now) {
-        return writes >= limit && now - windowStart <= WINDOW_NANOS;
+        return writeCount >= limit && now - windowStart <= WINDOW_NANOS;
     }
 }

@@ -23,12 +23,12 @@ final class FormerController {
     private static final String PRIMARY_TYPE = "io.javaoperatorsdk/primary-type";
 
     /** Default field managers of the fabric8 client, which unrelated programs share. */
-    private static final Set<String> SHARED_NAMES = Set.of("fabric8", "fabric8-kubernetes-client");
+    private static final Set<String> DEFAULT_FIELD_MANAGERS = Set.of("fabric8", "fabric8-kubernetes-client");
 
     private FormerController() {}
 
     /** Returns whether the object's metadata names this resource, and no other, as its owner. */
-    static boolean createdFor(HasMetadata object, HasMetadata resource) {
+    static boolean wasCreatedFor(HasMetadata object, HasMetadata resource) {
         List<OwnerReference> owners = OwnershipMetadata.owners(object);
         return owners.isEmpty()
                 ? isAnnotatedWith(object, resource)
@@ -52,13 +52,13 @@ final class FormerController {
      * Selects the former controller's entries in an object's managed fields: the one that set the reference to the
      * resource, others with the same name, and those of the declared field managers.
      */
-    static Predicate<ManagedFieldsEntry> entries(ObjectMeta object, HasMetadata resource, Set<String> declared) {
+    static Predicate<ManagedFieldsEntry> entryFilter(ObjectMeta object, HasMetadata resource, Set<String> declared) {
         Predicate<ManagedFieldsEntry> setReference =
                 entry -> ownsReference(entry, resource) && !isUnrelatedManager(entry.getManager(), object);
         Set<String> names = object.getManagedFields().stream()
                 .filter(setReference)
                 .map(ManagedFieldsEntry::getManager)
-                .filter(name -> !SHARED_NAMES.contains(name))
+                .filter(name -> !DEFAULT_FIELD_MANAGERS.contains(name))
                 .collect(Collectors.toSet());
         return setReference.or(entry -> names.contains(entry.getManager()) || declared.contains(entry.getManager()));
     }

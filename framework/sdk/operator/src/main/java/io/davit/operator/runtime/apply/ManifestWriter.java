@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Completes a method's result with its name, namespace, labels, annotations and owner reference. */
 final class ManifestWriter {
 
-    private static final List<String> SET_BY_THE_SERVER = List.of(
+    private static final List<String> SERVER_SET_FIELDS = List.of(
             "uid",
             "resourceVersion",
             "generation",
@@ -48,7 +48,7 @@ final class ManifestWriter {
         ObjectNode tree = api.tree(object).put("apiVersion", kind.apiVersion()).put("kind", kind.name());
         tree.remove("status");
         ObjectNode metadata = tree.withObjectProperty("metadata");
-        metadata.remove(SET_BY_THE_SERVER);
+        metadata.remove(SERVER_SET_FIELDS);
         metadata.put("name", key.name());
         if (kind.namespaced()) {
             String namespace = namespace(metadata, resource, settings, method, kind);

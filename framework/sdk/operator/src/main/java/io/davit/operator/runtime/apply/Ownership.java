@@ -38,7 +38,7 @@ public final class Ownership {
      *
      * @throws StaleObjectException if it is not
      */
-    public void confirm(HasMetadata resource) {
+    public void verifyOwner(HasMetadata resource) {
         ObjectMeta ownerMetadata = resource.getMetadata();
         boolean current = LiveMetadata.of(
                         api, ownershipMetadata.resource(), ownerMetadata.getNamespace(), ownerMetadata.getName())
@@ -69,14 +69,14 @@ public final class Ownership {
         if (object.isMarkedForDeletion() || ownershipMetadata.isOrphaned(object, resource)) {
             return false;
         }
-        ObjectNode metadata = correction(object, resource, settings);
+        ObjectNode metadata = metadataPatch(object, resource, settings);
         if (metadata.isEmpty()) {
             return false;
         }
         if (settings.isOwned() && !ownershipMetadata.isOwnedBy(object, resource)) {
             // If the resource is being deleted with --cascade=orphan, garbage collection would delete what it adopts
             // now.
-            confirm(resource);
+            verifyOwner(resource);
         }
         String version = object.getMetadata().getResourceVersion();
         if (ownershipMetadata.isUnclaimed(object)) {
@@ -101,7 +101,7 @@ public final class Ownership {
                 .map(HasMetadata::getMetadata)
                 .filter(live -> live.getManagedFields() != null)
                 .flatMap(live -> new FieldTransfer(api, ownershipMetadata.operator(), "")
-                        .of(live.getManagedFields(), FormerController.entries(live, resource, formerManagers)));
+                        .of(live.getManagedFields(), FormerController.entryFilter(live, resource, formerManagers)));
     }
 
     /**
@@ -135,7 +135,7 @@ public final class Ownership {
     }
 
     /** Returns the metadata patch that the object needs, which is empty if its metadata is correct. */
-    private ObjectNode correction(HasMetadata object, HasMetadata resource, ComponentSettings settings) {
+    private ObjectNode metadataPatch(HasMetadata object, HasMetadata resource, ComponentSettings settings) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         if (!settings.name().equals(ownershipMetadata.label(object))) {
             metadata.putObject("labels").put(ownershipMetadata.partLabel(), settings.name());
@@ -148,7 +148,7 @@ public final class Ownership {
                     }
                 });
         boolean isCollectable = ownershipMetadata.isOwnedBy(object, resource)
-                || (ownershipMetadata.isUnclaimed(object) && FormerController.createdFor(object, resource));
+                || (ownershipMetadata.isUnclaimed(object) && FormerController.wasCreatedFor(object, resource));
         if (settings.keep() ? isCollectable : settings.isOwned() && !ownershipMetadata.isOwnedBy(object, resource)) {
             List<OwnerReference> owners = new ArrayList<>(OwnershipMetadata.owners(object));
             owners.removeIf(

@@ -80,7 +80,7 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
         if (ownerKey.isPresent()) {
             return ownerKey.get().equals(Key.of(claimant));
         }
-        if (isUnclaimed(object) && FormerController.createdFor(object, claimant)) {
+        if (isUnclaimed(object) && FormerController.wasCreatedFor(object, claimant)) {
             return true;
         }
         String origin = annotation(object, originAnnotation());

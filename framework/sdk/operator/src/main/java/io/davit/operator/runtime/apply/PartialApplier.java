@@ -24,11 +24,11 @@ public final class PartialApplier {
 
     private record Target(String part, Class<?> kind, String uid) {}
 
-    private record Written(long digest, String resourceVersion) {}
+    private record LastApplied(long digest, String resourceVersion) {}
 
     private final ApiClient api;
     private final String operator;
-    private final Map<Key, Map<Target, Written>> lastApplied = new ConcurrentHashMap<>();
+    private final Map<Key, Map<Target, LastApplied>> lastApplied = new ConcurrentHashMap<>();
 
     public PartialApplier(ApiClient api, String operator) {
         this.api = api;
@@ -52,18 +52,19 @@ public final class PartialApplier {
         Manifest manifest =
                 Manifest.of(tree.put("apiVersion", kind.apiVersion()).put("kind", kind.name()));
 
-        Map<Target, Written> byTarget = lastApplied.computeIfAbsent(resource, any -> new ConcurrentHashMap<>());
+        Map<Target, LastApplied> byTarget = lastApplied.computeIfAbsent(resource, any -> new ConcurrentHashMap<>());
         Target target = new Target(part, kind.type(), live.getMetadata().getUid());
-        Written last = byTarget.get(target);
+        LastApplied last = byTarget.get(target);
         boolean settled = last != null
                 && last.digest() == manifest.digest()
-                && (differing.isEmpty() || last.resourceVersion().equals(version(live)));
+                && (differing.isEmpty() || last.resourceVersion().equals(resourceVersion(live)));
         if (settled || live.isMarkedForDeletion()) {
             return new Applied<>(live, Applied.Outcome.UNCHANGED, List.of());
         }
         T response;
         try {
-            response = api.apply(kind, manifest.onlyFor(live), manager(resource, part, live), ApiClient.Mode.WRITE);
+            response =
+                    api.apply(kind, manifest.withUidOf(live), fieldManager(resource, part, live), ApiClient.Mode.WRITE);
         } catch (KubernetesClientException e) {
             boolean replaced = Recreation.causes(e).stream()
                     .anyMatch(cause -> cause.getField().equals("metadata.uid"));
@@ -71,15 +72,15 @@ public final class PartialApplier {
                     ? new StaleObjectException(Kind.describe(live))
                     : e;
         }
-        byTarget.put(target, new Written(manifest.digest(), version(response)));
-        boolean same = version(response).equals(version(live))
-                || (last != null && version(response).equals(last.resourceVersion()));
+        byTarget.put(target, new LastApplied(manifest.digest(), resourceVersion(response)));
+        boolean same = resourceVersion(response).equals(resourceVersion(live))
+                || (last != null && resourceVersion(response).equals(last.resourceVersion()));
         return new Applied<>(response, same ? Applied.Outcome.UNCHANGED : Applied.Outcome.CHANGED, differing);
     }
 
     /** Discards the state of a component's objects, except for those with these UIDs. */
     public void retain(Key resource, String part, List<? extends Class<?>> kinds, Set<String> uids) {
-        Map<Target, Written> byTarget = lastApplied.get(resource);
+        Map<Target, LastApplied> byTarget = lastApplied.get(resource);
         if (byTarget != null) {
             byTarget.keySet()
                     .removeIf(it -> it.part().equals(part) && kinds.contains(it.kind()) && !uids.contains(it.uid()));
@@ -91,7 +92,7 @@ public final class PartialApplier {
     }
 
     /** Returns {@code <operator>/[<namespace>/]<resource>[:<part>]}. Objects keep it, so the format must never change. */
-    private String manager(Key resource, String part, HasMetadata live) {
+    private String fieldManager(Key resource, String part, HasMetadata live) {
         boolean local = Objects.equals(resource.namespace(), live.getMetadata().getNamespace());
         String name = operator + "/" + (local ? resource.name() : resource) + (part.isEmpty() ? "" : ":" + part);
         return name.length() <= MAX_FIELD_MANAGER_LENGTH
@@ -100,7 +101,7 @@ public final class PartialApplier {
                         + Long.toHexString(Digest.of(api.valueTree(name)));
     }
 
-    private static String version(HasMetadata object) {
+    private static String resourceVersion(HasMetadata object) {
         return object.getMetadata().getResourceVersion();
     }
 }

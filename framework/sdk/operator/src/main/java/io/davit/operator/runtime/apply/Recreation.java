@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 final class Recreation {
 
     /** Kubernetes has no machine-readable reason for an immutable field; these are the wordings of its validation and of CEL rules. */
-    private static final Pattern IMMUTABLE = Pattern.compile(
+    private static final Pattern IMMUTABLE_FIELD_MESSAGE = Pattern.compile(
             "immutable|updates to .{1,300} are forbidden|(may not|cannot|can not) (change|be (changed|updated|modified))"
                     + "|may not add or remove containers|can not be unset|self ?== ?oldSelf",
             Pattern.CASE_INSENSITIVE);
@@ -38,7 +38,8 @@ final class Recreation {
      */
     static boolean isForImmutableField(KubernetesClientException rejection) {
         return causes(rejection).stream()
-                .anyMatch(cause -> IMMUTABLE.matcher(cause.getMessage()).find());
+                .anyMatch(cause ->
+                        IMMUTABLE_FIELD_MESSAGE.matcher(cause.getMessage()).find());
     }
 
     /**

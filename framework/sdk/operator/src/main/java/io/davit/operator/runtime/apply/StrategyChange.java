@@ -24,7 +24,7 @@ final class StrategyChange {
     private StrategyChange() {}
 
     /** The name of the strategy's field in {@code spec}, if the leftover default is the only reason for the rejection. */
-    static Optional<String> neededFor(KubernetesClientException rejection, Manifest manifest) {
+    static Optional<String> findStrategyField(KubernetesClientException rejection, Manifest manifest) {
         List<StatusCause> causes = Recreation.causes(rejection);
         return Stream.of("strategy", "updateStrategy")
                 .filter(field -> !causes.isEmpty()
@@ -52,7 +52,7 @@ final class StrategyChange {
                 "PATCH", path + "?fieldManager=" + manager, "application/merge-patch+json", patch, JsonNode.class);
         for (int attempt = 1; ; attempt++) {
             try {
-                release(api, path, changed, manager);
+                removeFieldManager(api, path, changed, manager);
                 return;
             } catch (KubernetesClientException e) {
                 if (e.getCode() != 422 || attempt == MAX_ATTEMPTS) {
@@ -64,7 +64,7 @@ final class StrategyChange {
     }
 
     /** Removes the patch's entry from the managed fields. As a co-owner it would keep the strategy when a later apply omits it. */
-    private static void release(ApiClient api, String path, JsonNode object, String manager) {
+    private static void removeFieldManager(ApiClient api, String path, JsonNode object, String manager) {
         JsonNode entries = object.at("/metadata/managedFields");
         for (int i = 0; i < entries.size(); i++) {
             if (entries.path(i).path("manager").asText().equals(manager)) {

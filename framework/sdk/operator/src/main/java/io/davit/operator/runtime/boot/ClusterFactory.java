@@ -32,7 +32,7 @@ record ClusterFactory(
         OperatorBeans beans,
         String application) {
 
-    private static final String ONLY = "default";
+    private static final String DEFAULT_CLUSTER = "default";
 
     /** Returns one supplier per cluster. Each call opens a new connection. */
     Map<String, Supplier<OperatorCluster>> clusters(ObjectProvider<Config> config) {
@@ -54,7 +54,7 @@ record ClusterFactory(
                 .clusters()
                 .forEach((name, cluster) ->
                         configs.put(name, ClusterConfigs.from(cluster.kubeconfig(), cluster.context())));
-        return configs.isEmpty() ? Map.of(ONLY, only.getObject()) : configs;
+        return configs.isEmpty() ? Map.of(DEFAULT_CLUSTER, only.getObject()) : configs;
     }
 
     private OperatorCluster connect(String name, Config config, Telemetry reports) {

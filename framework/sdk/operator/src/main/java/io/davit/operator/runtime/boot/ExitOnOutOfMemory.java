@@ -33,12 +33,12 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
 
     private final boolean enabled;
     private final Runtime runtime = Runtime.getRuntime();
-    private volatile @Nullable UncaughtExceptionHandler previous;
+    private volatile @Nullable UncaughtExceptionHandler previousHandler;
     private volatile boolean running;
 
     /** Released on the error: linking and running the code that prints it needs heap. */
     @SuppressWarnings("UnusedVariable")
-    private volatile byte @Nullable [] reserve;
+    private volatile byte @Nullable [] reservedMemory;
 
     ExitOnOutOfMemory(boolean enabled) {
         this.enabled = enabled;
@@ -57,8 +57,8 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
     public void start() {
         if (enabled) {
             // G1 reuses only whole regions, which are up to 1/1024 of the heap.
-            reserve = new byte[Math.clamp(runtime.maxMemory() / 1024, 1 << 20, 32 << 20)];
-            previous = Thread.getDefaultUncaughtExceptionHandler();
+            reservedMemory = new byte[Math.clamp(runtime.maxMemory() / 1024, 1 << 20, 32 << 20)];
+            previousHandler = Thread.getDefaultUncaughtExceptionHandler();
             Thread.setDefaultUncaughtExceptionHandler(this);
         }
         running = true;
@@ -68,7 +68,7 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
     @SuppressWarnings("ReferenceEquality")
     public void stop() {
         if (Thread.getDefaultUncaughtExceptionHandler() == this) {
-            Thread.setDefaultUncaughtExceptionHandler(previous);
+            Thread.setDefaultUncaughtExceptionHandler(previousHandler);
         }
         running = false;
     }
@@ -91,7 +91,7 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
             if (cause instanceof OutOfMemoryError) {
-                reserve = null;
+                reservedMemory = null;
                 try {
                     System.err.write(MESSAGE, 0, MESSAGE.length);
                     failure.printStackTrace();
@@ -100,7 +100,7 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
                 }
             }
         }
-        UncaughtExceptionHandler next = previous;
+        UncaughtExceptionHandler next = previousHandler;
         if (next != null) {
             next.uncaughtException(thread, failure);
         } else {

@@ -118,7 +118,7 @@ public final class OperatorAutoConfiguration {
             ObjectProvider<MeterRegistry> meters,
             ObjectProvider<Interceptor> interceptors,
             OperatorMode mode) {
-        return config -> Connections.to(config, json)
+        return config -> Connections.connect(config, json)
                 .withHttpClientBuilderConsumer(http -> {
                     if (mode == OperatorMode.PREVIEW) {
                         http.addOrReplaceInterceptor("read-only", new ReadOnlyInterceptor());
@@ -190,7 +190,7 @@ public final class OperatorAutoConfiguration {
         return new Operators(
                 mode == OperatorMode.ENABLED ? factory.getObject().clusters(config) : Map.of(),
                 clock,
-                readiness::operatorsStarted);
+                readiness::onOperatorsStarted);
     }
 
     /** Like {@code spring.context.exit}, it halts before the web server, listeners and scheduled tasks start. */

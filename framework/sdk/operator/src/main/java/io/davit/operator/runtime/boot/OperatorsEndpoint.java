@@ -55,7 +55,7 @@ public final class OperatorsEndpoint {
                 cluster.isLeading(),
                 cluster.isHealthy(),
                 cluster.queueDepth(),
-                cluster.running(),
+                cluster.activeWorkers(),
                 cluster.operators().stream().map(OperatorsEndpoint::view).toList());
     }
 

@@ -24,7 +24,9 @@ final class OperatorsHealthIndicator extends AbstractHealthIndicator {
                 .clusters()
                 .forEach(cluster -> health.withDetail(
                         cluster.name(),
-                        (cluster.isHealthy() ? "connected" : "disconnected") + role(cluster) + forbidden(cluster)));
+                        (cluster.isHealthy() ? "connected" : "disconnected")
+                                + role(cluster)
+                                + describeForbiddenNamespaces(cluster)));
     }
 
     private static String role(OperatorCluster cluster) {
@@ -34,7 +36,7 @@ final class OperatorsHealthIndicator extends AbstractHealthIndicator {
                 .orElse(cluster.isLeading() ? ", leader" : ", standby");
     }
 
-    private static String forbidden(OperatorCluster cluster) {
+    private static String describeForbiddenNamespaces(OperatorCluster cluster) {
         List<String> namespaces = cluster.forbiddenNamespaces();
         return namespaces.isEmpty() ? "" : ", forbidden namespaces: " + String.join(", ", namespaces);
     }

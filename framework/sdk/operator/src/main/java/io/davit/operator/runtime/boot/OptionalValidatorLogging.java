@@ -14,16 +14,18 @@ import org.springframework.core.env.MapPropertySource;
  */
 final class OptionalValidatorLogging implements EnvironmentPostProcessor {
 
-    private static final String LEVEL =
+    private static final String LOG_LEVEL_PROPERTY =
             "logging.level.org.springframework.validation.beanvalidation.OptionalValidatorFactoryBean";
 
-    private static final String PROVIDERS = "META-INF/services/jakarta.validation.spi.ValidationProvider";
+    private static final String PROVIDERS_FILE = "META-INF/services/jakarta.validation.spi.ValidationProvider";
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         ClassLoader loader = application.getClassLoader();
-        if (loader != null && loader.getResource(PROVIDERS) == null) {
-            environment.getPropertySources().addLast(new MapPropertySource("davitLogging", Map.of(LEVEL, "warn")));
+        if (loader != null && loader.getResource(PROVIDERS_FILE) == null) {
+            environment
+                    .getPropertySources()
+                    .addLast(new MapPropertySource("davitLogging", Map.of(LOG_LEVEL_PROPERTY, "warn")));
         }
     }
 }

@@ -34,7 +34,7 @@ final class ReadinessGate implements ApplicationListener<AvailabilityChangeEvent
         }
     }
 
-    synchronized void operatorsStarted() {
+    synchronized void onOperatorsStarted() {
         if (applicationReady) {
             AvailabilityChangeEvent.publish(context, this, ReadinessState.ACCEPTING_TRAFFIC);
         }

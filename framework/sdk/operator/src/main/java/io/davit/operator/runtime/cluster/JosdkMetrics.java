@@ -44,7 +44,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
         if (added != null) {
             queue.meters.recordQueueDuration(now - added);
         }
-        queue.started.put(Thread.currentThread(), now);
+        queue.startTimes.put(Thread.currentThread(), now);
     }
 
     @Override
@@ -58,7 +58,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
     public void reconciliationFinished(
             @Nullable HasMetadata resource, @Nullable RetryInfo retry, Map<String, Object> metadata) {
         QueueState queue = queue(metadata);
-        Long startTime = queue.started.remove(Thread.currentThread());
+        Long startTime = queue.startTimes.remove(Thread.currentThread());
         if (startTime != null) {
             queue.meters.recordWorkDuration(System.nanoTime() - startTime);
         }
@@ -90,7 +90,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
     private QueueState queue(String controller) {
         return queues.computeIfAbsent(controller, name -> {
             QueueState queue = new QueueState(new QueueMeters(name, telemetry));
-            queue.meters.show(queue);
+            queue.meters.registerGauges(queue);
             return queue;
         });
     }
@@ -105,7 +105,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
         private final Map<Key, Long> enqueueTimes = new ConcurrentHashMap<>();
 
         /** By thread, because a resource's next reconciliation may start before the end of the last is reported. */
-        private final Map<Thread, Long> started = new ConcurrentHashMap<>();
+        private final Map<Thread, Long> startTimes = new ConcurrentHashMap<>();
 
         QueueState(QueueMeters meters) {
             this.meters = meters;
@@ -117,8 +117,8 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
         }
 
         @Override
-        public long[] running() {
-            return started.values().stream().mapToLong(Long::longValue).toArray();
+        public long[] startTimes() {
+            return startTimes.values().stream().mapToLong(Long::longValue).toArray();
         }
     }
 }

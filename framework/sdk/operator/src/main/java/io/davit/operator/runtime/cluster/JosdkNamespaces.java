@@ -40,7 +40,7 @@ final class JosdkNamespaces implements AutoCloseable {
     }
 
     /** Returns the namespaces to watch. If all are forbidden, it returns all, because none would mean the whole cluster. */
-    Set<String> allowed(Class<? extends HasMetadata> type) {
+    Set<String> allowedNamespaces(Class<? extends HasMetadata> type) {
         if (configuredNamespaces.size() < 2 || !Namespaced.class.isAssignableFrom(type)) {
             return configuredNamespaces;
         }
@@ -72,7 +72,8 @@ final class JosdkNamespaces implements AutoCloseable {
                             .getControllerHealthInfo()
                             .unhealthyEventSources()
                             .isEmpty()) {
-                Set<String> allowed = allowed(controller.getConfiguration().getResourceClass());
+                Set<String> allowed =
+                        allowedNamespaces(controller.getConfiguration().getResourceClass());
                 if (!allowed.equals(current)) {
                     controller.changeNamespaces(allowed);
                     recordWatched(controller, allowed);

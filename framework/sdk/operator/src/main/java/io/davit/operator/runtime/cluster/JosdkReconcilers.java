@@ -35,7 +35,7 @@ import org.springframework.core.ResolvableType;
  */
 final class JosdkReconcilers implements AutoCloseable {
 
-    private final Gate gate;
+    private final LeaderOnlyExecutor executor;
     private final JosdkNamespaces namespaces;
     private final JosdkMetrics metrics;
     private final @Nullable Operator sdk;
@@ -51,10 +51,10 @@ final class JosdkReconcilers implements AutoCloseable {
         this.namespaces = namespaces;
         Collection<Reconciler<?>> reconcilers = beans.reconcilers();
         this.metrics = new JosdkMetrics(telemetry);
-        this.gate = new Gate(settings.workers());
+        this.executor = new LeaderOnlyExecutor(settings.workers());
         Set<Class<?>> primaries = reconcilers.stream()
                 .map(reconciler -> ResolvableType.forClass(
-                                Reconciler.class, target(reconciler).getClass())
+                                Reconciler.class, unwrapProxy(reconciler).getClass())
                         .resolveGeneric())
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
@@ -71,18 +71,19 @@ final class JosdkReconcilers implements AutoCloseable {
                         .withReconciliationTerminationTimeout(settings.stopTimeout())
                         .withStopOnInformerErrorDuringStartup(false)
                         .withInformerStoppedHandler((informer, problem) -> {})
-                        .withExecutorService(gate));
+                        .withExecutorService(executor));
         reconcilers.forEach(reconciler -> register(reconciler, settings));
     }
 
     private <P extends HasMetadata> void register(Reconciler<P> reconciler, Settings settings) {
         if (sdk != null) {
             var overrider = ControllerConfigurationOverrider.override(
-                    sdk.getConfigurationService().getConfigurationFor(target(reconciler)));
+                    sdk.getConfigurationService().getConfigurationFor(unwrapProxy(reconciler)));
             if (!settings.namespaces().isEmpty()) {
-                overrider.settingNamespaces(namespaces.allowed(overrider.build().getResourceClass()));
+                overrider.settingNamespaces(
+                        namespaces.allowedNamespaces(overrider.build().getResourceClass()));
             }
-            if (!hasCustomRetry(target(reconciler).getClass())) {
+            if (!hasCustomRetry(unwrapProxy(reconciler).getClass())) {
                 overrider.withRetry(new GenericRetry()
                         .setInitialInterval(settings.retry().initialInterval())
                         .setMaxInterval(settings.retry().maxInterval().toMillis())
@@ -94,9 +95,9 @@ final class JosdkReconcilers implements AutoCloseable {
 
     /** Unwraps AOP proxies: the controller's name, field manager and settings derive from the reconciler's class. */
     @SuppressWarnings("unchecked")
-    private static <P extends HasMetadata> Reconciler<P> target(Reconciler<P> bean) {
+    private static <P extends HasMetadata> Reconciler<P> unwrapProxy(Reconciler<P> bean) {
         return AopProxyUtils.getSingletonTarget(bean) instanceof Reconciler<?> target
-                ? target((Reconciler<P>) target)
+                ? unwrapProxy((Reconciler<P>) target)
                 : bean;
     }
 
@@ -123,25 +124,25 @@ final class JosdkReconcilers implements AutoCloseable {
 
     /** Returns whether no reconciliation is running or queued. */
     boolean isIdle() {
-        return gate.pendingTasks.get() == 0;
+        return executor.pendingTasks.get() == 0;
     }
 
     void startLeading() {
-        gate.open();
+        executor.open();
     }
 
     void stopLeading() {
-        gate.shut();
+        executor.pause();
     }
 
     @Override
     public void close() {
         namespaces.close();
-        gate.open();
+        executor.open();
         if (sdk != null) {
             sdk.stop();
         }
-        gate.shutdown();
+        executor.shutdown();
         metrics.close();
     }
 
@@ -165,14 +166,14 @@ final class JosdkReconcilers implements AutoCloseable {
     }
 
     /** An executor that starts no tasks unless this replica is the leader. */
-    private static final class Gate extends ThreadPoolExecutor implements ExecutorService {
+    private static final class LeaderOnlyExecutor extends ThreadPoolExecutor implements ExecutorService {
 
         /** The pool's own counters miss a task that has left the queue but not yet reached a thread. */
         private final AtomicInteger pendingTasks = new AtomicInteger();
 
         private boolean open;
 
-        Gate(int threads) {
+        LeaderOnlyExecutor(int threads) {
             super(
                     threads,
                     threads,
@@ -188,7 +189,7 @@ final class JosdkReconcilers implements AutoCloseable {
             notifyAll();
         }
 
-        synchronized void shut() {
+        synchronized void pause() {
             open = false;
         }
 

@@ -42,7 +42,7 @@ public final class OperatorCluster implements AutoCloseable {
     private final Settings settings;
     private final Leadership leadership;
     private final @Nullable Sharding sharding;
-    private final LeaderCallGuard asLeader;
+    private final LeaderCallGuard leaderGuard;
     private final WorkerPool workerPool;
     private final InformerFactory informerFactory;
     private final JosdkReconcilers josdkReconcilers;
@@ -70,15 +70,16 @@ public final class OperatorCluster implements AutoCloseable {
         this.workerPool = new WorkerPool(settings.workers());
         this.sharding = settings.lease()
                 .filter(Settings.Lease::sharded)
-                .map(this::shard)
+                .map(this::newSharding)
                 .orElse(null);
         this.leadership = sharding != null
                 ? sharding
                 : settings.lease()
-                        .<Leadership>map(lease -> elect(lease, lease::identity, this::startLeading, this::stopLeading))
+                        .<Leadership>map(lease ->
+                                newLeaderElection(lease, lease::identity, this::startLeading, this::stopLeading))
                         .orElseGet(() -> Leadership.withoutElection(this::startLeading));
-        LocalShards shards = sharding == null ? LocalShards.all() : sharding.shards();
-        this.asLeader = new LeaderCallGuard(leadership::isLeading);
+        LocalShards shards = sharding == null ? LocalShards.unsharded() : sharding.shards();
+        this.leaderGuard = new LeaderCallGuard(leadership::isLeading);
         KubernetesClient leading = ClientVariant.of(client, "leader", new LeaderWriteInterceptor(leadership));
         ApiClient api = new ApiClient(leading, json, settings.requestTimeout());
         this.informerFactory = sharding == null ? new InformerFactory(api) : new InformerFactory(api, shards::isCached);
@@ -94,7 +95,7 @@ public final class OperatorCluster implements AutoCloseable {
                 beans);
         SharedRuntime shared = new SharedRuntime(
                 api,
-                asLeader,
+                leaderGuard,
                 shards,
                 informerFactory,
                 workerPool,
@@ -108,11 +109,11 @@ public final class OperatorCluster implements AutoCloseable {
                 : shared.guardedBy(sharding::hasLease, client, new WorkerPool(settings.workers()));
         operators = beans.operators().entrySet().stream()
                 .<RunningOperator<?>>map(
-                        each -> operatorRuntime.operator(each.getKey(), each.getValue(), beans.externalCalls()))
+                        each -> operatorRuntime.newOperator(each.getKey(), each.getValue(), beans.externalCalls()))
                 .toList();
         controllers = beans.controllers().stream()
                 .map(controller -> new RunningController(
-                        controller, settings.accounts().client(controller, leading), leading, shared))
+                        controller, settings.controllerTokens().client(controller, leading), leading, shared))
                 .toList();
         this.gauges = new Gauges(telemetry);
         gauges.add(
@@ -127,17 +128,18 @@ public final class OperatorCluster implements AutoCloseable {
         }
     }
 
-    private LeaderElection elect(Settings.Lease lease, LeaseHolder holder, Runnable onStart, Runnable onStop) {
+    private LeaderElection newLeaderElection(
+            Settings.Lease lease, LeaseHolder holder, Runnable onStart, Runnable onStop) {
         return new LeaderElection(
                 client, lease.namespace(), lease.name(), holder, lease.times(), System::nanoTime, onStart, onStop);
     }
 
-    private Sharding shard(Settings.Lease lease) {
+    private Sharding newSharding(Settings.Lease lease) {
         return new Sharding(
                 lease.identity(),
                 lease.times(),
                 System::nanoTime,
-                (holder, onStop) -> elect(lease, holder, () -> {}, onStop),
+                (holder, onStop) -> newLeaderElection(lease, holder, () -> {}, onStop),
                 new ShardedOperators(this::operators, this::operatorRuntime),
                 this::startLeadingControllers,
                 this::stopLeadingControllers);
@@ -203,7 +205,7 @@ public final class OperatorCluster implements AutoCloseable {
     public boolean isIdle() {
         return started
                 && (sharding == null || sharding.isSettled())
-                && running() == 0
+                && activeWorkers() == 0
                 && queueDepth() == 0
                 && operators.stream().allMatch(RunningOperator::isIdle)
                 && josdkReconcilers.isIdle()
@@ -217,15 +219,15 @@ public final class OperatorCluster implements AutoCloseable {
 
     /** Whether the caches hold what the API server lists now. Lists every watched kind, so it is meant for tests. */
     public boolean cachesMatchServer() {
-        return informerFactory.matchServer();
+        return informerFactory.cachesMatchServer();
     }
 
     public int queueDepth() {
         return workerPools().mapToInt(WorkerPool::queueDepth).sum();
     }
 
-    public int running() {
-        return workerPools().mapToInt(WorkerPool::running).sum();
+    public int activeWorkers() {
+        return workerPools().mapToInt(WorkerPool::activeWorkers).sum();
     }
 
     /** The annotated operators by name. */
@@ -260,7 +262,7 @@ public final class OperatorCluster implements AutoCloseable {
         operators.forEach(RunningOperator::close);
         controllers.forEach(RunningController::close);
         josdkReconcilers.close();
-        asLeader.interruptAll();
+        leaderGuard.interruptAll();
         operatorRuntime.asLeader().interruptAll();
         leadership.close();
         informerFactory.close();
@@ -271,7 +273,7 @@ public final class OperatorCluster implements AutoCloseable {
     private void startLeading() {
         operators.forEach(RunningOperator::startLeading);
         startLeadingControllers();
-        Thread.ofVirtual().name("strays").start(() -> operators.forEach(RunningOperator::adoptStrays));
+        Thread.ofVirtual().name("strays").start(() -> operators.forEach(RunningOperator::finalizeUnwatched));
     }
 
     private void startLeadingControllers() {
@@ -287,7 +289,7 @@ public final class OperatorCluster implements AutoCloseable {
 
     private void stopLeadingControllers() {
         workerPool.close();
-        asLeader.interruptAll();
+        leaderGuard.interruptAll();
         josdkReconcilers.stopLeading();
     }
 }

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param requestTimeout the timeout for API requests
  * @param stopTimeout the time to wait for running reconciliations on shutdown
  * @param lease empty if leader election is disabled
- * @param accounts the per-controller credentials
+ * @param controllerTokens the per-controller credentials
  */
 public record Settings(
         Set<String> namespaces,
@@ -24,7 +24,7 @@ public record Settings(
         Duration stopTimeout,
         Retry retry,
         Optional<Lease> lease,
-        ControllerTokens accounts) {
+        ControllerTokens controllerTokens) {
 
     /** The retry backoff. */
     public record Retry(Duration initialInterval, Duration maxInterval, double multiplier) {}

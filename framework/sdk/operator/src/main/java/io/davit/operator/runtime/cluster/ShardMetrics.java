@@ -32,7 +32,7 @@ final class ShardMetrics {
                     "controller",
                     operator.plan().name(),
                     operator,
-                    RunningOperator::cachedResources);
+                    RunningOperator::cachedResourceCount);
         }
     }
 }

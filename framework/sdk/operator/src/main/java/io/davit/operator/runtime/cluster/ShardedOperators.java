@@ -46,13 +46,13 @@ record ShardedOperators(Supplier<List<RunningOperator<?>>> operators, Supplier<S
     }
 
     @Override
-    public Stream<Key> busy() {
-        return operators.get().stream().flatMap(RunningOperator::busy);
+    public Stream<Key> busyResources() {
+        return operators.get().stream().flatMap(RunningOperator::busyResources);
     }
 
     @Override
-    public Stream<Key> hardToMove() {
-        return operators.get().stream().flatMap(RunningOperator::hardToMove);
+    public Stream<Key> pinnedResources() {
+        return operators.get().stream().flatMap(RunningOperator::pinnedResources);
     }
 
     @Override

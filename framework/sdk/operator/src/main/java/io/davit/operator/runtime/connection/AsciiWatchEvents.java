@@ -29,23 +29,23 @@ final class AsciiWatchEvents implements Interceptor {
         boolean affected = query != null
                 && query.contains("watch=true")
                 && request.headers("Accept").isEmpty();
-        return affected ? new Escaping(consumer) : consumer;
+        return affected ? new EscapingConsumer(consumer) : consumer;
     }
 
-    private static final class Escaping implements AsyncBody.Consumer<List<ByteBuffer>> {
+    private static final class EscapingConsumer implements AsyncBody.Consumer<List<ByteBuffer>> {
 
-        private final AsyncBody.Consumer<List<ByteBuffer>> next;
+        private final AsyncBody.Consumer<List<ByteBuffer>> delegate;
         private final CharsetDecoder decoder =
                 StandardCharsets.UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
         private ByteBuffer undecoded = ByteBuffer.allocate(0);
 
-        Escaping(AsyncBody.Consumer<List<ByteBuffer>> next) {
-            this.next = next;
+        EscapingConsumer(AsyncBody.Consumer<List<ByteBuffer>> delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public void consume(List<ByteBuffer> chunks, AsyncBody body) throws Exception {
-            next.consume(chunks.stream().map(this::escape).toList(), body);
+            delegate.consume(chunks.stream().map(this::escape).toList(), body);
         }
 
         private ByteBuffer escape(ByteBuffer chunk) {
@@ -69,7 +69,7 @@ final class AsciiWatchEvents implements Interceptor {
 
         @Override
         public <U> U unwrap(Class<U> type) {
-            return next.unwrap(type);
+            return delegate.unwrap(type);
         }
     }
 }

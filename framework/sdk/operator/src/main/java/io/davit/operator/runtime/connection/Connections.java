@@ -19,28 +19,28 @@ public final class Connections {
     private Connections() {}
 
     /** Returns a client builder. The client connects on its first request. */
-    public static KubernetesClientBuilder to(Config config, KubernetesJson json) {
-        return to(config, json, http(config));
+    public static KubernetesClientBuilder connect(Config config, KubernetesJson json) {
+        return connect(config, json, httpClientFactory(config));
     }
 
     /** Returns a client builder that uses the given HTTP client. */
-    public static KubernetesClientBuilder to(Config config, KubernetesJson json, HttpClient.Factory http) {
+    public static KubernetesClientBuilder connect(Config config, KubernetesJson json, HttpClient.Factory http) {
         return new KubernetesClientBuilder()
                 .withConfig(config)
                 .withKubernetesSerialization(json.serialization())
-                .withHttpClientFactory(new WithInterceptors(http));
+                .withHttpClientFactory(new InterceptingFactory(http));
     }
 
     /** A factory, because callers replace the builder's one consumer with their own. */
-    private record WithInterceptors(HttpClient.Factory http) implements HttpClient.Factory {
+    private record InterceptingFactory(HttpClient.Factory delegate) implements HttpClient.Factory {
         @Override
         public HttpClient.Builder newBuilder() {
-            return withInterceptors(http.newBuilder());
+            return withInterceptors(delegate.newBuilder());
         }
 
         @Override
         public HttpClient.Builder newBuilder(Config config) {
-            return withInterceptors(http.newBuilder(config));
+            return withInterceptors(delegate.newBuilder(config));
         }
 
         private static HttpClient.Builder withInterceptors(HttpClient.Builder builder) {
@@ -50,7 +50,7 @@ public final class Connections {
     }
 
     /** Returns the application's own HTTP client factory, or else one that prefers HTTP/2. */
-    public static HttpClient.Factory http(Config config) {
+    public static HttpClient.Factory httpClientFactory(Config config) {
         HttpClient.Factory factory = HttpClientUtils.getHttpClientFactory();
         boolean isDefault = factory.getClass().getName().equals(DEFAULT_FACTORY);
         HttpClient.Factory http =

@@ -33,7 +33,7 @@ final class Http2 extends VertxHttpClientFactory {
     /** Larger than all stream windows together, so that a slow reader does not block other streams. */
     private static final int CONNECTION_WINDOW = 1 << 30;
 
-    private static final ApplicationProtocolConfig OFFER = new ApplicationProtocolConfig(
+    private static final ApplicationProtocolConfig ALPN_CONFIG = new ApplicationProtocolConfig(
             Protocol.ALPN,
             SelectorFailureBehavior.NO_ADVERTISE,
             SelectedListenerFailureBehavior.ACCEPT,
@@ -56,17 +56,17 @@ final class Http2 extends VertxHttpClientFactory {
                 .setTcpKeepAlive(true) // WebSockets have no heartbeat
                 .setHttp2MaxPoolSize(options.getMaxPoolSize())
                 .setHttp2ConnectionWindowSize(CONNECTION_WINDOW)
-                .setSslEngineOptions(new Offering((JdkSSLEngineOptions) options.getSslEngineOptions(), idleTimeout));
+                .setSslEngineOptions(new AlpnOptions((JdkSSLEngineOptions) options.getSslEngineOptions(), idleTimeout));
         options.getInitialSettings().setInitialWindowSize(STREAM_WINDOW);
     }
 
     /** TLS options that offer ALPN protocols, except on WebSocket connections. */
-    private static final class Offering extends JdkSSLEngineOptions {
+    private static final class AlpnOptions extends JdkSSLEngineOptions {
 
         private final SslContextFactory delegate;
         private final Duration idleTimeout;
 
-        Offering(JdkSSLEngineOptions delegate, Duration idleTimeout) {
+        AlpnOptions(JdkSSLEngineOptions delegate, Duration idleTimeout) {
             this.delegate = delegate.sslContextFactory();
             this.idleTimeout = idleTimeout;
         }
@@ -81,7 +81,7 @@ final class Http2 extends VertxHttpClientFactory {
             return new SslContextFactory() {
                 @Override
                 public SslContextFactory useAlpn(boolean use) {
-                    return use ? () -> new Guarded(offering(delegate.create()), idleTimeout) : delegate;
+                    return use ? () -> new HeartbeatSslContext(withAlpn(delegate.create()), idleTimeout) : delegate;
                 }
 
                 @Override
@@ -91,13 +91,13 @@ final class Http2 extends VertxHttpClientFactory {
             };
         }
 
-        private static SslContext offering(SslContext plain) {
+        private static SslContext withAlpn(SslContext plain) {
             return new JdkSslContext(
                     ((JdkSslContext) plain).context(),
                     true,
                     null,
                     IdentityCipherSuiteFilter.INSTANCE,
-                    OFFER,
+                    ALPN_CONFIG,
                     ClientAuth.NONE,
                     null,
                     false);
@@ -105,11 +105,11 @@ final class Http2 extends VertxHttpClientFactory {
     }
 
     /** Gives every connection a heartbeat. */
-    private static final class Guarded extends DelegatingSslContext {
+    private static final class HeartbeatSslContext extends DelegatingSslContext {
 
         private final Duration idleTimeout;
 
-        Guarded(SslContext context, Duration idleTimeout) {
+        HeartbeatSslContext(SslContext context, Duration idleTimeout) {
             super(context);
             this.idleTimeout = idleTimeout;
         }

@@ -40,7 +40,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
     private final String name;
     private final KubernetesClient client;
     private final KubernetesClient sharedClient;
-    private final SharedRuntime shared;
+    private final SharedRuntime sharedRuntime;
     private final Set<InformerCache<?>> watchedCaches = new LinkedHashSet<>();
     private final List<AutoCloseable> resources = new CopyOnWriteArrayList<>();
     private final List<Runnable> startupActions = new ArrayList<>();
@@ -59,13 +59,16 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
      * @param sharedClient the client that all controllers share
      */
     public RunningController(
-            Controller controller, KubernetesClient client, KubernetesClient sharedClient, SharedRuntime shared) {
+            Controller controller,
+            KubernetesClient client,
+            KubernetesClient sharedClient,
+            SharedRuntime sharedRuntime) {
         this.name = controller.name();
         this.client = client;
         this.sharedClient = sharedClient;
-        this.shared = shared.withClient(client);
-        this.api = new ClusterClient(this.shared.api());
-        this.loop = shared.loop(name, new Handler());
+        this.sharedRuntime = sharedRuntime.withClient(client);
+        this.api = new ClusterClient(this.sharedRuntime.api());
+        this.loop = sharedRuntime.newLoop(name, new Handler());
         this.reconciler = controller.start(this);
         this.registered = true;
     }
@@ -76,7 +79,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     /** Starts the watches and enqueues the keys of all existing objects. */
     public void start(Duration timeout) {
-        shared.watches().start(watchedCaches, timeout);
+        sharedRuntime.watches().start(watchedCaches, timeout);
         synchronized (startupActions) {
             started = true;
         }
@@ -85,7 +88,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
     }
 
     SharedRuntime runtime() {
-        return shared;
+        return sharedRuntime;
     }
 
     public boolean isIdle() {
@@ -108,7 +111,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     @Override
     public boolean isLeading() {
-        return shared.asLeader().isLeading();
+        return sharedRuntime.asLeader().isLeading();
     }
 
     @Override
@@ -128,34 +131,38 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     @Override
     public Events events() {
-        return shared.events().from(name);
+        return sharedRuntime.events().from(name);
     }
 
     @Override
     public Events eventsThrough(KubernetesClient other) {
-        return shared.events().through(shared.api().through(other)).from(name);
+        return sharedRuntime
+                .events()
+                .through(sharedRuntime.api().through(other))
+                .from(name);
     }
 
     @Override
     public MeterRegistry meters() {
-        return shared.telemetry().meters();
+        return sharedRuntime.telemetry().meters();
     }
 
     @Override
     public Tags meterTags() {
-        return shared.telemetry().tags();
+        return sharedRuntime.telemetry().tags();
     }
 
     @Override
     public Instant now() {
-        return shared.clock().now();
+        return sharedRuntime.clock().now();
     }
 
     @Override
     public <T extends HasMetadata> Cache<T> cache(Class<T> kind, String labelSelector, String fieldSelector) {
         requireStarting();
-        InformerCache<T> cache = shared.watches()
-                .of(new WatchScope<>(Kind.of(kind), labelSelector, fieldSelector, shared.namespaces(), ""));
+        InformerCache<T> cache = sharedRuntime
+                .watches()
+                .of(new WatchScope<>(Kind.of(kind), labelSelector, fieldSelector, sharedRuntime.namespaces(), ""));
         if (watchedCaches.add(cache)) {
             cache.strict();
             cache.keepDecoded();
@@ -244,13 +251,13 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
         @Override
         public boolean isSuspended(Key key) {
-            return !shared.namespaces().isEmpty()
+            return !sharedRuntime.namespaces().isEmpty()
                     && watchedCaches.stream().anyMatch(cache -> cache.isForbidden(key.namespace()));
         }
 
         @Override
         public void reconcile(Key key) throws Exception {
-            OperatorClock clock = shared.clock();
+            OperatorClock clock = sharedRuntime.clock();
             Duration ahead = clock.ahead();
             Controller.Result result = reconciler.reconcile(key);
             // If a test has advanced the clock in the meantime, the controller may have measured from the earlier time.

@@ -80,9 +80,9 @@ public record Discovery(List<ServerResource> resources, Map<String, String> fail
     }
 
     /** Returns the resources that can be watched and whose objects can be deleted individually. */
-    public List<ServerResource> deletable() {
+    public List<ServerResource> deletableResources() {
         List<ServerResource> deletable = new ArrayList<>(resources);
-        deletable.removeIf(resource -> !resource.can("delete", "list", "watch"));
+        deletable.removeIf(resource -> !resource.supports("delete", "list", "watch"));
         return deletable;
     }
 }

@@ -34,7 +34,7 @@ public record ServerResource(
         return path(namespace) + "/" + PathSegment.of(name);
     }
 
-    public boolean can(String... desired) {
+    public boolean supports(String... desired) {
         return verbs.containsAll(Set.of(desired));
     }
 }

@@ -11,7 +11,7 @@ import java.util.UUID;
 /** Deduplicates and rate-limits Events per resource, like client-go's {@code EventCorrelator}. */
 final class EventCorrelator {
 
-    private static final int MAX_REMEMBERED = 4096;
+    private static final int MAX_CACHE_ENTRIES = 4096;
     private static final int BURST = 25;
     private static final Duration REFILL_INTERVAL = Duration.ofMinutes(5);
     private static final Duration MIN_UPDATE_INTERVAL = Duration.ofSeconds(10);
@@ -20,9 +20,9 @@ final class EventCorrelator {
     private final InstantSource clock;
     private final String instance = UUID.randomUUID().toString();
     private final Map<String, Series> series = newLruCache();
-    private final Map<String, Budget> budgets = newLruCache();
+    private final Map<String, TokenBucket> tokenBuckets = newLruCache();
     private final Map<String, Instant> suppressedUntil = newLruCache();
-    private Instant latest = Instant.EPOCH;
+    private Instant lastTimestamp = Instant.EPOCH;
 
     EventCorrelator(InstantSource clock) {
         this.clock = clock;
@@ -44,39 +44,40 @@ final class EventCorrelator {
         return clock.instant().isBefore(suppressedUntil.getOrDefault(namespace, Instant.MIN));
     }
 
-    record Series(int count, Instant first, Instant lastSent) {}
+    record Series(int count, Instant firstTimestamp, Instant lastSent) {}
 
-    private record Budget(double tokens, Instant at) {}
+    private record TokenBucket(double tokens, Instant updatedAt) {}
 
     /** Counts an occurrence and returns its series, or empty if it is rate-limited. */
-    synchronized Optional<Series> next(String uid, String message) {
+    synchronized Optional<Series> correlate(String uid, String message) {
         Instant now = clock.instant();
         String key = uid + " " + message;
         Series before = series.get(key);
         if (before != null && before.lastSent().plus(MIN_UPDATE_INTERVAL).isAfter(now)) {
-            series.put(key, new Series(before.count() + 1, before.first(), before.lastSent()));
+            series.put(key, new Series(before.count() + 1, before.firstTimestamp(), before.lastSent()));
             return Optional.empty();
         }
         if (!tryAcquire(uid, now)) {
             return Optional.empty();
         }
-        Series counted =
-                before == null ? new Series(1, unique(now), now) : new Series(before.count() + 1, before.first(), now);
+        Series counted = before == null
+                ? new Series(1, uniqueTimestamp(now), now)
+                : new Series(before.count() + 1, before.firstTimestamp(), now);
         series.put(key, counted);
         return Optional.of(counted);
     }
 
     /** Returns a strictly increasing timestamp, so that Event names are unique and sort by time. */
-    private Instant unique(Instant now) {
-        latest = now.isAfter(latest) ? now : latest.plusNanos(1);
-        return latest;
+    private Instant uniqueTimestamp(Instant now) {
+        lastTimestamp = now.isAfter(lastTimestamp) ? now : lastTimestamp.plusNanos(1);
+        return lastTimestamp;
     }
 
     private boolean tryAcquire(String uid, Instant now) {
-        Budget before = budgets.getOrDefault(uid, new Budget(BURST, now));
-        double refilled = (double) Duration.between(before.at(), now).toMillis() / REFILL_INTERVAL.toMillis();
+        TokenBucket before = tokenBuckets.getOrDefault(uid, new TokenBucket(BURST, now));
+        double refilled = (double) Duration.between(before.updatedAt(), now).toMillis() / REFILL_INTERVAL.toMillis();
         double tokens = Math.min(BURST, before.tokens() + refilled);
-        budgets.put(uid, new Budget(tokens < 1 ? tokens : tokens - 1, now));
+        tokenBuckets.put(uid, new TokenBucket(tokens < 1 ? tokens : tokens - 1, now));
         return tokens >= 1;
     }
 
@@ -86,7 +87,7 @@ final class EventCorrelator {
 
             @Override
             protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
-                return size() > MAX_REMEMBERED;
+                return size() > MAX_CACHE_ENTRIES;
             }
         };
     }

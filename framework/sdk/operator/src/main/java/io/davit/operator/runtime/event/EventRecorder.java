@@ -30,29 +30,29 @@ public final class EventRecorder {
 
     private final ApiClient api;
     private final EventCorrelator correlator;
-    private final EventSender queue;
+    private final EventSender sender;
 
     public EventRecorder(ApiClient api, InstantSource clock) {
         this(api, new EventCorrelator(clock), new EventSender());
     }
 
-    private EventRecorder(ApiClient api, EventCorrelator correlator, EventSender queue) {
+    private EventRecorder(ApiClient api, EventCorrelator correlator, EventSender sender) {
         this.api = api;
         this.correlator = correlator;
-        this.queue = queue;
+        this.sender = sender;
     }
 
     /** Returns a recorder that uses another client but shares this one's correlator and queue. */
     public EventRecorder through(ApiClient other) {
-        return new EventRecorder(other, correlator, queue);
+        return new EventRecorder(other, correlator, sender);
     }
 
     /** Returns the public view of this recorder for one reporting component. */
     public Events from(String component) {
-        return view(component, null);
+        return forComponent(component, null);
     }
 
-    private Events view(String component, @Nullable String limitKey) {
+    private Events forComponent(String component, @Nullable String limitKey) {
         return new Events() {
             @Override
             public void record(HasMetadata object, Events.Type type, String reason, String message) {
@@ -69,12 +69,12 @@ public final class EventRecorder {
 
             @Override
             public Events from(String other) {
-                return view(other, limitKey);
+                return forComponent(other, limitKey);
             }
 
             @Override
             public Events rateLimitedBy(String key) {
-                return view(component, key);
+                return forComponent(component, key);
             }
         };
     }
@@ -106,9 +106,9 @@ public final class EventRecorder {
                 ? redacted
                 : redacted.substring(0, MAX_MESSAGE_LENGTH - 1) + "…";
         correlator
-                .next(subject, type + " " + reason + " " + text)
+                .correlate(subject, type + " " + reason + " " + text)
                 .map(counted -> event(object, operator, type, reason, text, counted))
-                .filter(event -> !queue.add(() -> send(event)))
+                .filter(event -> !sender.add(() -> send(event)))
                 .ifPresent(dropped -> LOG.debug("Dropped an Event: {}", dropped.getMessage()));
     }
 
@@ -120,7 +120,7 @@ public final class EventRecorder {
             String message,
             EventCorrelator.Series counted) {
         String namespace = Objects.requireNonNullElse(object.getMetadata().getNamespace(), "default");
-        long first = ChronoUnit.NANOS.between(Instant.EPOCH, counted.first());
+        long first = ChronoUnit.NANOS.between(Instant.EPOCH, counted.firstTimestamp());
         return new EventBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
@@ -139,7 +139,7 @@ public final class EventRecorder {
                 .withMessage(message)
                 .withCount(counted.count())
                 .withFirstTimestamp(
-                        counted.first().truncatedTo(ChronoUnit.SECONDS).toString())
+                        counted.firstTimestamp().truncatedTo(ChronoUnit.SECONDS).toString())
                 .withLastTimestamp(
                         counted.lastSent().truncatedTo(ChronoUnit.SECONDS).toString())
                 .withNewSource()
@@ -166,7 +166,7 @@ public final class EventRecorder {
         }
         try {
             if (event.getCount() == 1 || !isCounted(event)) {
-                String path = KIND.path(namespace) + "?fieldManager=" + manager(event);
+                String path = KIND.path(namespace) + "?fieldManager=" + fieldManager(event);
                 api.tell("POST", path, "application/json", event);
             }
         } catch (RuntimeException e) {
@@ -201,7 +201,7 @@ public final class EventRecorder {
         }
     }
 
-    private static String manager(Event event) {
+    private static String fieldManager(Event event) {
         return URLEncoder.encode(event.getReportingComponent(), StandardCharsets.UTF_8);
     }
 }

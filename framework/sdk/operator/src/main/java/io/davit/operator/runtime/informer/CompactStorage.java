@@ -25,7 +25,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
     private final Class<T> type;
     private final String manager;
     private final JsonCompressor compressor = new JsonCompressor();
-    private final Queue<Entry> recent = new ArrayDeque<>();
+    private final Queue<Entry> recentlyDecoded = new ArrayDeque<>();
     private volatile boolean disabled;
 
     /** @param manager the field manager whose applied fields are digested; empty for none */
@@ -67,8 +67,8 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
     }
 
     @Override
-    public long firstPage() {
-        return disabled ? Storage.super.firstPage() : SMALL_PAGE;
+    public long firstPageSize() {
+        return disabled ? Storage.super.firstPageSize() : SMALL_PAGE_SIZE;
     }
 
     @Override
@@ -78,9 +78,9 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
     private synchronized void cacheDecoded(Entry entry, T object) {
         entry.decoded = object;
-        recent.add(entry);
-        if (recent.size() > DECODED_CACHE_SIZE) {
-            recent.remove().decoded = null;
+        recentlyDecoded.add(entry);
+        if (recentlyDecoded.size() > DECODED_CACHE_SIZE) {
+            recentlyDecoded.remove().decoded = null;
         }
     }
 

@@ -24,7 +24,7 @@ final class Indexer<T extends HasMetadata> {
     private final Map<Key, Supplier<T>> objects = new HashMap<>();
 
     /** Adds an index. Must be called while the store is empty. */
-    synchronized void index(String name, Function<T, List<String>> indexKeys) {
+    synchronized void addIndex(String name, Function<T, List<String>> indexKeys) {
         indexes.putIfAbsent(name, new Index<>(indexKeys, new HashMap<>()));
     }
 
@@ -45,7 +45,7 @@ final class Indexer<T extends HasMetadata> {
         return objects.size();
     }
 
-    List<T> all() {
+    List<T> list() {
         List<Supplier<T>> stored;
         synchronized (this) {
             stored = new ArrayList<>(objects.values());

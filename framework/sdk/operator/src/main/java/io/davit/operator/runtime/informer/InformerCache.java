@@ -38,11 +38,11 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
                     Objects.toString(object.getMetadata().getNamespace(), ""))
             .thenComparing(object -> object.getMetadata().getName());
 
-    private static final String LABEL = "label";
+    private static final String LABEL_INDEX = "label";
 
     private final SharedInformer<T> sharedInformer;
     private final Map<String, Index<T>> indexes = new ConcurrentHashMap<>();
-    private final RecentWrites<T> recent;
+    private final RecentWrites<T> recentWrites;
     private final List<Consumer<ObjectChange<T>>> listeners = new CopyOnWriteArrayList<>();
     private volatile boolean strict;
     private volatile boolean started;
@@ -52,10 +52,10 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     InformerCache(SharedInformer<T> sharedInformer) {
         this.sharedInformer = sharedInformer;
-        this.recent = new RecentWrites<>(sharedInformer::revision);
-        sharedInformer.onChange(this::report);
+        this.recentWrites = new RecentWrites<>(sharedInformer::revision);
+        sharedInformer.onChange(this::handleChange);
         sharedInformer.onList(this::reportMissedDeletions);
-        sharedInformer.onEviction(object -> recent.forget(Key.of(object)));
+        sharedInformer.onEviction(object -> recentWrites.forget(Key.of(object)));
     }
 
     public WatchScope<T> scope() {
@@ -96,12 +96,12 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         if (started) {
             throw new IllegalStateException("add the index %s of %s in Controller.start".formatted(name, scope()));
         }
-        Index<T> index = indexes.computeIfAbsent(name, any -> new Index<>(sharedInformer.index(keys), keys));
+        Index<T> index = indexes.computeIfAbsent(name, any -> new Index<>(sharedInformer.addIndex(keys), keys));
         // A capturing lambda is a new instance each time that the same code adds it.
         if (index.keys().getClass() != keys.getClass()) {
             throw new IllegalArgumentException("%s already have another index named %s".formatted(scope(), name));
         }
-        recent.index(name, index.keys()::apply);
+        recentWrites.addIndex(name, index.keys()::apply);
     }
 
     private Index<T> index(String name) {
@@ -147,7 +147,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
     }
 
     private Optional<T> newest(Key key) {
-        return recent.newest(key, sharedInformer.get(key));
+        return recentWrites.newest(key, sharedInformer.get(key));
     }
 
     @Override
@@ -155,13 +155,14 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
     public List<T> find(String index, String indexKey) {
         Map<Key, T> found = new HashMap<>();
         sharedInformer.find(index(index).id(), indexKey, object -> found.put(Key.of(object), object));
-        recent.pending(index, indexKey).forEach(object -> found.put(Key.of(object), object));
+        recentWrites.pending(index, indexKey).forEach(object -> found.put(Key.of(object), object));
         if (found.isEmpty()) {
             return List.of();
         }
         List<T> matching = new ArrayList<>(found.size());
         // Only a write since the lookup can have other index keys.
-        found.forEach((key, indexed) -> recent.newest(key, indexed)
+        found.forEach((key, indexed) -> recentWrites
+                .newest(key, indexed)
                 .filter(newest -> newest == indexed || matches(index, indexKey, newest))
                 .ifPresent(matching::add));
         matching.sort(BY_NAME);
@@ -173,7 +174,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         Optional<String> narrowest = labels.entrySet().stream()
                 .map(label -> label.getKey() + "=" + label.getValue())
                 .max(Comparator.naturalOrder());
-        List<T> candidates = narrowest.isPresent() ? find(LABEL, narrowest.get()) : all();
+        List<T> candidates = narrowest.isPresent() ? find(LABEL_INDEX, narrowest.get()) : all();
         return candidates.stream()
                 .filter(object -> namespace == null
                         || namespace.equals(object.getMetadata().getNamespace()))
@@ -183,7 +184,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     @Override
     public List<T> all() {
-        return Stream.concat(sharedInformer.keys(), recent.pending().map(Key::of))
+        return Stream.concat(sharedInformer.keys(), recentWrites.pending().map(Key::of))
                 .distinct()
                 .flatMap(key -> newest(key).stream())
                 .sorted(BY_NAME)
@@ -206,13 +207,13 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     @Override
     public T write(Key key, Supplier<T> request) {
-        recent.beginWrite(key);
+        recentWrites.beginWrite(key);
         try {
             T response = request.get();
             wrote(response);
             return response;
         } finally {
-            recent.endWrite(key).forEach(this::notifyListeners);
+            recentWrites.endWrite(key).forEach(this::notifyListeners);
         }
     }
 
@@ -228,23 +229,23 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         if (strict) {
             object.getMetadata().setManagedFields(null);
         }
-        recent.wrote(object);
+        recentWrites.recordWrite(object);
     }
 
     @Override
     public void delete(HasMetadata object, Runnable request) {
-        recent.recordDelete(object);
+        recentWrites.recordDelete(object);
         try {
             request.run();
         } catch (RuntimeException e) {
-            recent.notDeleted(object);
+            recentWrites.cancelDelete(object);
             throw e;
         }
     }
 
     /** Returns whether the watch has reported all of this controller's writes. */
     public boolean isCaughtUp() {
-        return recent.pending().findAny().isEmpty();
+        return recentWrites.pending().findAny().isEmpty();
     }
 
     @Override
@@ -270,7 +271,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
     /** Adds the label index that {@link #labelled} uses. */
     void indexLabels() {
         addIndex(
-                LABEL,
+                LABEL_INDEX,
                 object -> labelsOf(object).entrySet().stream()
                         .map(label -> label.getKey() + "=" + label.getValue())
                         .toList());
@@ -291,17 +292,21 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
      * view, the controller has seen it and must be notified.
      */
     private void reportMissedDeletions(Predicate<T> missing) {
-        recent.pending().filter(missing).toList().forEach(object -> report(new ObjectChange<>(object, null)));
+        recentWrites
+                .pending()
+                .filter(missing)
+                .toList()
+                .forEach(object -> handleChange(new ObjectChange<>(object, null)));
     }
 
-    private void report(ObjectChange<T> change) {
-        if (!recent.holds(change)) {
+    private void handleChange(ObjectChange<T> change) {
+        if (!recentWrites.deferIfInFlight(change)) {
             notifyListeners(change);
         }
     }
 
     private void notifyListeners(ObjectChange<T> change) {
-        if (!recent.isAlreadyObserved(change)) {
+        if (!recentWrites.isAlreadyObserved(change)) {
             IsolatedCallbacks.notifyListeners(listeners, change);
         }
     }

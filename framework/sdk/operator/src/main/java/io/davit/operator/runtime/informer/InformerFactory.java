@@ -31,7 +31,7 @@ public final class InformerFactory implements AutoCloseable {
     private final ApiClient api;
     private final @Nullable Predicate<Key> shardFilter;
     private final Map<InformerId, SharedInformer<?>> informers;
-    private final Map<InformerId, InformerCache<?>> open = new ConcurrentHashMap<>();
+    private final Map<InformerId, InformerCache<?>> caches = new ConcurrentHashMap<>();
 
     public InformerFactory(ApiClient api) {
         this(api, null, new ConcurrentHashMap<>());
@@ -63,24 +63,24 @@ public final class InformerFactory implements AutoCloseable {
     }
 
     /** Returns the cache of an operator's resources. With sharding, it holds only those in this replica's shards. */
-    public <T extends HasMetadata> InformerCache<T> resources(WatchScope<T> scope) {
-        return sharded(scope, resource -> Optional.of(Key.of(resource)));
+    public <T extends HasMetadata> InformerCache<T> resourceCache(WatchScope<T> scope) {
+        return shardedCache(scope, resource -> Optional.of(Key.of(resource)));
     }
 
     /**
      * Returns the cache of an operator's dependents, indexed by their resources. With sharding, it holds only those
      * whose resource is in this replica's shards, and those without a resource, which any resource may adopt.
      */
-    public <T extends HasMetadata> InformerCache<T> dependents(
+    public <T extends HasMetadata> InformerCache<T> dependentCache(
             WatchScope<T> scope, String index, Function<T, Optional<Key>> resourceOf) {
-        InformerCache<T> cache = sharded(scope, resourceOf);
+        InformerCache<T> cache = shardedCache(scope, resourceOf);
         cache.addIndex(
                 index,
                 object -> resourceOf.apply(object).map(Key::toString).stream().toList());
         return cache;
     }
 
-    private <T extends HasMetadata> InformerCache<T> sharded(
+    private <T extends HasMetadata> InformerCache<T> shardedCache(
             WatchScope<T> scope, Function<T, Optional<Key>> resourceOf) {
         Predicate<Key> shards = shardFilter;
         return shards == null
@@ -90,13 +90,13 @@ public final class InformerFactory implements AutoCloseable {
 
     private <T extends HasMetadata> InformerCache<T> cache(WatchScope<T> scope, boolean sharded, Predicate<T> filter) {
         return cache(
-                scope, sharded, filter, new CompactStorage<>(api, scope.kind().type(), scope.manager()));
+                scope, sharded, filter, new CompactStorage<>(api, scope.kind().type(), scope.fieldManager()));
     }
 
     @SuppressWarnings("unchecked")
     private <T extends HasMetadata> InformerCache<T> cache(
             WatchScope<T> scope, boolean sharded, Predicate<T> filter, Storage<T> storage) {
-        return (InformerCache<T>) open.computeIfAbsent(
+        return (InformerCache<T>) caches.computeIfAbsent(
                 new InformerId(scope, sharded),
                 id -> new InformerCache<>((SharedInformer<T>)
                         informers.computeIfAbsent(id, any -> new SharedInformer<>(scope, api, filter, storage))));
@@ -200,7 +200,7 @@ public final class InformerFactory implements AutoCloseable {
     }
 
     /** Whether no watch event is in flight. Lists every scope, so it is meant for tests. */
-    public boolean matchServer() {
+    public boolean cachesMatchServer() {
         return informers.values().stream().allMatch(SharedInformer::matchesServer);
     }
 

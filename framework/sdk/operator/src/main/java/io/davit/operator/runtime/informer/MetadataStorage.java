@@ -44,7 +44,7 @@ final class MetadataStorage implements Storage<PartialObjectMetadata> {
     }
 
     @Override
-    public long firstPage() {
-        return SMALL_PAGE;
+    public long firstPageSize() {
+        return SMALL_PAGE_SIZE;
     }
 }

@@ -73,10 +73,10 @@ final class OnDemandCache<T extends HasMetadata> implements RelatedCache<T> {
         List<Entry> now = objects.stream()
                 .map(object -> entries.computeIfAbsent(Key.of(object), Entry::new))
                 .toList();
-        now.forEach(entry -> entry.referrers++);
+        now.forEach(entry -> entry.referenceCount++);
         List<Entry> before = now.isEmpty() ? references.remove(resource) : references.put(resource, now);
         for (Entry entry : Objects.requireNonNullElse(before, List.<Entry>of())) {
-            if (--entry.referrers == 0) {
+            if (--entry.referenceCount == 0) {
                 entries.remove(entry.key);
             }
         }
@@ -92,7 +92,7 @@ final class OnDemandCache<T extends HasMetadata> implements RelatedCache<T> {
         private final Key key;
 
         /** Guarded by the cache. */
-        private int referrers;
+        private int referenceCount;
 
         /** The version that the watch had reported when the object was read. */
         private @Nullable String readAt;
@@ -115,7 +115,7 @@ final class OnDemandCache<T extends HasMetadata> implements RelatedCache<T> {
                                 || watchedVersion.equals(object.getMetadata().getResourceVersion()))) {
                     object = api.list(scope.path(key), scope.kind().type()).items().stream()
                             .findFirst()
-                            .map(found -> api.observed(found, scope.manager()))
+                            .map(found -> api.observed(found, scope.fieldManager()))
                             .orElse(null);
                     readAt = watchedVersion;
                 }

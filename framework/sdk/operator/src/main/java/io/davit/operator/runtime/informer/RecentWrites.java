@@ -38,8 +38,8 @@ final class RecentWrites<T extends HasMetadata> {
     }
 
     /** Adds an index for {@link #pending(String, String)}, before anything is written. */
-    void index(String name, Function<T, List<String>> keys) {
-        writtenObjects.index(name, keys);
+    void addIndex(String name, Function<T, List<String>> keys) {
+        writtenObjects.addIndex(name, keys);
     }
 
     /** Marks a write as in flight. Watch events for the object are held until the response arrives. */
@@ -54,7 +54,7 @@ final class RecentWrites<T extends HasMetadata> {
     }
 
     /** Holds the event if a write to its object is in flight. */
-    boolean holds(ObjectChange<T> change) {
+    boolean deferIfInFlight(ObjectChange<T> change) {
         boolean[] held = {false};
         inFlight.computeIfPresent(Key.of(change.object()), (key, changes) -> {
             held[0] = changes.add(change);
@@ -63,7 +63,7 @@ final class RecentWrites<T extends HasMetadata> {
         return held[0];
     }
 
-    void wrote(T object) {
+    void recordWrite(T object) {
         Key key = Key.of(object);
         deleted.remove(key);
         lastWrittenVersions.put(key, revision(object));
@@ -94,7 +94,7 @@ final class RecentWrites<T extends HasMetadata> {
     }
 
     /** Cancels the record of a deletion that did not happen. */
-    void notDeleted(HasMetadata object) {
+    void cancelDelete(HasMetadata object) {
         deleted.remove(Key.of(object));
     }
 

@@ -79,7 +79,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private volatile @Nullable Runnable accessListener;
 
     /** The number of consecutive failed attempts. */
-    private int failures;
+    private int consecutiveFailures;
 
     /**
      * @param path the collection path, which may have a query with selectors
@@ -111,7 +111,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     }
 
     /** Reads lists one object at a time instead of one page at a time, and returns this reflector. */
-    public Reflector<T> streamingLists() {
+    public Reflector<T> withStreamingLists() {
         streamsLists = true;
         return this;
     }
@@ -213,13 +213,13 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         return listed.size() == objects.size()
                 && listed.stream().allMatch(object -> {
                     T cached = objects.get(Key.of(object));
-                    return cached != null && Objects.equals(version(cached), version(object));
+                    return cached != null && Objects.equals(resourceVersion(cached), resourceVersion(object));
                 });
     }
 
     @Override
     public List<T> all() {
-        return objects.all();
+        return objects.list();
     }
 
     @Override
@@ -244,8 +244,8 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     }
 
     /** Adds an index. Must be called before the reflector starts. */
-    void index(String name, Function<T, List<String>> keys) {
-        objects.index(name, keys);
+    void addIndex(String name, Function<T, List<String>> keys) {
+        objects.addIndex(name, keys);
     }
 
     /**
@@ -273,19 +273,19 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private void run(CompletableFuture<Void> synced) {
         long lost = System.nanoTime();
         if (forbidden) {
-            failures = 0; // a relist must not wait for the backoff
+            consecutiveFailures = 0; // a relist must not wait for the backoff
         }
         while (!isCancelled()) {
             boolean resumes = !revision.isEmpty();
             try {
                 // The first watch that ends early without an error is resumed immediately.
-                backoff(problem == null ? failures - 1 : failures);
+                backoff(problem == null ? consecutiveFailures - 1 : consecutiveFailures);
                 api.awaitAnswer(lost);
                 if (!resumes) {
                     list();
                 }
                 if (!watch(synced)) {
-                    failures++;
+                    consecutiveFailures++;
                 }
             } catch (InterruptedException e) {
                 return;
@@ -303,7 +303,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
                 if (needsRelist(e, code)) {
                     revision = "";
                 }
-                Causes.findOutOfMemoryError(e).ifPresent(Causes::report);
+                Causes.findOutOfMemoryError(e).ifPresent(Causes::reportUncaught);
                 String reason = Causes.describe(e);
                 // An old resourceVersion expires with each compaction and CRD change, but that of a fresh list must
                 // not.
@@ -321,8 +321,8 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
                 // The handler may end the process. If it does not, the watch must go on.
                 problem = "the watch failed with an error";
                 revision = "";
-                failures++;
-                Causes.report(e);
+                consecutiveFailures++;
+                Causes.reportUncaught(e);
             }
         }
     }
@@ -331,15 +331,16 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         return switch (failure) {
             case IOException ignored -> false;
             case KubernetesClientException ignored ->
-                code == GONE || (code > 0 && code != TOO_MANY_REQUESTS && failures >= FAILURES_BEFORE_RELIST);
+                code == GONE
+                        || (code > 0 && code != TOO_MANY_REQUESTS && consecutiveFailures >= FAILURES_BEFORE_RELIST);
             default -> true;
         };
     }
 
     private void recordFailure(String reason) {
-        failures++;
+        consecutiveFailures++;
         // A single failure is not logged, because dropped connections are normal.
-        if (!closed && (failures == 2 || (failures > 2 && !reason.equals(problem)))) {
+        if (!closed && (consecutiveFailures == 2 || (consecutiveFailures > 2 && !reason.equals(problem)))) {
             LOG.warn("Failed to watch {}, retrying: {}", path, reason);
         }
     }
@@ -358,8 +359,9 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
             absent.remove(Key.of(object));
             put(object, json, true);
         };
-        String listed =
-                streamsLists ? api.stream(path, type, action) : api.forEach(path, type, storage.firstPage(), action);
+        String listed = streamsLists
+                ? api.stream(path, type, action)
+                : api.forEach(path, type, storage.firstPageSize(), action);
         absent.forEach(this::remove);
         listListener.accept(object -> RecentWrites.revision(object) <= RecentWrites.revision(listed)
                 && filter.test(object)
@@ -391,7 +393,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
             } finally {
                 worked = !revision.equals(from) || System.nanoTime() - connected > MIN_WATCH_DURATION.toNanos();
                 if (worked) {
-                    failures = 0;
+                    consecutiveFailures = 0;
                 }
             }
         }
@@ -418,7 +420,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
             return;
         }
         T before = objects.get(key);
-        if (before != null && Objects.equals(version(before), version(read))) {
+        if (before != null && Objects.equals(resourceVersion(before), resourceVersion(read))) {
             return;
         }
         Optional<Supplier<T>> deferred = listed ? storage.defer(read, json, objects.size()) : Optional.empty();
@@ -451,7 +453,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         }
     }
 
-    private static String version(HasMetadata object) {
+    private static String resourceVersion(HasMetadata object) {
         return object.getMetadata().getResourceVersion();
     }
 

@@ -43,11 +43,11 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
         namespaces.forEach(namespace -> reflectors.put(
                 namespace,
                 new Reflector<>(
-                        api.forCaches(scope.manager()),
+                        api.forCaches(scope.fieldManager()),
                         scope.path(namespace),
                         scope.kind().type(),
                         filter,
-                        object -> api.observed(object, scope.manager()),
+                        object -> api.observed(object, scope.fieldManager()),
                         storage,
                         change -> IsolatedCallbacks.notifyListeners(listeners, change))));
         for (Reflector<T> reflector : reflectors.values()) {
@@ -90,9 +90,9 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
     }
 
     /** Adds an index unless the function has one, and returns its ID. Must be called before the informer starts. */
-    synchronized String index(Function<? super T, List<String>> keys) {
+    synchronized String addIndex(Function<? super T, List<String>> keys) {
         String id = indexIds.computeIfAbsent(keys, any -> String.valueOf(indexIds.size()));
-        reflectors.values().forEach(reflector -> reflector.index(id, keys::apply));
+        reflectors.values().forEach(reflector -> reflector.addIndex(id, keys::apply));
         return id;
     }
 

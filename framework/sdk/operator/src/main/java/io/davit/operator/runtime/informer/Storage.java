@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 interface Storage<T> {
 
     /** A page size for objects that may be large: 500 of them would not fit into an operator's heap. */
-    long SMALL_PAGE = 20;
+    long SMALL_PAGE_SIZE = 20;
 
     /**
      * Returns what the cache holds for an object. It yields an equal object each time.
@@ -29,7 +29,7 @@ interface Storage<T> {
     }
 
     /** Returns the size of a list's first page, which is requested before the size of the objects is known. */
-    default long firstPage() {
+    default long firstPageSize() {
         return 500;
     }
 

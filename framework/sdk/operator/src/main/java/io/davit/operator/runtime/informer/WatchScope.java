@@ -15,13 +15,13 @@ import java.util.Set;
 /**
  * Identifies what an informer watches. Operators with equal scopes share one informer.
  *
- * @param selector a label selector, or empty
- * @param fields a field selector such as {@code metadata.name=x}, or empty
+ * @param labelSelector a label selector, or empty
+ * @param fieldSelector a field selector such as {@code metadata.name=x}, or empty
  * @param namespaces empty for all
- * @param manager the field manager whose applied fields are tracked, or empty for none
+ * @param fieldManager the field manager whose applied fields are tracked, or empty for none
  */
 public record WatchScope<T extends HasMetadata>(
-        Kind<T> kind, String selector, String fields, Set<String> namespaces, String manager) {
+        Kind<T> kind, String labelSelector, String fieldSelector, Set<String> namespaces, String fieldManager) {
 
     public WatchScope {
         namespaces = kind.namespaced() ? Set.copyOf(namespaces) : Set.of();
@@ -37,8 +37,8 @@ public record WatchScope<T extends HasMetadata>(
         return new WatchScope<>(
                 new Kind<>(
                         PartialObjectMetadata.class, kind.apiVersion(), kind.name(), kind.plural(), kind.namespaced()),
-                selector,
-                fields,
+                labelSelector,
+                fieldSelector,
                 namespaces,
                 "");
     }
@@ -46,11 +46,11 @@ public record WatchScope<T extends HasMetadata>(
     /** Returns the list path for one namespace, or for all if it is empty. */
     String path(String namespace) {
         List<String> selectors = new ArrayList<>();
-        if (!selector.isEmpty()) {
-            selectors.add("labelSelector=" + URLEncoder.encode(selector, StandardCharsets.UTF_8));
+        if (!labelSelector.isEmpty()) {
+            selectors.add("labelSelector=" + URLEncoder.encode(labelSelector, StandardCharsets.UTF_8));
         }
-        if (!fields.isEmpty()) {
-            selectors.add("fieldSelector=" + URLEncoder.encode(fields, StandardCharsets.UTF_8));
+        if (!fieldSelector.isEmpty()) {
+            selectors.add("fieldSelector=" + URLEncoder.encode(fieldSelector, StandardCharsets.UTF_8));
         }
         String all = kind.path(namespace.isEmpty() ? null : namespace);
         return selectors.isEmpty() ? all : all + "?" + String.join("&", selectors);
@@ -61,18 +61,18 @@ public record WatchScope<T extends HasMetadata>(
         String nameSelector = LiveMetadata.nameSelector(object.name());
         return new WatchScope<>(
                         kind,
-                        selector,
-                        fields.isEmpty() ? nameSelector : fields + "," + nameSelector,
+                        labelSelector,
+                        fieldSelector.isEmpty() ? nameSelector : fieldSelector + "," + nameSelector,
                         namespaces,
-                        manager)
+                        fieldManager)
                 .path(Objects.requireNonNullElse(object.namespace(), ""));
     }
 
     @Override
     public String toString() {
         return kind.plural()
-                + (selector.isEmpty() ? "" : " with " + selector)
-                + (fields.isEmpty() ? "" : " where " + fields)
+                + (labelSelector.isEmpty() ? "" : " with " + labelSelector)
+                + (fieldSelector.isEmpty() ? "" : " where " + fieldSelector)
                 + (namespaces.isEmpty() ? "" : " in " + String.join(", ", namespaces));
     }
 }

@@ -21,7 +21,7 @@ final class CredentialCache {
     private record Cached(UserCredentials credentials, Instant expiresAt) {}
 
     private final KubeconfigCluster cluster;
-    private final Supplier<Optional<KubeconfigUser>> reread;
+    private final Supplier<Optional<KubeconfigUser>> userLoader;
     private final Clock clock;
     private final AtomicReference<@Nullable Cached> cached = new AtomicReference<>();
     private volatile KubeconfigUser user;
@@ -29,12 +29,15 @@ final class CredentialCache {
     /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
     private final Lock lock = new ReentrantLock();
 
-    /** @param reread returns the user entry as it is now, or empty to keep the known one */
+    /** @param userLoader returns the user entry as it is now, or empty to keep the known one */
     CredentialCache(
-            KubeconfigUser user, KubeconfigCluster cluster, Supplier<Optional<KubeconfigUser>> reread, Clock clock) {
+            KubeconfigUser user,
+            KubeconfigCluster cluster,
+            Supplier<Optional<KubeconfigUser>> userLoader,
+            Clock clock) {
         this.user = user;
         this.cluster = cluster;
-        this.reread = reread;
+        this.userLoader = userLoader;
         this.clock = clock;
     }
 
@@ -46,7 +49,7 @@ final class CredentialCache {
                 return current.credentials();
             }
             if (current != null) {
-                user = reread.get().orElse(user);
+                user = userLoader.get().orElse(user);
             }
             Cached loaded = load(current);
             cached.set(loaded);
@@ -72,7 +75,7 @@ final class CredentialCache {
         }
         CredentialPlugin.ExecCredential response =
                 CredentialPlugin.run(user.entry().getExec(), cluster, user.source());
-        Instant expires = response.expires();
+        Instant expires = response.expiresAt();
         // A plugin with its own cache may return a token that is about to expire.
         Instant early = expires.minus(RENEW_BEFORE);
         return new Cached(response.credentials(), clock.instant().isBefore(early) ? early : expires);

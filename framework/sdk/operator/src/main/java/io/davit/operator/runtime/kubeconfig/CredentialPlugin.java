@@ -44,9 +44,9 @@ final class CredentialPlugin {
     /**
      * The credentials returned by the plugin.
      *
-     * @param expires the expiry time, or {@link Instant#MAX} if none was given
+     * @param expiresAt the expiry time, or {@link Instant#MAX} if none was given
      */
-    record ExecCredential(UserCredentials credentials, Instant expires) {}
+    record ExecCredential(UserCredentials credentials, Instant expiresAt) {}
 
     static ExecCredential run(ExecConfig exec, KubeconfigCluster cluster, SourceFile kubeconfig) {
         String command = Objects.requireNonNullElse(exec.getCommand(), "");
@@ -72,7 +72,7 @@ final class CredentialPlugin {
         }
         try {
             return read(
-                    CompletableFuture.supplyAsync(() -> output(process, plugin), Thread::startVirtualThread)
+                    CompletableFuture.supplyAsync(() -> readOutput(process, plugin), Thread::startVirtualThread)
                             .orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES)
                             .join(),
                     plugin);
@@ -133,7 +133,7 @@ final class CredentialPlugin {
         return info;
     }
 
-    private static byte[] output(Process process, String plugin) {
+    private static byte[] readOutput(Process process, String plugin) {
         try (InputStream out = process.getInputStream()) {
             process.getOutputStream().close();
             byte[] response = out.readNBytes(MAX_BYTES);

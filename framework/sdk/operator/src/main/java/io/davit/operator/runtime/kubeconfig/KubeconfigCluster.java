@@ -28,18 +28,18 @@ public final class KubeconfigCluster {
             try {
                 var unused = new SNIHostName(name);
             } catch (IllegalArgumentException ignored) {
-                throw source.problem("has an invalid tls-server-name: " + name, "");
+                throw source.newException("has an invalid tls-server-name: " + name, "");
             }
         }
     }
 
     private static URI server(String text, SourceFile source) {
         if (text.isEmpty()) {
-            throw source.problem("has no server URL", "");
+            throw source.newException("has no server URL", "");
         }
-        URI url = url((text.contains("://") ? text : "https://" + text).replaceFirst("/$", ""));
+        URI url = parseUrl((text.contains("://") ? text : "https://" + text).replaceFirst("/$", ""));
         if (url == null || !(url.getScheme().equals("https") || url.getScheme().equals("http"))) {
-            throw source.problem("has an invalid server URL: " + text, "");
+            throw source.newException("has an invalid server URL: " + text, "");
         }
         return url;
     }
@@ -47,20 +47,21 @@ public final class KubeconfigCluster {
     /** The messages omit the URL, which may contain a password. */
     private static URI proxy(String text, SourceFile source) {
         String remedy = "use a URL such as http://proxy.example.com:3128 or socks5://localhost:1080";
-        URI url = url(text);
+        URI url = parseUrl(text);
         if (url == null) {
-            throw source.problem("has an invalid proxy-url", remedy);
+            throw source.newException("has an invalid proxy-url", remedy);
         }
         // fabric8 would connect to an https proxy without TLS.
         int port = switch (url.getScheme()) {
             case "http" -> 80;
             case "socks5" -> 1080;
-            default -> throw source.problem("has a proxy-url with the unsupported scheme " + url.getScheme(), remedy);
+            default ->
+                throw source.newException("has a proxy-url with the unsupported scheme " + url.getScheme(), remedy);
         };
         return url.getPort() < 0 ? URI.create(url.getScheme() + "://" + url.getRawAuthority() + ":" + port) : url;
     }
 
-    private static @Nullable URI url(String text) {
+    private static @Nullable URI parseUrl(String text) {
         try {
             URI url = new URI(text);
             return url.getScheme() == null || url.getHost() == null ? null : url;
@@ -90,7 +91,7 @@ public final class KubeconfigCluster {
 
     /** Returns the CA certificates as PEM, or an empty string. */
     public String caCertificates() {
-        return source.pem(
+        return source.readPem(
                 "certificate-authority", entry.getCertificateAuthorityData(), entry.getCertificateAuthority());
     }
 
@@ -98,7 +99,7 @@ public final class KubeconfigCluster {
      * Sets the server name and the proxy. fabric8 itself ignores an {@code http} proxy for an {@code https} server, and
      * lets {@code NO_PROXY} override the {@code proxy-url}.
      */
-    public void route(Config config) {
+    public void applyServerNameAndProxy(Config config) {
         config.setTlsServerName(serverName().isEmpty() ? null : serverName());
         if (proxy != null) {
             config.setHttpProxy(proxy.toString());

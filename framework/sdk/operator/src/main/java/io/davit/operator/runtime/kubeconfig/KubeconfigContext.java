@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** A kubeconfig's context: a cluster, a namespace, and a user whose credentials are kept up to date. Thread-safe. */
 public final class KubeconfigContext {
 
-    private final List<NamedContext> all;
+    private final List<NamedContext> allContexts;
     private final NamedContext entry;
     private final Path file;
     private final KubeconfigCluster cluster;
@@ -23,20 +23,21 @@ public final class KubeconfigContext {
     private final CredentialCache credentials;
 
     KubeconfigContext(
-            List<NamedContext> all,
+            List<NamedContext> allContexts,
             NamedContext entry,
             Path file,
             KubeconfigCluster cluster,
             Impersonation impersonation,
             CredentialCache credentials) {
-        this.all = all;
+        this.allContexts = allContexts;
         this.entry = entry;
         this.file = file;
         this.cluster = cluster;
         this.impersonation = impersonation;
         this.credentials = credentials;
         if (impersonation.user().isEmpty() && !impersonation.isEmpty()) {
-            throw user().source().problem("has as-uid, as-groups or as-user-extra without as", "name a user in as");
+            throw user().source()
+                    .newException("has as-uid, as-groups or as-user-extra without as", "name a user in as");
         }
         if (impersonation.headers().values().stream()
                 .flatMap(values -> values == null ? Stream.of((String) null) : values.stream())
@@ -108,7 +109,7 @@ public final class KubeconfigContext {
         info.setToken(token);
         KubeconfigUser bearer = new KubeconfigUser(info, user().source());
         return new KubeconfigContext(
-                all,
+                allContexts,
                 entry,
                 file,
                 cluster,
@@ -116,8 +117,8 @@ public final class KubeconfigContext {
                 new CredentialCache(bearer, cluster, Optional::empty, Clock.systemUTC()));
     }
 
-    List<NamedContext> all() {
-        return all;
+    List<NamedContext> allContexts() {
+        return allContexts;
     }
 
     Path file() {

@@ -38,7 +38,7 @@ public final class KubeconfigFiles {
     private final Map<String, Entry<NamedContext>> contexts = new LinkedHashMap<>();
     private final Map<String, Entry<NamedCluster>> clusters = new LinkedHashMap<>();
     private final Map<String, Entry<NamedAuthInfo>> users = new LinkedHashMap<>();
-    private String current = "";
+    private String currentContext = "";
 
     private KubeconfigFiles(List<Path> files) {
         this.files = files;
@@ -47,8 +47,8 @@ public final class KubeconfigFiles {
             add(contexts, parsed.getContexts(), NamedContext::getName, file);
             add(clusters, parsed.getClusters(), NamedCluster::getName, file);
             add(users, parsed.getUsers(), NamedAuthInfo::getName, file);
-            if (current.isEmpty() && isNotNullOrEmpty(parsed.getCurrentContext())) {
-                current = parsed.getCurrentContext();
+            if (currentContext.isEmpty() && isNotNullOrEmpty(parsed.getCurrentContext())) {
+                currentContext = parsed.getCurrentContext();
             }
         }
     }
@@ -74,7 +74,7 @@ public final class KubeconfigFiles {
     }
 
     public boolean hasCurrentContext() {
-        return !current.isEmpty();
+        return !currentContext.isEmpty();
     }
 
     /**
@@ -86,7 +86,7 @@ public final class KubeconfigFiles {
      * @throws KubeconfigException if the context is missing or incomplete, or has a field that cannot be honored
      */
     public KubeconfigContext context(@Nullable String name, String as, Clock clock) {
-        String selected = name == null || name.isEmpty() ? current : name;
+        String selected = name == null || name.isEmpty() ? currentContext : name;
         Context context = find(selected);
         KubeconfigCluster cluster = cluster(context);
         KubeconfigUser user = user(context, cluster);
@@ -99,14 +99,14 @@ public final class KubeconfigFiles {
                 as.isEmpty()
                         ? impersonation
                         : new Impersonation(as, impersonation.uid(), impersonation.groups(), impersonation.extra()),
-                new CredentialCache(user, cluster, () -> reread(selected, cluster, user), clock));
+                new CredentialCache(user, cluster, () -> reloadUser(selected, cluster, user), clock));
     }
 
     /**
      * Returns the context's user as it is now, since a login command may have replaced its token. Empty if the context
      * has been given another server, impersonation or plugin, for which the new credentials are meant.
      */
-    private Optional<KubeconfigUser> reread(String name, KubeconfigCluster cluster, KubeconfigUser user) {
+    private Optional<KubeconfigUser> reloadUser(String name, KubeconfigCluster cluster, KubeconfigUser user) {
         if (!files.stream().allMatch(Files::isRegularFile)) {
             return Optional.empty(); // a pipe can be read only once
         }
@@ -132,9 +132,9 @@ public final class KubeconfigFiles {
 
     /** Returns the name of the current context's user. */
     public Optional<String> currentUser() {
-        return current.isEmpty()
+        return currentContext.isEmpty()
                 ? Optional.empty()
-                : Optional.ofNullable(find(current).getUser());
+                : Optional.ofNullable(find(currentContext).getUser());
     }
 
     private Context find(String name) {

@@ -44,14 +44,14 @@ final class KubeconfigParser {
         } catch (IllegalArgumentException e) {
             String field = e.getCause() instanceof JsonMappingException mapping
                             && !mapping.getPath().isEmpty()
-                    ? " in " + field(mapping)
+                    ? " in " + fieldPath(mapping)
                     : "";
             throw new KubeconfigException("the kubeconfig " + file + " has a value of the wrong type" + field);
         }
     }
 
     private static @Nullable Object load(Path file) {
-        String text = text("the kubeconfig " + file, file);
+        String text = readText("the kubeconfig " + file, file);
         // Unlike fabric8's settings, the core schema resolves merge keys (<<) and ~, as kubectl does.
         LoadSettings settings = LoadSettings.builder()
                 .setSchema(new CoreSchema())
@@ -69,7 +69,7 @@ final class KubeconfigParser {
         }
     }
 
-    private static String field(JsonMappingException mapping) {
+    private static String fieldPath(JsonMappingException mapping) {
         return mapping.getPath().stream()
                 .map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
                 .collect(Collectors.joining())
@@ -81,7 +81,7 @@ final class KubeconfigParser {
      *
      * @param name the file's description in error messages
      */
-    static String text(String name, Path file) {
+    static String readText(String name, Path file) {
         try (Reader reader = new YamlUnicodeReader(Files.newInputStream(file))) {
             return FileCopyUtils.copyToString(reader);
         } catch (NoSuchFileException e) {

@@ -31,8 +31,8 @@ public final class KubeconfigUser {
 
     public Impersonation impersonation() {
         return new Impersonation(
-                text(entry.getAs()),
-                text(entry.getAsUid()),
+                nullToEmpty(entry.getAs()),
+                nullToEmpty(entry.getAsUid()),
                 Objects.requireNonNullElse(entry.getAsGroups(), List.of()),
                 Objects.requireNonNullElse(entry.getAsUserExtra(), Map.of()));
     }
@@ -40,29 +40,29 @@ public final class KubeconfigUser {
     /** Reads the credentials in the entry and in the files that it references. Runs no plugin. */
     public UserCredentials credentials() {
         String certificate =
-                source.pem("client-certificate", entry.getClientCertificateData(), entry.getClientCertificate());
-        String key = source.pem("client-key", entry.getClientKeyData(), entry.getClientKey());
+                source.readPem("client-certificate", entry.getClientCertificateData(), entry.getClientCertificate());
+        String key = source.readPem("client-key", entry.getClientKeyData(), entry.getClientKey());
         if (!certificate.isEmpty() && key.isEmpty()) {
-            throw source.problem("has a client-certificate without a client-key", "");
+            throw source.newException("has a client-certificate without a client-key", "");
         }
-        UserCredentials credentials =
-                new UserCredentials(token(), text(entry.getUsername()), text(entry.getPassword()), certificate, key);
+        UserCredentials credentials = new UserCredentials(
+                token(), nullToEmpty(entry.getUsername()), nullToEmpty(entry.getPassword()), certificate, key);
         if (credentials.hasInvalidToken()) {
-            throw source.problem("has a token with a line break or another control character", "");
+            throw source.newException("has a token with a line break or another control character", "");
         }
         return credentials;
     }
 
     /** A readable {@code tokenFile} takes precedence over {@code token}. */
     private String token() {
-        String embedded = text(entry.getToken()).strip();
+        String embedded = nullToEmpty(entry.getToken()).strip();
         if (isNullOrEmpty(entry.getTokenFile())) {
             return embedded;
         }
         try {
             String token = source.read(entry.getTokenFile()).strip();
             if (token.isEmpty()) {
-                throw source.problem("has an empty tokenFile: " + source.resolve(entry.getTokenFile()), "");
+                throw source.newException("has an empty tokenFile: " + source.resolve(entry.getTokenFile()), "");
             }
             return token;
         } catch (KubeconfigException e) {
@@ -73,7 +73,7 @@ public final class KubeconfigUser {
         }
     }
 
-    private static String text(@Nullable String value) {
+    private static String nullToEmpty(@Nullable String value) {
         return Objects.requireNonNullElse(value, "");
     }
 

@@ -40,14 +40,14 @@ final class RefreshingConfig extends Config {
         KubeConfigUtils.merge(this, context.name(), resolve(context, credentials));
         setNamespace(orNull(context.namespace()));
         overrides.accept(this);
-        context.cluster().route(this);
+        context.cluster().applyServerNameAndProxy(this);
         context.impersonation().applyTo(this);
     }
 
     /** Returns a kubeconfig whose user has the credentials embedded, so that fabric8 runs no plugin itself. */
     private static io.fabric8.kubernetes.api.model.Config resolve(
             KubeconfigContext context, UserCredentials credentials) {
-        List<NamedContext> contexts = context.all().stream()
+        List<NamedContext> contexts = context.allContexts().stream()
                 .map(each -> new NamedContextBuilder(each).build())
                 .toList();
         NamedContext selected = contexts.stream()

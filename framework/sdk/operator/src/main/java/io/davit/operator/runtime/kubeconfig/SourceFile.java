@@ -15,14 +15,14 @@ record SourceFile(Path path) {
     String read(String referenced) {
         Path file = resolve(referenced);
         try {
-            return KubeconfigParser.text("the file " + file, file);
+            return KubeconfigParser.readText("the file " + file, file);
         } catch (KubeconfigException e) {
             throw new KubeconfigException(e.problem() + " (referenced by " + this + ")", e.remedy(), e.getCause());
         }
     }
 
     /** Returns the PEM that is embedded in {@code field-data} or referenced by {@code field}, or an empty string. */
-    String pem(String field, @Nullable String data, @Nullable String referenced) {
+    String readPem(String field, @Nullable String data, @Nullable String referenced) {
         if (data == null || data.isEmpty()) {
             return referenced == null || referenced.isEmpty() ? "" : read(referenced);
         }
@@ -32,11 +32,11 @@ record SourceFile(Path path) {
                     ? data
                     : new String(Base64.getMimeDecoder().decode(data), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException ignored) {
-            throw problem("has " + field + "-data that is not valid base64", "");
+            throw newException("has " + field + "-data that is not valid base64", "");
         }
     }
 
-    KubeconfigException problem(String description, String remedy) {
+    KubeconfigException newException(String description, String remedy) {
         return new KubeconfigException(this + " " + description, remedy, null);
     }
 

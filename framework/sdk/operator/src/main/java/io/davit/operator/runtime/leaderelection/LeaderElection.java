@@ -47,7 +47,7 @@ public final class LeaderElection implements Leadership {
     private final Thread watchdog;
 
     private @Nullable String observedRecord;
-    private long seenAt;
+    private long observedTime;
     private volatile long renewedAt;
     private volatile boolean leading;
     private volatile boolean closed;
@@ -172,7 +172,7 @@ public final class LeaderElection implements Leadership {
     public void tryAcquireOrRenew() {
         long startTime = nanoTime.getAsLong();
         try {
-            if (retryingConflicts(this::acquireOrRenew)) {
+            if (retryOnConflict(this::acquireOrRenew)) {
                 lastProblem = null;
                 onRenewed(startTime);
                 return;
@@ -186,7 +186,7 @@ public final class LeaderElection implements Leadership {
         }
     }
 
-    private static boolean retryingConflicts(BooleanSupplier update) {
+    private static boolean retryOnConflict(BooleanSupplier update) {
         for (int attempt = 1; ; attempt++) {
             try {
                 return update.getAsBoolean();
@@ -203,7 +203,7 @@ public final class LeaderElection implements Leadership {
         // Read the clock after the response, because the process may have been paused since the request.
         long now = nanoTime.getAsLong();
         if (lease == null) {
-            Lease first = lease(null);
+            Lease first = nextLease(null);
             if (!holder.amend(first, false)) {
                 return false;
             }
@@ -215,17 +215,17 @@ public final class LeaderElection implements Leadership {
         String record = spec == null ? "" : current + " " + spec.getRenewTime() + " " + spec.getLeaseTransitions();
         if (!record.equals(observedRecord)) {
             observedRecord = record;
-            seenAt = now;
+            observedTime = now;
         }
         boolean isHolder = holder.holds(lease);
         boolean free = current == null || current.isEmpty();
         Duration held = spec == null || spec.getLeaseDurationSeconds() == null
                 ? times.lease()
                 : Duration.ofSeconds(spec.getLeaseDurationSeconds());
-        if (!isHolder && !free && now - seenAt < held.toNanos()) {
+        if (!isHolder && !free && now - observedTime < held.toNanos()) {
             return false;
         }
-        Lease next = lease(lease);
+        Lease next = nextLease(lease);
         if (!holder.amend(next, isHolder)) {
             return false;
         }
@@ -233,7 +233,7 @@ public final class LeaderElection implements Leadership {
         return true;
     }
 
-    private Lease lease(@Nullable Lease before) {
+    private Lease nextLease(@Nullable Lease before) {
         ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
         LeaseSpec spec = before == null ? null : before.getSpec();
         boolean isHolder = before != null && holder.holds(before);
@@ -259,7 +259,7 @@ public final class LeaderElection implements Leadership {
     private void release() {
         onLost("the application is shutting down");
         try {
-            retryingConflicts(this::withdraw);
+            retryOnConflict(this::withdraw);
         } catch (KubernetesClientException e) {
             LOG.info("Failed to release Lease {}/{}, which will expire: {}", namespace, name, e.getMessage());
         }

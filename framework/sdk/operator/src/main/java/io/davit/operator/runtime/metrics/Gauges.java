@@ -12,7 +12,7 @@ public final class Gauges implements AutoCloseable {
 
     private final MeterRegistry registry;
     private final Tags tags;
-    private final List<Gauge> open = new ArrayList<>();
+    private final List<Gauge> gauges = new ArrayList<>();
 
     public Gauges(Telemetry telemetry) {
         this.registry = telemetry.meters();
@@ -24,7 +24,7 @@ public final class Gauges implements AutoCloseable {
      */
     public <T> void add(
             String name, String description, String tag, String value, T source, ToDoubleFunction<T> number) {
-        open.add(Gauge.builder(name, source, number)
+        gauges.add(Gauge.builder(name, source, number)
                 .description(description)
                 .tags(tags.and(tag, value))
                 .register(registry));
@@ -32,6 +32,6 @@ public final class Gauges implements AutoCloseable {
 
     @Override
     public void close() {
-        open.forEach(registry::remove);
+        gauges.forEach(registry::remove);
     }
 }

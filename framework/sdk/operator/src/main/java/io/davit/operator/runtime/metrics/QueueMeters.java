@@ -17,7 +17,7 @@ public final class QueueMeters implements AutoCloseable {
             .mapToObj(Duration::ofNanos)
             .toArray(Duration[]::new);
 
-    private static final double SECOND = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final String name;
     private final Counter adds;
@@ -33,7 +33,7 @@ public final class QueueMeters implements AutoCloseable {
         int depth();
 
         /** Returns the start time of each key in progress, in {@link System#nanoTime}. */
-        long[] running();
+        long[] startTimes();
     }
 
     public QueueMeters(String name, Telemetry telemetry) {
@@ -66,7 +66,7 @@ public final class QueueMeters implements AutoCloseable {
                 .register(registry);
     }
 
-    public void show(Queue queue) {
+    public void registerGauges(Queue queue) {
         gauges.add("workqueue.depth", "Current depth of the work queue", "name", name, queue, Queue::depth);
         gauges.add(
                 "workqueue.unfinished.work.seconds",
@@ -74,26 +74,26 @@ public final class QueueMeters implements AutoCloseable {
                 "name",
                 name,
                 queue,
-                each -> times(each).sum() / SECOND);
+                each -> runningDurations(each).sum() / NANOS_PER_SECOND);
         gauges.add(
                 "workqueue.longest.running.processor.seconds",
                 "Elapsed time of the longest reconciliation in progress",
                 "name",
                 name,
                 queue,
-                each -> times(each).max().orElse(0) / SECOND);
+                each -> runningDurations(each).max().orElse(0) / NANOS_PER_SECOND);
         gauges.add(
                 "controller.runtime.active.workers",
                 "Resources being reconciled",
                 "controller",
                 name,
                 queue,
-                each -> each.running().length);
+                each -> each.startTimes().length);
     }
 
-    private static LongStream times(Queue queue) {
+    private static LongStream runningDurations(Queue queue) {
         long now = System.nanoTime();
-        return LongStream.of(queue.running()).map(startTime -> now - startTime);
+        return LongStream.of(queue.startTimes()).map(startTime -> now - startTime);
     }
 
     public void recordAdd() {

@@ -27,10 +27,10 @@ public final class DryRunWrites implements WriteHandler {
     private static final JsonNode ABSENT = MissingNode.getInstance();
 
     /** @param deleted whether the live object is deleted on the way */
-    private record Planned(JsonNode live, JsonNode next, boolean deleted) {}
+    private record PlannedWrite(JsonNode live, JsonNode next, boolean deleted) {}
 
     private final ApiClient api;
-    private final Map<String, Planned> plannedWrites = new LinkedHashMap<>();
+    private final Map<String, PlannedWrite> plannedWrites = new LinkedHashMap<>();
 
     /** Above every real {@code resourceVersion}, so that no watch event supersedes a planned object. */
     private long revision = Long.MAX_VALUE / 2;
@@ -57,9 +57,9 @@ public final class DryRunWrites implements WriteHandler {
         if (request.contains("dryRun=All")) {
             return send(method, request, contentType, body);
         }
-        Planned before = plannedWrites.containsKey(path) ? plannedWrites.get(path) : read(path);
+        PlannedWrite before = plannedWrites.containsKey(path) ? plannedWrites.get(path) : read(path);
         if (method.equals("DELETE")) {
-            plannedWrites.put(path, new Planned(before.live(), ABSENT, true));
+            plannedWrites.put(path, new PlannedWrite(before.live(), ABSENT, true));
             return body;
         }
         if (!(body instanceof ObjectNode patch)) {
@@ -78,11 +78,12 @@ public final class DryRunWrites implements WriteHandler {
                 ObjectDiff.between(before.next(), next).isEmpty()
                         ? before.next().at("/metadata/resourceVersion").asText()
                         : String.valueOf(++revision));
-        plannedWrites.put(path, new Planned(before.live(), next, before.deleted()));
+        plannedWrites.put(path, new PlannedWrite(before.live(), next, before.deleted()));
         return next;
     }
 
-    private ObjectNode dryRun(String method, String request, String contentType, ObjectNode patch, Planned before) {
+    private ObjectNode dryRun(
+            String method, String request, String contentType, ObjectNode patch, PlannedWrite before) {
         boolean followsAnotherWrite = !before.next().equals(before.live());
         if (followsAnotherWrite) {
             patch.withObjectProperty("metadata").remove(List.of("resourceVersion", "uid"));
@@ -124,24 +125,24 @@ public final class DryRunWrites implements WriteHandler {
     }
 
     private boolean isInPlannedNamespace(JsonNode object) {
-        Planned namespace = plannedWrites.get(
+        PlannedWrite namespace = plannedWrites.get(
                 "/api/v1/namespaces/" + object.at("/metadata/namespace").asText());
         return namespace != null && namespace.live().isMissingNode();
     }
 
-    private Planned read(String path) {
+    private PlannedWrite read(String path) {
         try {
             JsonNode live = api.read(path, "application/json", JsonNode.class);
-            return new Planned(live, live, false);
+            return new PlannedWrite(live, live, false);
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404) {
                 throw e;
             }
-            return new Planned(ABSENT, ABSENT, false);
+            return new PlannedWrite(ABSENT, ABSENT, false);
         }
     }
 
-    private static Optional<Finding> finding(Planned change) {
+    private static Optional<Finding> finding(PlannedWrite change) {
         JsonNode live = change.live();
         JsonNode next = change.next();
         if (live.isMissingNode()) {

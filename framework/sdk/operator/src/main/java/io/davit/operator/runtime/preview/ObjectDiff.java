@@ -12,7 +12,7 @@ import java.util.TreeSet;
  */
 final class ObjectDiff {
 
-    private static final Set<String> SET_BY_THE_SERVER =
+    private static final Set<String> SERVER_SET_FIELDS =
             Set.of("status", "metadata.managedFields", "metadata.resourceVersion", "metadata.generation");
 
     private ObjectDiff() {}
@@ -34,7 +34,7 @@ final class ObjectDiff {
     }
 
     private static void compare(String path, JsonNode before, JsonNode after, List<String> fields) {
-        if (before.equals(after) || SET_BY_THE_SERVER.contains(path)) {
+        if (before.equals(after) || SERVER_SET_FIELDS.contains(path)) {
             return;
         }
         if (before.isMissingNode() || after.isMissingNode()) {

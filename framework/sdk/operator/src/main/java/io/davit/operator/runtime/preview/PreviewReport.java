@@ -12,32 +12,32 @@ import org.springframework.util.StringUtils;
 /** Prints the findings of an upgrade preview as they arrive, and determines its exit code. */
 public final class PreviewReport {
 
-    private final Consumer<String> lines;
+    private final Consumer<String> output;
     private final Map<Type, Integer> counts = new EnumMap<>(Type.class);
-    private int resources;
+    private int resourceCount;
 
-    public PreviewReport(Consumer<String> lines) {
-        this.lines = lines;
+    public PreviewReport(Consumer<String> output) {
+        this.output = output;
     }
 
     public void beginCluster(String url) {
-        lines.accept("Upgrade preview for " + url);
+        output.accept("Upgrade preview for " + url);
     }
 
     public void addResource(String resource, List<Finding> findings) {
-        resources++;
+        resourceCount++;
         add(resource, findings);
     }
 
     public void add(String heading, List<Finding> findings) {
         if (!findings.isEmpty()) {
-            lines.accept("");
-            lines.accept(heading);
+            output.accept("");
+            output.accept(heading);
         }
         for (Finding finding : findings) {
             counts.merge(finding.type(), 1, Integer::sum);
-            lines.accept("  %-8s%s".formatted(finding.type().label(), finding.subject()));
-            finding.fields().forEach(field -> lines.accept(" ".repeat(12) + field));
+            output.accept("  %-8s%s".formatted(finding.type().label(), finding.subject()));
+            finding.fields().forEach(field -> output.accept(" ".repeat(12) + field));
         }
     }
 
@@ -45,8 +45,8 @@ public final class PreviewReport {
     public int finish() {
         StringJoiner totals = new StringJoiner(", ").setEmptyValue("No changes");
         counts.forEach((type, count) -> totals.add(type.label() + " " + count));
-        lines.accept("");
-        lines.accept("Resources: %d. %s.".formatted(resources, StringUtils.capitalize(totals.toString())));
+        output.accept("");
+        output.accept("Resources: %d. %s.".formatted(resourceCount, StringUtils.capitalize(totals.toString())));
         if (has(Type.ERROR)) {
             return 1;
         }

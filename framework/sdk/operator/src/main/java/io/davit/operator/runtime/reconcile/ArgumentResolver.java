@@ -85,7 +85,7 @@ final class ArgumentResolver {
                 case Input.OfTask task -> taskState(step, task.step());
                 case Input.Asked ignored ->
                     throw new IllegalStateException(step + " can be called only during admission");
-                case Input.Previous previous -> copies(previousResults.apply(step.name()), previous.many());
+                case Input.Previous previous -> copyObjects(previousResults.apply(step.name()), previous.many());
                 case Input.Result result -> result(step, result);
             };
         }
@@ -127,7 +127,7 @@ final class ArgumentResolver {
         Object[] renewed = arguments.clone();
         for (int i = 0; i < renewed.length; i++) {
             if (step.inputs().get(i) instanceof Input.Previous(Cardinality cardinality)) {
-                renewed[i] = container(sorted, cardinality);
+                renewed[i] = wrap(sorted, cardinality);
             }
         }
         return renewed;
@@ -151,19 +151,19 @@ final class ArgumentResolver {
             case StepResult.Objects objects -> {
                 UnreadableObjects.reject(objects.objects());
                 rejectUnready(step, input, objects.objects());
-                yield one(step, input, objects.objects());
+                yield singleObject(step, input, objects.objects());
             }
             case StepResult.Value(Object value)
-            when input.many() == Cardinality.OPTIONAL ->
+            when input.cardinality() == Cardinality.OPTIONAL ->
                 value instanceof Optional<?> optional ? optional : Optional.ofNullable(value);
             case StepResult.Value(Object value) when value != null -> value;
             case StepResult.Value ignored ->
                 throw new UnresolvedArgumentException(waitingProblem(step, "Waiting", "waits for " + input.step()));
             case StepResult.None(Problem cause)
-            when input.many() == Cardinality.OPTIONAL && !mustWait(input, cause) ->
-                copies(previousResults.apply(input.step()), Cardinality.OPTIONAL);
+            when input.cardinality() == Cardinality.OPTIONAL && !mustWait(input, cause) ->
+                copyObjects(previousResults.apply(input.step()), Cardinality.OPTIONAL);
             case StepResult.None(Problem cause) -> throw new UnresolvedArgumentException(cause);
-            case null, default -> copies(previousResults.apply(input.step()), input.many());
+            case null, default -> copyObjects(previousResults.apply(input.step()), input.cardinality());
         };
     }
 
@@ -171,21 +171,22 @@ final class ArgumentResolver {
     private boolean mustWait(Input.Result input, Problem cause) {
         Step source = plan.step(input.step());
         if (source.role() != Role.RELATED) {
-            return input.ready();
+            return input.requiresReady();
         }
-        return source.related().required() || (input.ready() && !cause.reason().equals("Missing"));
+        return source.related().required()
+                || (input.requiresReady() && !cause.reason().equals("Missing"));
     }
 
-    private Object one(Step step, Input.Result input, List<?> objects) throws UnresolvedArgumentException {
-        if (input.many() == Cardinality.ONE && objects.isEmpty()) {
+    private Object singleObject(Step step, Input.Result input, List<?> objects) throws UnresolvedArgumentException {
+        if (input.cardinality() == Cardinality.ONE && objects.isEmpty()) {
             throw new UnresolvedArgumentException(waitingProblem(step, "Missing", "waits for " + input.step()));
         }
-        return copies(objects, input.many());
+        return copyObjects(objects, input.cardinality());
     }
 
     /** Copies objects from the cache, so that methods cannot modify it. */
-    private Object copies(List<?> objects, Cardinality cardinality) {
-        return container(
+    private Object copyObjects(List<?> objects, Cardinality cardinality) {
+        return wrap(
                 objects.stream()
                         .<Object>map(each ->
                                 each instanceof HasMetadata object && object.getMetadata() instanceof ObservedMeta
@@ -195,7 +196,7 @@ final class ArgumentResolver {
                 cardinality);
     }
 
-    private static Object container(List<?> objects, Cardinality cardinality) {
+    private static Object wrap(List<?> objects, Cardinality cardinality) {
         return switch (cardinality) {
             case ONE -> objects.getFirst();
             case OPTIONAL -> objects.stream().findFirst();
@@ -204,10 +205,10 @@ final class ArgumentResolver {
     }
 
     private void rejectUnready(Step step, Input.Result input, List<?> objects) throws Exception {
-        if (input.ready()) {
+        if (input.requiresReady()) {
             for (Object each : objects) {
                 if (each instanceof HasMetadata object) {
-                    Optional<Problem> unready = readiness.ofArgument(plan.step(input.step()), object, step);
+                    Optional<Problem> unready = readiness.checkArgument(plan.step(input.step()), object, step);
                     if (unready.isPresent()) {
                         throw new UnresolvedArgumentException(unready.get());
                     }

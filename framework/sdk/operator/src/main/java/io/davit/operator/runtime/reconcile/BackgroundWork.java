@@ -26,7 +26,7 @@ final class BackgroundWork {
         listener = enqueue;
     }
 
-    /** @throws NotLeadingException after {@link #endAll}, even for a reconciliation that was already in progress */
+    /** @throws NotLeadingException after {@link #stopAll}, even for a reconciliation that was already in progress */
     synchronized Call start(Key resource, Step step, Instant now, Call.Body body) {
         if (closed) {
             throw new NotLeadingException();
@@ -73,7 +73,7 @@ final class BackgroundWork {
     }
 
     /** Returns the resources with a call that will finish by itself, or that was interrupted and still runs. */
-    Stream<Key> hardToMove() {
+    Stream<Key> pinnedResources() {
         return resources().filter(key -> of(key).anyMatch(call -> !call.hasNoTimeout() || call.isInterrupted()));
     }
 
@@ -84,15 +84,15 @@ final class BackgroundWork {
 
     /** Interrupts the long-running calls of these resources. Other calls finish, so that their results are stored. */
     void cancelAll(Predicate<Key> resources, Duration timeout) {
-        stop(resources().filter(resources).flatMap(this::longRunning), timeout);
+        stop(resources().filter(resources).flatMap(this::longRunningCalls), timeout);
     }
 
     /** Interrupts the long-running calls of one resource, which is enqueued when they stop. */
     void interrupt(Key resource) {
-        longRunning(resource).forEach(Call::interrupt);
+        longRunningCalls(resource).forEach(Call::interrupt);
     }
 
-    private Stream<Call> longRunning(Key resource) {
+    private Stream<Call> longRunningCalls(Key resource) {
         return of(resource).filter(call -> call.step().runsInBackground());
     }
 
@@ -116,11 +116,11 @@ final class BackgroundWork {
     }
 
     /** Interrupts all calls and rejects new ones. */
-    void endAll() {
+    void stopAll() {
         stop(close(), STOP_TIMEOUT);
     }
 
-    /** Like {@link #endAll}, but does not wait. */
+    /** Like {@link #stopAll}, but does not wait. */
     void interruptAll() {
         close().forEach(Call::interrupt);
     }

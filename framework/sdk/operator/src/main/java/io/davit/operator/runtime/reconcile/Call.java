@@ -60,7 +60,7 @@ final class Call {
         } catch (Exception e) {
             thrown = e;
         } catch (Error e) {
-            Causes.findOutOfMemoryError(e).ifPresent(Causes::report);
+            Causes.findOutOfMemoryError(e).ifPresent(Causes::reportUncaught);
             thrown = new MethodError(e);
         }
         finished = true;

@@ -21,7 +21,7 @@ record CallFailure(Problem problem, int count, @Nullable Instant retryAt) {
     static CallFailure of(
             OperatorContext<?> operator, Key key, Step step, Exception thrown, @Nullable CallFailure previous) {
         Problems problems = new Problems(operator.kind().describe(key.namespace(), key.name()));
-        Problem problem = problems.thrown(step.name(), thrown);
+        Problem problem = problems.addException(step.name(), thrown);
         int before = previous == null ? 0 : previous.count();
         Optional<Duration> delay =
                 problems.retry() ? Optional.of(operator.external().backoff().delay(before)) : problems.retryAfter();

@@ -50,10 +50,12 @@ final class CleanupArguments<P extends HasMetadata> {
     private List<?> find(Step step) throws Exception {
         CleanupCopies<P> copies = new CleanupCopies<>(operator, context.state().store());
         return switch (step.role()) {
-            case DESIRED -> copies.complete(step, operator.dependents().of(Key.of(resource), step));
-            case RELATED -> copies.complete(step, resolveRelated(step));
-            case EXTERNAL -> external(step).<List<?>>map(DesiredObjects::each).orElse(List.of());
-            case TASK -> context.state().task(step).latest(resource).stream().toList();
+            case DESIRED -> copies.withSavedCopies(step, operator.dependents().of(Key.of(resource), step));
+            case RELATED -> copies.withSavedCopies(step, resolveRelated(step));
+            case EXTERNAL ->
+                lastExternalResult(step).<List<?>>map(DesiredObjects::asList).orElse(List.of());
+            case TASK ->
+                context.state().task(step).latestResult(resource).stream().toList();
             default -> List.of();
         };
     }
@@ -61,9 +63,9 @@ final class CleanupArguments<P extends HasMetadata> {
     private List<?> resolveRelated(Step step) throws Exception {
         findInputs(step);
         try {
-            Object references = operator.methods().callForValue(step, arguments(step));
+            Object references = operator.invoker().callForValue(step, arguments(step));
             return switch (operator.related()
-                    .find(Key.of(resource), step, references, operator.methods().describe(step))) {
+                    .find(Key.of(resource), step, references, operator.invoker().describe(step))) {
                 case RelatedObjects.Resolution.Objects(var objects) -> objects;
                 case RelatedObjects.Resolution.Missing missing -> missing.objects();
             };
@@ -78,9 +80,9 @@ final class CleanupArguments<P extends HasMetadata> {
      * Returns the method's last result. A call that left none may still have created something, so it is repeated,
      * unless the cleanup can find that by its idempotency key.
      */
-    private Optional<Object> external(Step step) throws Exception {
+    private Optional<Object> lastExternalResult(Step step) throws Exception {
         ExternalMethod method = context.state().method(step);
-        Optional<Object> last = method.result().last();
+        Optional<Object> last = method.result().lastResult();
         if (last.isPresent() || !isRepeatable(step)) {
             return last;
         }
@@ -99,7 +101,7 @@ final class CleanupArguments<P extends HasMetadata> {
             return Optional.of(method.call(arguments, context.now(), context.problems(), context.actions()));
         } catch (ArgumentResolver.UnresolvedArgumentException e) {
             if (method.result().isRejected() && !operator.background().isRunning(Key.of(resource), step)) {
-                return method.result().last();
+                return method.result().lastResult();
             }
             context.problems().add(e.problem());
             throw new ArgumentResolver.UnresolvedArgumentException(new Problem(

@@ -25,16 +25,16 @@ import java.util.stream.Stream;
  */
 record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateStore store) {
     /** Not a valid method name, so it cannot collide with one. */
-    private static final String SPEC = ".spec";
+    private static final String SPEC_KEY = ".spec";
 
     /** Updates the copies from the results of the methods that have run. */
     void save(P resource, Map<String, StepResult> results) {
         ExternalPlan plan = operator.external().plan();
         Map<String, JsonNode> copies = new LinkedHashMap<>();
         if (plan.storesSpec()) {
-            copies.put(SPEC, content(resource));
+            copies.put(SPEC_KEY, content(resource));
         }
-        plan.credentials().forEach(step -> {
+        plan.credentialSteps().forEach(step -> {
             if (results.get(step.name()) instanceof StepResult.Objects(var objects) && !hasShrunk(step, objects)) {
                 ArrayNode list = JsonNodeFactory.instance.arrayNode();
                 objects.forEach(object -> list.add(content((HasMetadata) object)));
@@ -55,11 +55,11 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
     private boolean hasShrunk(Step step, List<?> objects) {
         return step.method().getReturnType() == Selection.class
                 && objects.size() < store.get().retained(step.name()).size()
-                && keys(complete(step, List.of())).containsAll(keys(objects));
+                && keys(withSavedCopies(step, List.of())).containsAll(keys(objects));
     }
 
     /** Returns the method's live objects, followed by the copies of those that were deleted. */
-    List<?> complete(Step step, List<?> live) {
+    List<?> withSavedCopies(Step step, List<?> live) {
         Set<Key> existing = keys(live);
         Stream<HasMetadata> deleted = store.get()
                 .retained(step.name())
@@ -71,8 +71,8 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
     }
 
     /** Returns the resource with the spec, labels and annotations that last passed the checks. */
-    Optional<P> accepted(P resource) {
-        if (!(store.get().retained(SPEC) instanceof ObjectNode copy)) {
+    Optional<P> lastAccepted(P resource) {
+        if (!(store.get().retained(SPEC_KEY) instanceof ObjectNode copy)) {
             return Optional.empty();
         }
         ObjectNode current = operator.api().tree(resource).retain("metadata", "status");

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** The caches of an operator's dependent objects, indexed by resource. */
 final class DependentCaches {
 
-    private static final String RESOURCE = "resource";
+    private static final String RESOURCE_INDEX = "resource";
 
     private final OwnershipMetadata metadata;
     private final Map<Class<?>, InformerCache<?>> watches = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ final class DependentCaches {
     private <T extends HasMetadata> InformerCache<T> watch(
             Class<T> type, InformerFactory shared, Set<String> namespaces) {
         WatchScope<T> scope = new WatchScope<>(Kind.of(type), metadata.selector(), "", namespaces, metadata.operator());
-        return shared.dependents(scope, RESOURCE, metadata::resourceOf);
+        return shared.dependentCache(scope, RESOURCE_INDEX, metadata::resourceOf);
     }
 
     Collection<InformerCache<?>> watches() {
@@ -74,18 +74,18 @@ final class DependentCaches {
 
     /** Returns the resource's dependents of one kind. */
     <T extends HasMetadata> List<T> of(Key resource, Class<T> type) {
-        return of(type).find(RESOURCE, resource.toString());
+        return of(type).find(RESOURCE_INDEX, resource.toString());
     }
 
     /** Returns all dependents of the resource. */
-    Stream<? extends HasMetadata> all(Key resource) {
+    Stream<? extends HasMetadata> listAll(Key resource) {
         return watches.keySet().stream().flatMap(type -> of(resource, type.asSubclass(HasMetadata.class)).stream());
     }
 
     /** Returns the resources that have dependents. */
     Stream<Key> resources() {
         return watches.values().stream()
-                .flatMap(informerCache -> informerCache.indexKeys(RESOURCE))
+                .flatMap(informerCache -> informerCache.indexKeys(RESOURCE_INDEX))
                 .map(Key::parse)
                 .distinct();
     }

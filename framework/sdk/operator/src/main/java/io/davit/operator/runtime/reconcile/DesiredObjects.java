@@ -70,7 +70,7 @@ final class DesiredObjects<P extends HasMetadata> {
                     try {
                         claim(step, settings, object, owner);
                     } catch (KubernetesClientException e) {
-                        problems.thrown(step.name(), e);
+                        problems.addException(step.name(), e);
                     }
                 }
             }
@@ -110,13 +110,13 @@ final class DesiredObjects<P extends HasMetadata> {
             desired = call(step, settings, owner, arguments);
             claimAll(step, settings, desired, owner);
         }
-        Set<HasMetadata> previous = shared(step, arguments).keySet();
+        Set<HasMetadata> previous = hashCachedArguments(step, arguments).keySet();
         List<HasMetadata> decidedFrom = step.hasPreviousParameter() ? List.copyOf(previous) : null;
         List<HasMetadata> result = new ArrayList<>();
         Waiting blocked = null;
         for (Map.Entry<Target, HasMetadata> each : desired.entrySet()) {
             HasMetadata object = each.getValue();
-            if (operator.kinds().isMissing(object)) {
+            if (operator.optionalKinds().isMissing(object)) {
                 unservedTargets.add(each.getKey());
                 blocked = blocked == null && step.desired().awaited() ? missingKind(Kind.of(object)) : blocked;
                 continue;
@@ -156,17 +156,17 @@ final class DesiredObjects<P extends HasMetadata> {
     /** Calls the method and returns its objects by their keys. */
     private Map<Target, HasMetadata> call(Step step, ComponentSettings settings, P owner, Object[] arguments)
             throws Exception {
-        String method = operator.methods().describe(step);
-        IdentityHashMap<HasMetadata, Integer> shared = shared(step, arguments);
-        Object result = operator.methods().call(step, arguments);
+        String method = operator.invoker().describe(step);
+        IdentityHashMap<HasMetadata, Integer> shared = hashCachedArguments(step, arguments);
+        Object result = operator.invoker().call(step, arguments);
         if (result == null) {
-            throw returnedNull(method);
+            throw nullResultException(method);
         }
-        shared.forEach((object, hash) -> rejectChanged(object, hash, method));
+        shared.forEach((object, hash) -> rejectModified(object, hash, method));
         Map<Target, HasMetadata> desired = new LinkedHashMap<>();
-        for (Object each : each(result)) {
+        for (Object each : asList(result)) {
             if (!(each instanceof HasMetadata returnedObject)) {
-                throw returnedNull(method);
+                throw nullResultException(method);
             }
             if (!shared.containsKey(returnedObject) && returnedObject.getMetadata() instanceof ObservedMeta) {
                 throw new InvalidResultException(
@@ -177,7 +177,9 @@ final class DesiredObjects<P extends HasMetadata> {
                     ? returnedObject
                     : ReturnedObjects.complete(operator, step, returnedObject, arguments);
             Key key = settings.keyOf(
-                    object, owner, it -> claimable(object, it, settings, owner).isPresent());
+                    object,
+                    owner,
+                    it -> findClaimable(object, it, settings, owner).isPresent());
             if (desired.put(new Target(object.getClass(), key), object) != null) {
                 throw new InvalidResultException(
                         "%s returned two objects named %s; give them names".formatted(method, key));
@@ -192,7 +194,7 @@ final class DesiredObjects<P extends HasMetadata> {
         return desired;
     }
 
-    private Optional<? extends HasMetadata> claimable(
+    private Optional<? extends HasMetadata> findClaimable(
             HasMetadata desired, Key key, ComponentSettings settings, P owner) {
         return operator.dependents()
                 .of(desired.getClass())
@@ -203,8 +205,8 @@ final class DesiredObjects<P extends HasMetadata> {
     /** Adopts the existing objects with these keys, and returns whether any was changed. */
     private boolean claimAll(Step step, ComponentSettings settings, Map<Target, HasMetadata> desired, P owner) {
         int writes = actions.size();
-        desired.forEach((target, object) ->
-                claimable(object, target.key(), settings, owner).ifPresent(live -> claim(step, settings, live, owner)));
+        desired.forEach((target, object) -> findClaimable(object, target.key(), settings, owner)
+                .ifPresent(live -> claim(step, settings, live, owner)));
         return actions.size() > writes;
     }
 
@@ -227,7 +229,7 @@ final class DesiredObjects<P extends HasMetadata> {
             Key key,
             P owner,
             @Nullable List<HasMetadata> decidedFrom) {
-        String method = operator.methods().describe(step);
+        String method = operator.invoker().describe(step);
         InformerCache<T> informerCache =
                 operator.dependents().of(Kind.of(object).type());
         List<HasMetadata> ofKind = decidedFrom == null
@@ -237,7 +239,7 @@ final class DesiredObjects<P extends HasMetadata> {
                 operator.applier().apply(object, key, owner, settings, (List<T>) ofKind, method, informerCache);
         if (applied.outcome() != Applied.Outcome.UNCHANGED) {
             String verb = applied.outcome() == Applied.Outcome.CREATED ? "created" : "changed";
-            actions.add(new Action(step.name(), verb, Kind.describe(applied.object()), applied.fields()));
+            actions.add(new Action(step.name(), verb, Kind.describe(applied.object()), applied.changedFields()));
         }
         return applied.object();
     }
@@ -261,15 +263,15 @@ final class DesiredObjects<P extends HasMetadata> {
         }
         // A method that has not returned may still want the name of an object whose part was renamed.
         operator.dependents()
-                .all(resource)
-                .filter(object -> operator.partOf(object) == null
+                .listAll(resource)
+                .filter(object -> operator.settingsOf(object) == null
                         && steps.stream()
                                 .filter(step -> OperatorContext.isSameKind(step, object))
                                 .allMatch(step -> returnedObjects.containsKey(step) && !incompleteSteps.contains(step)))
                 .forEach(object -> undesired.add(Map.entry("retired", object)));
         undesired.removeIf(each -> !operator.isDeletable(each.getValue(), owner));
         if (!undesired.isEmpty()) {
-            operator.ownership().confirm(owner);
+            operator.ownership().verifyOwner(owner);
             undesired.forEach(each -> delete(each.getKey(), each.getValue(), problems));
         }
     }
@@ -279,16 +281,16 @@ final class DesiredObjects<P extends HasMetadata> {
             operator.applier().delete(object, operator.dependents().of(object.getClass()));
             actions.add(new Action(method, "deleted", Kind.describe(object), List.of()));
         } catch (KubernetesClientException e) {
-            problems.thrown(method, e);
+            problems.addException(method, e);
         }
     }
 
     /** Returns the cached objects among the arguments, with hashes to detect whether the method modifies them. */
-    private static IdentityHashMap<HasMetadata, Integer> shared(Step step, Object[] arguments) {
+    private static IdentityHashMap<HasMetadata, Integer> hashCachedArguments(Step step, Object[] arguments) {
         IdentityHashMap<HasMetadata, Integer> shared = new IdentityHashMap<>();
         for (int i = 0; i < arguments.length; i++) {
             if (step.inputs().get(i) instanceof Input.Previous) {
-                for (Object each : each(arguments[i])) {
+                for (Object each : asList(arguments[i])) {
                     shared.put((HasMetadata) each, each.hashCode());
                 }
             }
@@ -300,7 +302,7 @@ final class DesiredObjects<P extends HasMetadata> {
      * Rejects a previous result that the method modified and returned, because it would not be applied and the change
      * would be lost.
      */
-    private static void rejectChanged(HasMetadata object, int hash, String method) {
+    private static void rejectModified(HasMetadata object, int hash, String method) {
         if (object.hashCode() != hash) {
             throw new InvalidResultException("%s changed %s, which is a shared cached object; modify a copy: %s.edit()"
                     .formatted(
@@ -310,7 +312,7 @@ final class DesiredObjects<P extends HasMetadata> {
         }
     }
 
-    static List<?> each(Object returned) {
+    static List<?> asList(Object returned) {
         return switch (returned) {
             case List<?> list -> list;
             case Optional<?> optional -> optional.stream().toList();
@@ -318,7 +320,7 @@ final class DesiredObjects<P extends HasMetadata> {
         };
     }
 
-    static InvalidResultException returnedNull(String method) {
+    static InvalidResultException nullResultException(String method) {
         return new InvalidResultException(method + " returned null; return an Optional");
     }
 }

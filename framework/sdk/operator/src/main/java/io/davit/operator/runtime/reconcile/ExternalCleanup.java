@@ -28,7 +28,7 @@ record ExternalCleanup<P extends HasMetadata>(
             }
             method = plan.cleanups().getFirst().name();
             state.load(resource);
-            P accepted = accepted(resource);
+            P accepted = lastAccepted(resource);
             if (accepted == null) {
                 return;
             }
@@ -40,7 +40,7 @@ record ExternalCleanup<P extends HasMetadata>(
         } catch (StaleObjectException | NotLeadingException e) {
             throw e;
         } catch (Exception e) {
-            problems.thrown(method, e);
+            problems.addException(method, e);
         }
     }
 
@@ -71,7 +71,7 @@ record ExternalCleanup<P extends HasMetadata>(
      * Returns the resource for the cleanup methods, which never receive a spec that the checks reject. Returns null if
      * nothing was begun, or after adding a problem.
      */
-    private @Nullable P accepted(P resource) {
+    private @Nullable P lastAccepted(P resource) {
         boolean inherited = state.isInherited(resource);
         if (operator.external().plan().storesState()
                 && !inherited
@@ -84,21 +84,21 @@ record ExternalCleanup<P extends HasMetadata>(
             return null;
         }
         Problems rejections = new Problems(Kind.describe(resource));
-        if ((inherited && operator.status().wasReadyWhenDeleted(resource))
+        if ((inherited && operator.statusWriter().wasReadyWhenDeleted(resource))
                 || Specs.check(operator, complete, rejections)) {
             if (inherited) {
                 state.accept(resource);
             }
             return complete;
         }
-        if (inherited && rejections.all().stream().allMatch(each -> each.severity() == Severity.STALLED)) {
+        if (inherited && rejections.problems().stream().allMatch(each -> each.severity() == Severity.STALLED)) {
             operator.warn(
                     resource, "CleanupSkipped", "the resource fails its checks, and has no record of external work");
             return null;
         }
-        Optional<P> previous = new CleanupCopies<>(operator, state.store()).accepted(resource);
+        Optional<P> previous = new CleanupCopies<>(operator, state.store()).lastAccepted(resource);
         if (previous.isEmpty()) {
-            rejections.all().forEach(problems::addRetried);
+            rejections.problems().forEach(problems::addRetried);
         }
         return previous.orElse(null);
     }

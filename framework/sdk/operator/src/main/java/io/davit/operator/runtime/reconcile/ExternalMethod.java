@@ -33,7 +33,7 @@ final class ExternalMethod {
     /** The same for a call that is expected to be slow. */
     private static final Duration SHORT_INLINE_TIMEOUT = Duration.ofMillis(100);
 
-    private static final String TIMEOUT = "Timeout";
+    private static final String TIMEOUT_REASON = "Timeout";
 
     /**
      * What a call depends on.
@@ -49,7 +49,7 @@ final class ExternalMethod {
     private final Key key;
     private final Step step;
     private final ExternalResult result;
-    private @Nullable Attempt running;
+    private @Nullable Attempt runningAttempt;
 
     /** The inputs of the last call that ended; null if its outcome is unknown. */
     private @Nullable Inputs lastInputs;
@@ -89,12 +89,12 @@ final class ExternalMethod {
                     problems.add(inProgress(step));
                 }
             }
-        } else if (running == null && isDue(inputs, now)) {
+        } else if (runningAttempt == null && isDue(inputs, now)) {
             start(arguments, inputs);
             collect(now, problems, actions);
         }
-        if (running != null) {
-            return whileRunning(running, inputs, now);
+        if (runningAttempt != null) {
+            return interimResult(runningAttempt, inputs, now);
         }
         if (lastInputs == null) {
             throw new NotLeadingException();
@@ -104,7 +104,7 @@ final class ExternalMethod {
             throw new ArgumentResolver.UnresolvedArgumentException(failure.problem());
         }
         if (step.role() == Role.EXTERNAL && now.reached(resyncAt)) {
-            now.reached(now.instant().plus(step.every()));
+            now.reached(now.instant().plus(step.resyncInterval()));
         }
         return result.returnedValue();
     }
@@ -115,14 +115,14 @@ final class ExternalMethod {
 
     /** Makes the method due, unless it is running in the background. */
     void trigger() {
-        triggered = running == null || !step.runsInBackground();
+        triggered = runningAttempt == null || !step.runsInBackground();
     }
 
     /** Returns the last report of a running call, or else the last result. */
-    Optional<Object> latest() {
-        return Optional.ofNullable(running)
+    Optional<Object> latestResult() {
+        return Optional.ofNullable(runningAttempt)
                 .flatMap(attempt -> attempt.call().value())
-                .or(result::last);
+                .or(result::lastResult);
     }
 
     ExternalResult result() {
@@ -131,11 +131,11 @@ final class ExternalMethod {
 
     /** Returns whether this replica's first call is running with the current arguments, and has reported nothing yet. */
     boolean isFirstCallRunning() {
-        return running != null
+        return runningAttempt != null
                 && lastInputs == null
                 && !outdated
-                && !running.call().hasNoTimeout()
-                && running.call().value().isEmpty();
+                && !runningAttempt.call().hasNoTimeout()
+                && runningAttempt.call().value().isEmpty();
     }
 
     private boolean isDue(Inputs inputs, Now now) {
@@ -159,7 +159,7 @@ final class ExternalMethod {
             Progress<Object> progress = self::report;
             Object value = Observation.tryScopedChecked(
                     parent,
-                    () -> operator.methods()
+                    () -> operator.invoker()
                             .callForValue(step, ArgumentResolver.with(step, complete, Input.Progress.class, progress)));
             // An interrupted background method returns early, whereas any other late result identifies what was
             // created.
@@ -169,20 +169,20 @@ final class ExternalMethod {
             }
             return value;
         });
-        running = new Attempt(call, inputs, time);
+        runningAttempt = new Attempt(call, inputs, time);
         triggered = false;
         boolean slow = step.runsInBackground()
-                || (failure != null && failure.problem().reason().equals(TIMEOUT));
+                || (failure != null && failure.problem().reason().equals(TIMEOUT_REASON));
         call.detachAfter(slow ? SHORT_INLINE_TIMEOUT : INLINE_TIMEOUT);
     }
 
     /** Takes over the outcome of a call that has ended, and returns whether there was one. */
     private boolean collect(Now now, Problems problems, List<Action> actions) {
-        Attempt attempt = running;
+        Attempt attempt = runningAttempt;
         if (attempt == null || !attempt.call().isFinished()) {
             return false;
         }
-        running = null;
+        runningAttempt = null;
         Call call = attempt.call();
         if (call.isInterrupted() && !call.hasTimedOut()) {
             lastInputs = null;
@@ -190,29 +190,29 @@ final class ExternalMethod {
         }
         lastInputs = attempt.inputs();
         attempt.now().next().ifPresent(now::reached);
-        Exception thrown = call.hasTimedOut() ? timeout() : call.thrown();
+        Exception thrown = call.hasTimedOut() ? timeoutException() : call.thrown();
         failure = thrown == null ? null : CallFailure.of(operator, key, step, thrown, failure);
         result.setRejected(thrown instanceof Stalled || thrown instanceof IllegalArgumentException);
         if (step.role() == Role.EXTERNAL) {
-            resyncAt = (call.hasNoTimeout() ? attempt.now() : now).instant().plus(step.every());
+            resyncAt = (call.hasNoTimeout() ? attempt.now() : now).instant().plus(step.resyncInterval());
         } else {
             resyncAt = failure == null ? Instant.MAX : now.instant().plus(SHORT_INLINE_TIMEOUT);
         }
         if (failure == null) {
-            actions.add(new Action(step.name(), "called", operator.methods().describe(step), List.of()));
+            actions.add(new Action(step.name(), "called", operator.invoker().describe(step), List.of()));
         } else if (failure.retryAt() != null) {
             problems.countCallRetry();
         }
         return true;
     }
 
-    private Object whileRunning(Attempt attempt, Inputs inputs, Now now)
+    private Object interimResult(Attempt attempt, Inputs inputs, Now now)
             throws ArgumentResolver.UnresolvedArgumentException {
         Call call = attempt.call();
         outdated = !inputs.equals(attempt.inputs());
         call.enforceTimeout(now);
         if (call.hasTimedOut()) {
-            throw timeout();
+            throw timeoutException();
         }
         if (call.hasNoTimeout()) {
             if (!Objects.equals(inputs.generation(), attempt.inputs().generation())) {
@@ -234,9 +234,9 @@ final class ExternalMethod {
         throw new ArgumentResolver.UnresolvedArgumentException(inProgress(step));
     }
 
-    private Waiting timeout() {
+    private Waiting timeoutException() {
         return new Waiting(
-                TIMEOUT,
+                TIMEOUT_REASON,
                 "the call did not finish within %d seconds"
                         .formatted(step.timeout().orElseThrow().toSeconds()));
     }

@@ -51,7 +51,7 @@ final class ExternalResult {
                         && state.result(step.storedName()).isEmpty()) {
                     // The cache may lack the result that another replica has stored, in which case this write
                     // conflicts.
-                    state.touch();
+                    state.incrementRevision();
                 }
             });
             confirmed = true;
@@ -62,7 +62,7 @@ final class ExternalResult {
     Object[] addTo(Object[] arguments) {
         Object[] complete = arguments;
         if (step.hasPreviousParameter()) {
-            List<?> previous = last().<List<?>>map(DesiredObjects::each).orElse(List.of());
+            List<?> previous = lastResult().<List<?>>map(DesiredObjects::asList).orElse(List.of());
             complete = ArgumentResolver.with(
                     step,
                     complete,
@@ -120,7 +120,7 @@ final class ExternalResult {
     }
 
     /** Returns the last result, which may be that of another replica. */
-    Optional<Object> last() {
+    Optional<Object> lastResult() {
         Optional<String> stored =
                 external.storesResult(step) && !unstorable ? store.get().result(step.storedName()) : Optional.empty();
         return stored.map(json -> ResultCodec.decode(plan, step, json)).or(() -> Optional.ofNullable(returnedValue));

@@ -120,9 +120,9 @@ final class ExternalState {
                                 before.getLabels(), written.getMetadata().getLabels())
                         && StateAnnotation.otherAnnotations(before)
                                 .equals(StateAnnotation.otherAnnotations(written.getMetadata()))
-                        && operator.status()
+                        && operator.statusWriter()
                                 .conditions(resource)
-                                .equals(operator.status().conditions(written)))
+                                .equals(operator.statusWriter().conditions(written)))
                 .orElse(resource);
     }
 }

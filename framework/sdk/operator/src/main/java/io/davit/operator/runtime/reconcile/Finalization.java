@@ -43,7 +43,7 @@ final class Finalization<P extends HasMetadata> {
         Problems problems = new Problems(Kind.describe(resource));
         List<Action> actions = new ArrayList<>();
         P written = null;
-        boolean ordered = finalizer.teardown().isPresentOn(resource);
+        boolean ordered = finalizer.teardownFinalizer().isPresentOn(resource);
         boolean finalized = finalizer.isPresentOn(resource) && (!resourceRemains || wasManaged(resource));
         operator.background().interrupt(key);
         operator.background().of(key).forEach(call -> call.enforceTimeout(now));
@@ -62,33 +62,33 @@ final class Finalization<P extends HasMetadata> {
             if (finalized) {
                 new ExternalCleanup<>(operator, state, now, problems, actions).run(resource);
             }
-            if (problems.all().isEmpty() && !ordered) {
-                delete(deletable(key, resourceRemains ? resource : null), problems, actions);
+            if (problems.problems().isEmpty() && !ordered) {
+                delete(deletableDependents(key, resourceRemains ? resource : null), problems, actions);
             }
-            if (problems.all().isEmpty() && finalized) {
+            if (problems.problems().isEmpty() && finalized) {
                 written = finalizer.remove(state.refresh(resource));
             }
-            if (problems.all().isEmpty() && ordered) {
+            if (problems.problems().isEmpty() && ordered) {
                 if (written != null && !resourceRemains) {
                     operator.resources().wrote(written);
                 }
                 OrderedTeardown.advance(operator, resource, problems, actions);
-                if (problems.all().isEmpty()) {
-                    written = finalizer.teardown().remove(written == null ? resource : written);
+                if (problems.problems().isEmpty()) {
+                    written = finalizer.teardownFinalizer().remove(written == null ? resource : written);
                 }
             }
         }
-        if (problems.all().isEmpty()) {
+        if (problems.problems().isEmpty()) {
 
             operator.related().forget(key);
-            operator.partial().forget(key);
+            operator.partialApplier().forget(key);
         } else if (!resourceRemains) {
-            written = operator.status()
+            written = operator.statusWriter()
                     .write(
                             written != null ? written : state.refresh(resource),
                             null,
                             List.of(),
-                            problems.all(),
+                            problems.problems(),
                             now.instant(),
                             problems::addRetried)
                     .orElse(null);
@@ -114,7 +114,7 @@ final class Finalization<P extends HasMetadata> {
     private P release(P resource, ExternalState state, boolean finalized) {
         state.store().flush();
         P current = state.refresh(resource);
-        return finalizer.teardown().release(finalized ? finalizer.release(current) : current);
+        return finalizer.teardownFinalizer().release(finalized ? finalizer.release(current) : current);
     }
 
     /**
@@ -123,12 +123,12 @@ final class Finalization<P extends HasMetadata> {
      * <p>Objects that the operator never applied are kept: they come from a backup, whose resource may be restored
      * next.
      */
-    void sweep(Key key) {
+    void deleteLeftovers(Key key) {
         operator.background().cancelAll(key);
 
         operator.related().forget(key);
-        operator.partial().forget(key);
-        List<? extends HasMetadata> left = deletable(key, null).stream()
+        operator.partialApplier().forget(key);
+        List<? extends HasMetadata> left = deletableDependents(key, null).stream()
                 .filter(object -> object.getMetadata() instanceof ObservedMeta meta && meta.appliedDigest() != 0)
                 .toList();
         if (!left.isEmpty()
@@ -140,9 +140,9 @@ final class Finalization<P extends HasMetadata> {
     }
 
     /** @param owner the resource, if what it owns is to be deleted too */
-    private List<? extends HasMetadata> deletable(Key key, @Nullable P owner) {
+    private List<? extends HasMetadata> deletableDependents(Key key, @Nullable P owner) {
         return operator.dependents()
-                .all(key)
+                .listAll(key)
                 .filter(object -> operator.isDeletable(object, owner))
                 .toList();
     }
@@ -153,7 +153,7 @@ final class Finalization<P extends HasMetadata> {
                 operator.applier().delete(object, operator.dependents().of(object.getClass()));
                 actions.add(new Action("deletion", "deleted", Kind.describe(object), List.of()));
             } catch (KubernetesClientException e) {
-                problems.thrown("deletion", e);
+                problems.addException("deletion", e);
             }
         }
     }

@@ -17,20 +17,20 @@ import java.util.function.Predicate;
 final class Finalizer {
 
     private final ApiClient api;
-    private final String manager;
+    private final String fieldManager;
     private final String name;
-    private final Set<String> former;
+    private final Set<String> formerFinalizers;
 
     /** @param former the finalizers of an earlier implementation, which count as this one */
     Finalizer(ApiClient api, String manager, Set<String> former) {
         this(api, manager, manager + "/finalizer", former);
     }
 
-    private Finalizer(ApiClient api, String manager, String name, Set<String> former) {
+    private Finalizer(ApiClient api, String fieldManager, String name, Set<String> formerFinalizers) {
         this.name = name;
-        this.former = former;
+        this.formerFinalizers = formerFinalizers;
         this.api = api;
-        this.manager = manager;
+        this.fieldManager = fieldManager;
     }
 
     String name() {
@@ -38,8 +38,8 @@ final class Finalizer {
     }
 
     /** Returns {@code <operator>/teardown}, which outlasts this finalizer, so that a finished cleanup is not repeated. */
-    Finalizer teardown() {
-        return new Finalizer(api, manager, manager + "/teardown", Set.of());
+    Finalizer teardownFinalizer() {
+        return new Finalizer(api, fieldManager, fieldManager + "/teardown", Set.of());
     }
 
     boolean isPresentOn(HasMetadata resource) {
@@ -48,7 +48,7 @@ final class Finalizer {
     }
 
     private boolean isOwnFinalizer(String finalizer) {
-        return finalizer.equals(name()) || former.contains(finalizer);
+        return finalizer.equals(name()) || formerFinalizers.contains(finalizer);
     }
 
     <P extends HasMetadata> P add(P resource) {
@@ -61,7 +61,7 @@ final class Finalizer {
 
     /** Removes this finalizer if it is present, unless an earlier implementation has the same one. */
     <P extends HasMetadata> P release(P resource) {
-        return resource.hasFinalizer(name) && !former.contains(name)
+        return resource.hasFinalizer(name) && !formerFinalizers.contains(name)
                 ? write(resource, each -> !each.equals(name), false)
                 : resource;
     }
@@ -78,7 +78,7 @@ final class Finalizer {
             finalizers.add(name());
         }
         try {
-            return api.merge(Kind.of(resource), meta, patch, manager);
+            return api.merge(Kind.of(resource), meta, patch, fieldManager);
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404 || e.getCode() == 409) {
                 throw new StaleObjectException(Kind.describe(resource));

@@ -20,8 +20,8 @@ public final class MethodInvoker {
 
     private final Class<?> type;
     private final Object bean;
-    private final UnaryOperator<HasMetadata> copy;
-    private final LeaderCallGuard asLeader;
+    private final UnaryOperator<HasMetadata> copier;
+    private final LeaderCallGuard leaderGuard;
     private final ExternalCallInterceptor interceptor;
 
     /**
@@ -38,19 +38,19 @@ public final class MethodInvoker {
     }
 
     /**
-     * @param copy creates the copy of the resource that each call receives
-     * @param asLeader runs the methods that act outside the cluster
+     * @param copier creates the copy of the resource that each call receives
+     * @param leaderGuard runs the methods that act outside the cluster
      */
     MethodInvoker(
             Class<?> type,
             Collection<Step> steps,
             Object bean,
-            UnaryOperator<HasMetadata> copy,
-            LeaderCallGuard asLeader,
+            UnaryOperator<HasMetadata> copier,
+            LeaderCallGuard leaderGuard,
             ExternalCallInterceptor interceptor) {
         this.interceptor = interceptor;
-        this.copy = copy;
-        this.asLeader = asLeader;
+        this.copier = copier;
+        this.leaderGuard = leaderGuard;
         this.type = type;
         this.bean = bean;
         steps.forEach(step -> step.method().setAccessible(true));
@@ -64,12 +64,12 @@ public final class MethodInvoker {
         UnreadableObjects.reject(Arrays.asList(resolved));
         Object[] arguments = resolved.clone();
         if (arguments[0] instanceof HasMetadata resource) {
-            HasMetadata copied = copy.apply(resource);
-            hideState(resource, copied);
+            HasMetadata copied = copier.apply(resource);
+            removeStateAnnotations(resource, copied);
             arguments[0] = copied;
         }
         return step.role().hasSideEffects()
-                ? asLeader.<@Nullable Object>call(() -> interceptor.intercept(
+                ? leaderGuard.<@Nullable Object>call(() -> interceptor.intercept(
                         describe(step),
                         Key.of((HasMetadata) arguments[0]),
                         () -> AsyncResults.await(invoke(step.method(), arguments))))
@@ -83,14 +83,14 @@ public final class MethodInvoker {
             return Done.INSTANCE;
         }
         if (value == null) {
-            throw DesiredObjects.returnedNull(describe(step));
+            throw DesiredObjects.nullResultException(describe(step));
         }
         return value;
     }
 
     /** A method that copies the resource's annotations, for example to a pod template, must not pass on the state. */
     @SuppressWarnings("ReferenceEquality")
-    private static void hideState(HasMetadata cached, HasMetadata copied) {
+    private static void removeStateAnnotations(HasMetadata cached, HasMetadata copied) {
         if (copied != cached) {
             copied.getMetadata().setAnnotations(StateAnnotation.otherAnnotations(copied.getMetadata()));
         }

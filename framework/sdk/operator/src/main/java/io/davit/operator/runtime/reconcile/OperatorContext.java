@@ -44,16 +44,16 @@ record OperatorContext<P extends HasMetadata>(
         Set<String> namespaces,
         InformerCache<P> resources,
         ResourceStates states,
-        MethodInvoker methods,
+        MethodInvoker invoker,
         OwnershipMetadata ownershipMetadata,
         ApiClient api,
         Ownership ownership,
         Applier applier,
-        PartialApplier partial,
-        StatusWriter<P> status,
+        PartialApplier partialApplier,
+        StatusWriter<P> statusWriter,
         DependentCaches dependents,
         RelatedObjects related,
-        OptionalKinds kinds,
+        OptionalKinds optionalKinds,
         Finalizer finalizer,
         ExternalSupport external,
         BackgroundWork background,
@@ -83,7 +83,7 @@ record OperatorContext<P extends HasMetadata>(
                 plan,
                 kind,
                 namespaces,
-                informerFactory.resources(new WatchScope<>(kind, plan.selector(), "", namespaces, "")),
+                informerFactory.resourceCache(new WatchScope<>(kind, plan.selector(), "", namespaces, "")),
                 new ResourceStates(),
                 new MethodInvoker(
                         plan.type(),
@@ -123,7 +123,7 @@ record OperatorContext<P extends HasMetadata>(
      * no current method does.
      */
     @Nullable
-    ComponentSettings partOf(HasMetadata object) {
+    ComponentSettings settingsOf(HasMetadata object) {
         return stepOf(object).map(step -> ComponentSettings.of(plan, step)).orElse(null);
     }
 
@@ -146,7 +146,7 @@ record OperatorContext<P extends HasMetadata>(
 
     /** Like {@link #isDeletable}, but also true for an object that is already being deleted. */
     boolean isDisposable(HasMetadata object, @Nullable HasMetadata owner) {
-        return !ownershipMetadata.isRetained(object, partOf(object))
+        return !ownershipMetadata.isRetained(object, settingsOf(object))
                 && (ownershipMetadata.isUnowned(object)
                         || (owner != null && ownershipMetadata.isOwnedBy(object, owner)));
     }
@@ -169,7 +169,7 @@ record OperatorContext<P extends HasMetadata>(
     Stream<InformerCache<?>> watches() {
         return Stream.of(List.of(resources), dependents.watches(), related.watches())
                 .<InformerCache<?>>flatMap(Collection::stream)
-                .filter(cache -> !kinds.isMissing(cache.scope().kind()));
+                .filter(cache -> !optionalKinds.isMissing(cache.scope().kind()));
     }
 
     /** Runs a step of a reconciliation in its own observation. */

@@ -53,7 +53,7 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
     }
 
     public void run(Duration syncTimeout, PreviewReport report) {
-        operator.kinds().discover();
+        operator.optionalKinds().discover();
         informers.start(operator.watches().toList(), syncTimeout);
         for (String namespace : operator.namespaces()) {
             if (operator.watches().anyMatch(cache -> cache.isForbidden(namespace))) {
@@ -87,14 +87,14 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
                 .find(operator.kind(), key.namespace(), key.name())
                 .orElse(null);
         if (resource == null) {
-            new Finalization<>(operator).sweep(key);
+            new Finalization<>(operator).deleteLeftovers(key);
             return List.of();
         }
         if (operator.plan().releasesUnselected()) {
             return List.of();
         }
         operator.dependents()
-                .all(key)
+                .listAll(key)
                 .filter(object -> operator.isDeletable(object, resource))
                 .toList()
                 .forEach(object ->

@@ -23,9 +23,9 @@ final class OrderedTeardown {
     static void advance(OperatorContext<?> operator, HasMetadata resource, Problems problems, List<Action> actions) {
         HasMetadata owner = resource.hasFinalizer("orphan") ? null : resource;
         List<? extends HasMetadata> remaining = operator.dependents()
-                .all(Key.of(resource))
+                .listAll(Key.of(resource))
                 .filter(object -> operator.isDisposable(object, owner)
-                        && !operator.kinds().isMissing(object))
+                        && !operator.optionalKinds().isMissing(object))
                 .toList();
         Set<String> required = new HashSet<>();
         remaining.forEach(
@@ -47,7 +47,7 @@ final class OrderedTeardown {
                 problems.addRetried(new Problem(
                         "deletion", Severity.WAITING, "Terminating", Kind.describe(object) + " is being deleted"));
             } catch (KubernetesClientException e) {
-                problems.thrown("deletion", e);
+                problems.addException("deletion", e);
             }
         }
     }

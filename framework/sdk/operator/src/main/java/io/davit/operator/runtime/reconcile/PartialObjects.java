@@ -31,10 +31,10 @@ final class PartialObjects {
             Map<String, StepResult> results,
             List<Action> actions)
             throws Exception {
-        String method = operator.methods().describe(step);
-        Object result = operator.methods().call(step, arguments);
+        String method = operator.invoker().describe(step);
+        Object result = operator.invoker().call(step, arguments);
         if (result == null) {
-            throw DesiredObjects.returnedNull(method);
+            throw DesiredObjects.nullResultException(method);
         }
         Map<String, HasMetadata> related = new LinkedHashMap<>();
         step.inputNames()
@@ -45,12 +45,12 @@ final class PartialObjects {
                     }
                 });
         Map<String, HasMetadata> desired = new LinkedHashMap<>();
-        for (Object each : DesiredObjects.each(result)) {
+        for (Object each : DesiredObjects.asList(result)) {
             if (!(each instanceof HasMetadata returned)) {
-                throw DesiredObjects.returnedNull(method);
+                throw DesiredObjects.nullResultException(method);
             }
             HasMetadata fields = ReturnedObjects.toDeclaredType(operator.api(), step, returned, method);
-            String target = target(step, resource, fields, method);
+            String target = describeTarget(step, resource, fields, method);
             if (!related.containsKey(target)) {
                 throw new InvalidResultException("%s returned fields for %s, which is not among its @Related arguments"
                         .formatted(method, target));
@@ -65,17 +65,17 @@ final class PartialObjects {
         String part = step.desired().value();
         for (Map.Entry<String, HasMetadata> each : desired.entrySet()) {
             try {
-                Applied<HasMetadata> applied = operator.partial()
+                Applied<HasMetadata> applied = operator.partialApplier()
                         .apply(each.getValue(), Objects.requireNonNull(related.get(each.getKey())), resource, part);
                 if (applied.outcome() != Applied.Outcome.UNCHANGED) {
-                    actions.add(new Action(step.name(), "changed", each.getKey(), applied.fields()));
+                    actions.add(new Action(step.name(), "changed", each.getKey(), applied.changedFields()));
                 }
                 live.add(applied.object());
             } catch (KubernetesClientException e) {
                 rejected = rejected == null ? e : rejected;
             }
         }
-        operator.partial()
+        operator.partialApplier()
                 .retain(
                         resource,
                         part,
@@ -88,7 +88,7 @@ final class PartialObjects {
     }
 
     /** Describes the object for which the fields are meant. */
-    private static String target(Step step, Key resource, HasMetadata fields, String method) {
+    private static String describeTarget(Step step, Key resource, HasMetadata fields, String method) {
         Kind<?> kind = Kind.of(fields);
         ObjectMeta meta = fields.getMetadata();
         if (meta == null || meta.getName() == null || meta.getUid() != null) {

@@ -40,11 +40,11 @@ final class PreviewReconciliation<P extends HasMetadata> {
         if (resource.isMarkedForDeletion()) {
             return List.of(Finding.unknown("the resource is being deleted"));
         }
-        if (Annotations.isTrue(resource, Reconciliation.PAUSED)) {
+        if (Annotations.isTrue(resource, Reconciliation.PAUSED_ANNOTATION)) {
             return List.of(Finding.unknown("reconciliation is paused"));
         }
         UnreadableObjects.problem(null, resource).ifPresent(problems::add);
-        P complete = problems.all().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
+        P complete = problems.problems().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
         desired.claimExisting(resource, problems);
         if (complete != null && Specs.check(operator, complete, problems)) {
             ArgumentResolver arguments = new ArgumentResolver(
@@ -52,7 +52,7 @@ final class PreviewReconciliation<P extends HasMetadata> {
             operator.plan().steps().forEach(step -> run(step, arguments));
             desired.prune(resource, problems);
         }
-        problems.all()
+        problems.problems()
                 .forEach(problem -> findings.add(
                         problem.severity() == Severity.WAITING
                                 ? Finding.unknown(problem.toString())
@@ -87,7 +87,7 @@ final class PreviewReconciliation<P extends HasMetadata> {
                         default -> Reconciliation.resolveRelated(operator, key, step, arguments, problems);
                     });
         } catch (Exception e) {
-            problems.thrown(step.name(), e);
+            problems.addException(step.name(), e);
         }
     }
 

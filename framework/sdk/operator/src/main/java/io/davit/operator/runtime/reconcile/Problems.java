@@ -25,7 +25,7 @@ final class Problems {
     private static final Duration HOT_LOOP_DELAY = Duration.ofMinutes(10);
 
     private final String resource;
-    private final List<Problem> all = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
     private @Nullable Duration retryAfter;
     private boolean retry;
     private int callRetries;
@@ -34,18 +34,18 @@ final class Problems {
         this.resource = resource;
     }
 
-    List<Problem> all() {
-        return all;
+    List<Problem> problems() {
+        return problems;
     }
 
     void add(Problem problem) {
-        all.add(problem);
+        problems.add(problem);
     }
 
     /** Adds a problem that a retry may solve. */
     void addRetried(Problem problem) {
         retry = true;
-        all.add(problem);
+        problems.add(problem);
     }
 
     /** Counts a failed call that is retried on its own schedule. */
@@ -68,16 +68,16 @@ final class Problems {
     }
 
     /** Records an exception from a method or from applying its result. */
-    Problem thrown(String method, Exception thrown) {
+    Problem addException(String method, Exception thrown) {
         Problem problem = switch (thrown) {
             case ArgumentResolver.UnresolvedArgumentException unresolved -> unresolved.problem();
             case Waiting waiting -> {
-                waiting.retryAfter().ifPresentOrElse(this::after, () -> retry = true);
+                waiting.retryAfter().ifPresentOrElse(this::requeueAfter, () -> retry = true);
                 yield new Problem(method, Severity.WAITING, waiting.reason(), message(waiting));
             }
             case Stalled stalled -> new Problem(method, Severity.STALLED, stalled.reason(), message(stalled));
             case WriteLoopException loop -> {
-                after(HOT_LOOP_DELAY);
+                requeueAfter(HOT_LOOP_DELAY);
                 yield new Problem(method, Severity.STALLED, "WriteLoop", message(loop));
             }
             case StaleObjectException conflict -> {
@@ -111,13 +111,13 @@ final class Problems {
             }
         };
         // Methods that wait for the same cause report it only once.
-        if (!all.contains(problem)) {
-            all.add(problem);
+        if (!problems.contains(problem)) {
+            problems.add(problem);
         }
         return problem;
     }
 
-    private void after(Duration time) {
+    private void requeueAfter(Duration time) {
         retryAfter = retryAfter == null || time.compareTo(retryAfter) < 0 ? time : retryAfter;
     }
 

@@ -15,29 +15,29 @@ import java.util.Optional;
 record ReadinessRules(OperatorContext<?> operator, HasMetadata resource) {
 
     /** Returns why the resource waits for one of the method's objects. */
-    Optional<Problem> ofResult(Step source, HasMetadata object) throws Exception {
+    Optional<Problem> checkResult(Step source, HasMetadata object) throws Exception {
         return problem(source, object, source.name(), "");
     }
 
     /** Returns why a method waits for its {@code @Ready} argument. */
-    Optional<Problem> ofArgument(Step source, HasMetadata object, Step waiting) throws Exception {
+    Optional<Problem> checkArgument(Step source, HasMetadata object, Step waiting) throws Exception {
         Optional<Problem> problem = problem(source, object, waiting.name(), "waits for ");
-        return problem.isEmpty() && operator.plan().readinessOf(source).isEmpty() && Readiness.hasNoStatus(object)
+        return problem.isEmpty() && operator.plan().readinessStepOf(source).isEmpty() && Readiness.hasNoStatus(object)
                 ? progressing(waiting.name(), "waits for ", object, "its operator has not reported a status")
                 : problem;
     }
 
     private Optional<Problem> problem(Step source, HasMetadata object, String method, String prefix) throws Exception {
         Optional<Problem> standard = Readiness.problem(method, prefix, object);
-        Step custom = operator.plan().readinessOf(source).orElse(null);
+        Step custom = operator.plan().readinessStepOf(source).orElse(null);
         if (custom != null && !object.isMarkedForDeletion()) {
             Object ready =
-                    operator.methods().call(custom, new Object[] {resource, DeepCopy.of(operator.api(), object)});
+                    operator.invoker().call(custom, new Object[] {resource, DeepCopy.of(operator.api(), object)});
             return Boolean.TRUE.equals(ready)
                     ? Optional.empty()
                     : standard.filter(problem -> problem.severity() == Severity.STALLED)
                             .or(() -> progressing(
-                                    method, prefix, object, operator.methods().describe(custom) + " returned false"));
+                                    method, prefix, object, operator.invoker().describe(custom) + " returned false"));
         }
         boolean once = source.role() == Role.DESIRED && source.desired().once();
         return standard.isEmpty() && once && object instanceof Job job && !isComplete(job)

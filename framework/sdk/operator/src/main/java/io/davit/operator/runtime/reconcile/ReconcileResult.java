@@ -34,7 +34,7 @@ record ReconcileResult<P extends HasMetadata>(
                 updated,
                 observed,
                 actions,
-                List.copyOf(problems.all()),
+                List.copyOf(problems.problems()),
                 now.next().orElse(null),
                 problems.retry(),
                 problems.retryAfter().orElse(null),

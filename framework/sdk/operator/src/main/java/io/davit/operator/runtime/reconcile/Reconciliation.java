@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Reconciliation<P extends HasMetadata> {
 
-    static final String PAUSED = "davit.io/paused";
+    static final String PAUSED_ANNOTATION = "davit.io/paused";
 
     private final OperatorContext<P> operator;
     private final Key key;
@@ -66,16 +66,19 @@ final class Reconciliation<P extends HasMetadata> {
 
     ReconcileResult<P> run() {
         operator.background().of(key).forEach(call -> call.enforceTimeout(now));
-        if (Annotations.isTrue(resource, PAUSED)) {
+        if (Annotations.isTrue(resource, PAUSED_ANNOTATION)) {
             operator.background().interrupt(key);
             problems.add(new Problem(
-                    null, Severity.WAITING, "Paused", "reconciliation is paused; remove the annotation " + PAUSED));
+                    null,
+                    Severity.WAITING,
+                    "Paused",
+                    "reconciliation is paused; remove the annotation " + PAUSED_ANNOTATION));
         } else {
             reconcile();
         }
         boolean undecided = isUndecided();
         if (undecided) {
-            problems.all().clear();
+            problems.problems().clear();
         }
         P written = undecided && !statusIsComplete
                 ? null
@@ -92,15 +95,15 @@ final class Reconciliation<P extends HasMetadata> {
                 .filter(step -> state.method(step).isFirstCallRunning())
                 .map(ExternalMethod::inProgress)
                 .toList();
-        return !problems.all().isEmpty()
-                && firstCalls.containsAll(problems.all())
-                && operator.status().isReady(resource);
+        return !problems.problems().isEmpty()
+                && firstCalls.containsAll(problems.problems())
+                && operator.statusWriter().isReady(resource);
     }
 
     private void reconcile() {
         UnreadableObjects.problem(null, resource).ifPresent(problems::add);
         attempt("state", () -> state.load(resource));
-        P complete = problems.all().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
+        P complete = problems.problems().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
         boolean valid = complete != null && Specs.check(operator, complete, problems) && accept(complete);
         attempt("adoption", () -> desired.claimExisting(state.refresh(resource), problems));
         if (complete != null && valid) {
@@ -124,7 +127,7 @@ final class Reconciliation<P extends HasMetadata> {
         }
         attempt("state", () -> saveCopies(complete));
         attempt("deletion", () -> desired.prune(state.refresh(resource), problems));
-        problems.all()
+        problems.problems()
                 .removeAll(operator.plan()
                         .steps(Role.EXTERNAL)
                         .filter(step -> !step.external().awaited())
@@ -142,7 +145,7 @@ final class Reconciliation<P extends HasMetadata> {
                     Optional<Problem> unreadable = UnreadableObjects.problem(step.name(), object);
                     try {
                         (unreadable.isEmpty() && step.desired().awaited()
-                                        ? readiness.ofResult(step, object)
+                                        ? readiness.checkResult(step, object)
                                         : unreadable)
                                 .ifPresent(problems::add);
                     } catch (Exception e) {
@@ -165,7 +168,7 @@ final class Reconciliation<P extends HasMetadata> {
         if (thrown instanceof NotLeadingException || (thrown instanceof StaleObjectException && !reportsConflicts)) {
             throw (RuntimeException) thrown;
         }
-        return problems.thrown(method, thrown);
+        return problems.addException(method, thrown);
     }
 
     /** Stores what must precede any work on a valid resource, and returns whether that succeeded. */
@@ -178,14 +181,14 @@ final class Reconciliation<P extends HasMetadata> {
             state.accept(resource);
             saveCopies(complete);
         });
-        if (!problems.all().isEmpty()) {
+        if (!problems.problems().isEmpty()) {
             return false;
         }
         if (operator.plan().needsFinalizer()) {
             add(operator.finalizer());
         }
         if (operator.plan().hasOrderedTeardown()) {
-            add(operator.finalizer().teardown());
+            add(operator.finalizer().teardownFinalizer());
         }
         return true;
     }
@@ -210,22 +213,22 @@ final class Reconciliation<P extends HasMetadata> {
         try {
             Object[] arguments = from.of(step);
             observe(step, arguments);
-            results.put(step.name(), result(step, arguments, from.areResolved(step, arguments)));
+            results.put(step.name(), runStep(step, arguments, from.areResolved(step, arguments)));
         } catch (Exception e) {
             results.put(step.name(), new StepResult.None(toProblem(step.name(), e)));
         }
     }
 
-    private StepResult result(Step step, Object[] arguments, boolean informed) throws Exception {
+    private StepResult runStep(Step step, Object[] arguments, boolean informed) throws Exception {
 
         return switch (step.role()) {
             case RELATED -> resolveRelated(operator, key, step, arguments, problems);
             case DESIRED -> new StepResult.Objects(desired.apply(step, state.refresh(resource), arguments, informed));
             case PARTIAL ->
                 new StepResult.Objects(PartialObjects.apply(operator, key, step, arguments, results, actions));
-            case EXTERNAL -> new StepResult.Value(external(step, arguments));
+            case EXTERNAL -> new StepResult.Value(callExternal(step, arguments));
             case REPORTED -> {
-                report(operator.methods().callForValue(step, arguments));
+                report(operator.invoker().callForValue(step, arguments));
                 statusIsComplete |=
                         informed && status != null && step.resultShape().type() != Condition.class;
                 yield new StepResult.Value(null);
@@ -237,8 +240,8 @@ final class Reconciliation<P extends HasMetadata> {
 
     static StepResult resolveRelated(
             OperatorContext<?> operator, Key key, Step step, Object[] arguments, Problems problems) throws Exception {
-        String method = operator.methods().describe(step);
-        return switch (operator.related().find(key, step, operator.methods().callForValue(step, arguments), method)) {
+        String method = operator.invoker().describe(step);
+        return switch (operator.related().find(key, step, operator.invoker().callForValue(step, arguments), method)) {
             case RelatedObjects.Resolution.Objects(var objects) -> new StepResult.Objects(objects);
             case RelatedObjects.Resolution.Missing(var object, var ignored) -> {
                 Problem missing = new Problem(step.name(), Severity.WAITING, "Missing", object + " does not exist");
@@ -250,7 +253,7 @@ final class Reconciliation<P extends HasMetadata> {
         };
     }
 
-    private Object external(Step step, Object[] arguments) throws Exception {
+    private Object callExternal(Step step, Object[] arguments) throws Exception {
         saveCopies(operator.kind().type().cast(arguments[0]));
         Object value = state.method(step).call(arguments, now, problems, actions);
         state.store().flush(); // nothing may depend on a result that a crash would lose
@@ -272,8 +275,11 @@ final class Reconciliation<P extends HasMetadata> {
         return switch (step.role()) {
             case DESIRED -> operator.dependents().of(key, step);
             case EXTERNAL ->
-                state.method(step).latest().<List<?>>map(DesiredObjects::each).orElse(List.of());
-            case TASK -> state.task(step).latest(resource).stream().toList();
+                state.method(step)
+                        .latestResult()
+                        .<List<?>>map(DesiredObjects::asList)
+                        .orElse(List.of());
+            case TASK -> state.task(step).latestResult(resource).stream().toList();
             default -> List.of();
         };
     }

@@ -22,8 +22,8 @@ final class ReferenceIndex {
 
     private static final String MATCH_ALL = "";
 
-    private final Map<String, Set<Key>> resources = new HashMap<>();
-    private final Map<Key, Set<String>> topics = new HashMap<>();
+    private final Map<String, Set<Key>> resourcesByTopic = new HashMap<>();
+    private final Map<Key, Set<String>> topicsByResource = new HashMap<>();
 
     /** Registers references by name, which replace the resource's earlier ones. */
     void registerNames(Key resource, Key... objects) {
@@ -41,8 +41,8 @@ final class ReferenceIndex {
     }
 
     synchronized void forget(Key resource) {
-        for (String topic : Objects.requireNonNullElse(topics.remove(resource), Set.<String>of())) {
-            resources.computeIfPresent(topic, (any, interested) -> {
+        for (String topic : Objects.requireNonNullElse(topicsByResource.remove(resource), Set.<String>of())) {
+            resourcesByTopic.computeIfPresent(topic, (any, interested) -> {
                 interested.remove(resource);
                 return interested.isEmpty() ? null : interested;
             });
@@ -54,16 +54,17 @@ final class ReferenceIndex {
         Set<Key> affected = new HashSet<>();
         Stream.of(Stream.of(MATCH_ALL, "=" + Key.of(change.object())), labels(change.before()), labels(change.after()))
                 .flatMap(topics -> topics)
-                .forEach(topic -> affected.addAll(resources.getOrDefault(topic, Set.of())));
+                .forEach(topic -> affected.addAll(resourcesByTopic.getOrDefault(topic, Set.of())));
         return affected;
     }
 
     private synchronized void set(Key resource, Set<String> newKeys) {
-        if (!newKeys.equals(topics.get(resource))) {
+        if (!newKeys.equals(topicsByResource.get(resource))) {
             forget(resource);
-            topics.put(resource, newKeys);
-            newKeys.forEach(topic ->
-                    resources.computeIfAbsent(topic, any -> new HashSet<>()).add(resource));
+            topicsByResource.put(resource, newKeys);
+            newKeys.forEach(topic -> resourcesByTopic
+                    .computeIfAbsent(topic, any -> new HashSet<>())
+                    .add(resource));
         }
     }
 

@@ -14,7 +14,7 @@ final class ResourceState {
     private @Nullable String uid;
     private @Nullable String reason;
     private boolean triggered;
-    private int conflicts;
+    private int conflictCount;
     private @Nullable ExternalState external;
     private Instant windowEnd = Instant.MIN;
     private int runsInWindow;
@@ -64,16 +64,16 @@ final class ResourceState {
     }
 
     /** Returns the number of consecutive reconciliations that had a conflict. */
-    synchronized int conflicts() {
-        return conflicts;
+    synchronized int conflictCount() {
+        return conflictCount;
     }
 
     synchronized int countConflict() {
-        return ++conflicts;
+        return ++conflictCount;
     }
 
     synchronized void resetConflicts() {
-        conflicts = 0;
+        conflictCount = 0;
     }
 
     /** Counts a reconciliation. In a hot loop, returns the time until which it must wait instead. */

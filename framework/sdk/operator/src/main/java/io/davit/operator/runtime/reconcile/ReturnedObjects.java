@@ -26,7 +26,7 @@ final class ReturnedObjects {
     private ReturnedObjects() {}
 
     static HasMetadata complete(OperatorContext<?> operator, Step step, HasMetadata returned, Object[] arguments) {
-        String method = operator.methods().describe(step);
+        String method = operator.invoker().describe(step);
         HasMetadata object = toDeclaredType(operator.api(), step, returned, method);
         boolean once = step.desired().once();
         if (once
@@ -47,7 +47,8 @@ final class ReturnedObjects {
         }
         ArrayNode data = JsonNodeFactory.instance.arrayNode();
         for (int index : watched) {
-            DesiredObjects.each(arguments[index]).forEach(each -> data.add(data(operator.api(), (HasMetadata) each)));
+            DesiredObjects.asList(arguments[index])
+                    .forEach(each -> data.add(checksumInput(operator.api(), (HasMetadata) each)));
         }
         ObjectNode tree = operator.api().tree(object);
         tree.withObject("/spec/template/metadata/annotations")
@@ -74,7 +75,7 @@ final class ReturnedObjects {
      * Returns what the checksum covers. Changing it would restart all pods. A Secret's UID is the salt, so that those who
      * can read only the pods cannot test guesses of its data.
      */
-    private static JsonNode data(ApiClient api, HasMetadata object) {
+    private static JsonNode checksumInput(ApiClient api, HasMetadata object) {
         ObjectNode data = api.tree(object).retain("data", "binaryData");
         return object instanceof Secret ? data.put("uid", object.getMetadata().getUid()) : data;
     }

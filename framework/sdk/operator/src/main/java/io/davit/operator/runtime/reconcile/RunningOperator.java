@@ -66,7 +66,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         this.operator = operator;
         this.shards = shared.shards();
         this.finalization = new Finalization<>(operator);
-        this.loop = shared.loop(operator.plan().name(), new Handler());
+        this.loop = shared.newLoop(operator.plan().name(), new Handler());
         watches().forEach(cache -> cache.onAccessRestored(this::resume));
         operator.resources().onEviction(resource -> release(Key.of(resource)));
         operator.resources().onChange(change -> {
@@ -93,7 +93,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** Finds the kinds that the cluster does not serve, so that {@link #watches} omits them. */
     public void discover() {
-        operator.kinds().discover();
+        operator.optionalKinds().discover();
     }
 
     /** Enqueues the existing resources, once all caches have synced. New and changed ones go first. */
@@ -103,14 +103,14 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 operator.plan().name(),
                 operator.resources().scope());
         started = true;
-        operator.kinds().start(reason -> operator.resources().keys().forEach(key -> enqueueKey(key, reason)));
+        operator.optionalKinds().start(reason -> operator.resources().keys().forEach(key -> enqueueKey(key, reason)));
         addToBacklog(operator.resources().keys().stream(), outdated::contains);
         outdated.clear();
     }
 
     private boolean isOutdated(P resource) {
         try {
-            return resource.isMarkedForDeletion() || !operator.status().isObserved(resource);
+            return resource.isMarkedForDeletion() || !operator.statusWriter().isObserved(resource);
         } catch (IllegalArgumentException e) {
             return true; // the reconciliation reports a status that cannot be serialized
         }
@@ -153,13 +153,13 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     }
 
     /** Returns the resources that have a background task. */
-    public Stream<Key> busy() {
+    public Stream<Key> busyResources() {
         return operator.background().resources();
     }
 
     /** Returns the resources with a background task that would lose its progress, or that ignores an interrupt. */
-    public Stream<Key> hardToMove() {
-        return operator.background().hardToMove();
+    public Stream<Key> pinnedResources() {
+        return operator.background().pinnedResources();
     }
 
     /** Cancels the background tasks of these resources, and waits up to the timeout for them. */
@@ -168,7 +168,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     }
 
     /** Returns the number of cached resources. */
-    public int cachedResources() {
+    public int cachedResourceCount() {
         return operator.resources().size();
     }
 
@@ -185,7 +185,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
      * Finalizes resources that left the watch while no operator was running. Called when this replica becomes the
      * leader.
      */
-    public void adoptStrays() {
+    public void finalizeUnwatched() {
         try {
             new UnwatchedResources<>(operator, operator.finalizer()).forEach(key -> {
                 if (shards.isOpen(key) && operator.resources().get(key).isEmpty()) {
@@ -217,8 +217,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     @Override
     public void close() {
         started = false;
-        operator.background().endAll();
-        operator.kinds().close();
+        operator.background().stopAll();
+        operator.optionalKinds().close();
         loop.close();
     }
 
@@ -246,12 +246,12 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         operator.states().remove(key);
 
         operator.related().forget(key);
-        operator.partial().forget(key);
+        operator.partialApplier().forget(key);
         forget(key);
     }
 
     /** Handles a resource that left the cache because it was deleted or no longer matches the selector. */
-    private void leave(Key key) {
+    private void handleRemoval(Key key) {
         if (key.namespace() != null
                 && !operator.namespaces().isEmpty()
                 && !operator.namespaces().contains(key.namespace())) {
@@ -280,7 +280,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 return;
             }
         } else {
-            finalization.sweep(key);
+            finalization.deleteLeftovers(key);
         }
         forget(key);
     }
@@ -312,7 +312,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         try {
             Optional<P> latest = operator.resources().get(key);
             if (latest.isEmpty()) {
-                leave(key);
+                handleRemoval(key);
                 return;
             }
             P resource = latest.get();
@@ -324,7 +324,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             ExternalState external = state.external(operator, resource);
             ReconcileResult<P> done = resource.isMarkedForDeletion()
                     ? finalization.run(resource, external, false)
-                    : new Reconciliation<>(operator, resource, external, state.conflicts() >= MAX_CONFLICTS).run();
+                    : new Reconciliation<>(operator, resource, external, state.conflictCount() >= MAX_CONFLICTS).run();
             if (done.problems().stream().noneMatch(problem -> problem.reason().equals("Conflict"))) {
                 operator.states().of(key).resetConflicts();
             }
@@ -353,7 +353,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         try {
             operator.resources().get(key).ifPresent(resource -> {
                 reportProblem(resource, problem);
-                operator.status().write(resource, null, List.of(), List.of(problem), now);
+                operator.statusWriter().write(resource, null, List.of(), List.of(problem), now);
             });
         } catch (RuntimeException e) {
             LOG.debug("{}: could not record the failure in the status: {}", name, e.getMessage());
@@ -372,7 +372,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 enqueueKey(key, operator.kind().name() + " changed");
             }
         }
-        Instant next = next(key, done);
+        Instant next = nextRequeueTime(key, done);
         loop.requeueAt(key, next);
         Explanation explanation = new Explanation(
                 Kind.describe(resource),
@@ -391,7 +391,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             LOG.info("{}: {}", explanation.resource(), Reconciliation.summary(done.actions()));
         }
         // Without conditions, as for a built-in kind, only an Event can tell what a resource waits for.
-        boolean hasConditions = operator.status().storesConditions();
+        boolean hasConditions = operator.statusWriter().storesConditions();
         done.problems().stream()
                 .filter(problem -> problem.severity() != Severity.WAITING || !hasConditions)
                 .forEach(problem -> reportProblem(resource, problem));
@@ -401,7 +401,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         operator.warn(resource, problem.reason(), problem.toString());
     }
 
-    private @Nullable Instant next(Key key, ReconcileResult<P> done) {
+    private @Nullable Instant nextRequeueTime(Key key, ReconcileResult<P> done) {
         Instant now = operator.clock().now();
         Instant requeueAt = done.retry() ? now.plus(loop.nextBackoff(key)) : null;
         if (requeueAt == null) {
@@ -431,14 +431,14 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         }
 
         @Override
-        public void due(Key key) {
+        public void onRequeueDue(Key key) {
             operator.states().recordEnqueue(key, "a scheduled requeue was due", false);
         }
 
         @Override
         public void admit(Key key, Runnable reconciliation) {
             if (key.equals(UNWATCHED_SCAN_KEY)) {
-                adoptStrays();
+                finalizeUnwatched();
             } else if (!shards.run(key, () -> throttle(key, reconciliation))) {
                 release(key);
             }

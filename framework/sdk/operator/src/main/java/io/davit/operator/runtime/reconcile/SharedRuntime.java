@@ -74,12 +74,12 @@ public record SharedRuntime(
     }
 
     /** Creates the loop of a controller or an operator. */
-    public ControllerLoop loop(String name, ControllerLoop.Handler handler) {
+    public ControllerLoop newLoop(String name, ControllerLoop.Handler handler) {
         return new ControllerLoop(name, handler, turns, backoff.get(), clock, telemetry);
     }
 
     /** Creates the running operator for a bean. */
-    public RunningOperator<?> operator(OperatorPlan plan, Object bean, ExternalCallInterceptor externalCalls) {
+    public RunningOperator<?> newOperator(OperatorPlan plan, Object bean, ExternalCallInterceptor externalCalls) {
         return new RunningOperator<>(
                 OperatorContext.of(
                         plan,

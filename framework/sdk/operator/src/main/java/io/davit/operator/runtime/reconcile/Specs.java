@@ -23,35 +23,35 @@ public final class Specs {
             return resource;
         }
         try {
-            Object spec = operator.methods().call(step, new Object[] {resource});
-            return with(resource, spec, operator.methods().describe(step));
+            Object spec = operator.invoker().call(step, new Object[] {resource});
+            return with(resource, spec, operator.invoker().describe(step));
         } catch (Exception e) {
-            problems.thrown(step.name(), e);
+            problems.addException(step.name(), e);
             return null;
         }
     }
 
     /** Runs the {@code @Check} methods, adds their failures to the problems, and returns whether all of them passed. */
     static boolean check(OperatorContext<?> operator, HasMetadata resource, Problems problems) {
-        int previousProblemCount = problems.all().size();
+        int previousProblemCount = problems.problems().size();
         operator.plan()
                 .steps(Role.CHECK)
                 .filter(step -> !step.isForAdmissionOnly())
                 .forEach(step -> {
                     try {
-                        operator.methods().call(step, new Object[] {resource});
+                        operator.invoker().call(step, new Object[] {resource});
                     } catch (Exception e) {
-                        problems.thrown(step.name(), e);
+                        problems.addException(step.name(), e);
                     }
                 });
-        return problems.all().size() == previousProblemCount;
+        return problems.problems().size() == previousProblemCount;
     }
 
     /** @param method that returned the spec, for messages */
     @SuppressWarnings("unchecked")
     public static <P extends HasMetadata> P with(P resource, @Nullable Object spec, String method) {
         if (spec == null) {
-            throw DesiredObjects.returnedNull(method);
+            throw DesiredObjects.nullResultException(method);
         }
         CustomResource<Object, Object> from = (CustomResource<Object, Object>) resource;
         try {

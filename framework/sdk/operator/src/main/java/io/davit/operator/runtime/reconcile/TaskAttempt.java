@@ -50,7 +50,7 @@ final class TaskAttempt implements TaskContext<Object> {
                 Now.at(now));
         Call started = operator.background().start(Key.of(stored), step, now, self -> {
             try {
-                return operator.methods().callForValue(step, complete);
+                return operator.invoker().callForValue(step, complete);
             } finally {
                 if (self.isInterrupted() && cancellation == null && step.task().attempts() > 1) {
                     Thread.interrupted();
@@ -73,7 +73,7 @@ final class TaskAttempt implements TaskContext<Object> {
                 .orElse(started);
         String type = TaskCondition.type(step);
         String path = "/status/conditions/"
-                + operator.status().conditions(resource).stream()
+                + operator.statusWriter().conditions(resource).stream()
                         .map(Condition::getType)
                         .toList()
                         .indexOf(type);

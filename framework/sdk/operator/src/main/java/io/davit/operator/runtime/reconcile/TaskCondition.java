@@ -26,8 +26,9 @@ record TaskCondition(String status, String reason, String message, int failedAtt
     static final String PENDING = "Pending";
 
     private static final String UNKNOWN = "Unknown";
-    private static final int MAX_MESSAGE = 2000;
-    private static final Pattern COUNTED = Pattern.compile("\\[failed attempts: (\\d{1,9})] (.*)", Pattern.DOTALL);
+    private static final int MAX_MESSAGE_LENGTH = 2000;
+    private static final Pattern FAILED_ATTEMPTS_PATTERN =
+            Pattern.compile("\\[failed attempts: (\\d{1,9})] (.*)", Pattern.DOTALL);
 
     static String type(Step task) {
         return Character.toUpperCase(task.storedName().charAt(0))
@@ -44,7 +45,7 @@ record TaskCondition(String status, String reason, String message, int failedAtt
                 .findFirst()
                 .map(each -> {
                     String message = Objects.requireNonNullElse(each.getMessage(), "");
-                    Matcher counted = COUNTED.matcher(message);
+                    Matcher counted = FAILED_ATTEMPTS_PATTERN.matcher(message);
                     boolean hasCount = counted.matches();
                     return new TaskCondition(
                             each.getStatus(),
@@ -56,7 +57,7 @@ record TaskCondition(String status, String reason, String message, int failedAtt
     }
 
     Condition toCondition(Step task) {
-        String text = message.substring(0, Math.min(message.length(), MAX_MESSAGE));
+        String text = message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH));
         return new ConditionBuilder()
                 .withType(type(task))
                 .withStatus(status)

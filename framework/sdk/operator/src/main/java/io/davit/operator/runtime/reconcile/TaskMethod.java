@@ -29,10 +29,10 @@ import org.slf4j.LoggerFactory;
  */
 final class TaskMethod {
     private static final Logger LOG = LoggerFactory.getLogger(TaskMethod.class);
-    private static final String CANCEL = "davit.io/cancel";
-    private static final String RESTARTED = "OperatorRestarted";
-    private static final String STOPPED = "the operator stopped ";
-    private static final String ADVICE =
+    private static final String CANCEL_ANNOTATION = "davit.io/cancel";
+    private static final String RESTARTED_REASON = "OperatorRestarted";
+    private static final String STOPPED_MESSAGE = "the operator stopped ";
+    private static final String OOM_ADVICE =
             "if its container was OOMKilled, raise resources.limits.memory; otherwise see kubectl logs --previous";
 
     private final OperatorContext<?> operator;
@@ -42,7 +42,7 @@ final class TaskMethod {
     private @Nullable CallFailure failure;
     private @Nullable Instant waitingSince;
     private @Nullable Instant deadline;
-    private long lastArguments;
+    private long lastArgumentsDigest;
 
     /** The outcome of an attempt, and the status that it reported, until they are stored. */
     private @Nullable TaskCondition outcome;
@@ -137,13 +137,14 @@ final class TaskMethod {
         if (finished.isPresent() || !current.isRunning() || announced) {
             return finished.orElse(current.running(false));
         }
-        TaskCondition next = current.attemptFailed(STOPPED
+        TaskCondition next = current.attemptFailed(STOPPED_MESSAGE
                 + "during the previous attempt, this is attempt %d of %d; %s"
-                        .formatted(current.failedAttempts() + 2, step.task().attempts(), ADVICE));
+                        .formatted(current.failedAttempts() + 2, step.task().attempts(), OOM_ADVICE));
         return isExhausted(next)
                 ? next.failed(
-                        RESTARTED,
-                        STOPPED + "during the last of %d attempts; %s".formatted(next.failedAttempts(), ADVICE),
+                        RESTARTED_REASON,
+                        STOPPED_MESSAGE
+                                + "during the last of %d attempts; %s".formatted(next.failedAttempts(), OOM_ADVICE),
                         now.instant())
                 : next;
     }
@@ -158,7 +159,7 @@ final class TaskMethod {
 
     private Optional<Stalled> cancellation(HasMetadata resource, TaskCondition current, Now now) {
         String field = step.task().cancelledBy();
-        if (Annotations.isTrue(resource, CANCEL)
+        if (Annotations.isTrue(resource, CANCEL_ANNOTATION)
                 || (!field.isEmpty()
                         && operator.api()
                                 .tree(resource)
@@ -180,7 +181,7 @@ final class TaskMethod {
     /** Returns the outcome that the task's {@code @Ready} method reads from the latest status. */
     private Optional<TaskCondition> readOutcome(HasMetadata resource, TaskCondition current, Now now) throws Exception {
         try {
-            return isReady(resource, latest(resource).orElse(null))
+            return isReady(resource, latestResult(resource).orElse(null))
                     ? Optional.of(current.succeeded(now.instant()))
                     : Optional.empty();
         } catch (Stalled e) {
@@ -189,16 +190,18 @@ final class TaskMethod {
     }
 
     private boolean isReady(HasMetadata resource, @Nullable Object value) throws Exception {
-        Step ready = operator.plan().readinessOf(step).orElse(null);
+        Step ready = operator.plan().readinessStepOf(step).orElse(null);
         return ready != null
                 && value != null
-                && Boolean.TRUE.equals(operator.methods().call(ready, new Object[] {resource, value}));
+                && Boolean.TRUE.equals(operator.invoker().call(ready, new Object[] {resource, value}));
     }
 
     /** Lets the {@code @Ready} method of a task that has succeeded reject a later status. */
     void verify(HasMetadata resource, @Nullable Object reported) throws Exception {
         if (condition != null && condition.hasSucceeded()) {
-            isReady(resource, reported != null ? reported : latest(resource).orElse(null));
+            isReady(
+                    resource,
+                    reported != null ? reported : latestResult(resource).orElse(null));
         }
     }
 
@@ -211,7 +214,7 @@ final class TaskMethod {
     Object result(HasMetadata resource, Callable<Object[]> arguments, Now now, Problems problems) throws Exception {
         TaskCondition current = condition == null ? TaskCondition.initial(now.instant()) : condition;
         if (current.hasSucceeded()) {
-            return step.isVoid() ? Done.INSTANCE : latest(resource).orElse(null);
+            return step.isVoid() ? Done.INSTANCE : latestResult(resource).orElse(null);
         }
         if (current.isFinished()) {
             throw new ArgumentResolver.UnresolvedArgumentException(
@@ -220,7 +223,7 @@ final class TaskMethod {
         if (attempt == null && !operator.background().isRunning(key, step)) {
             Object[] resolved = arguments.call();
             long digest = ArgumentDigest.of(operator.api(), step, resolved);
-            boolean due = failure == null || failure.isDue(now) || digest != lastArguments;
+            boolean due = failure == null || failure.isDue(now) || digest != lastArgumentsDigest;
             if (failure != null && (!due || outcome != null)) {
                 // The next attempt must find the last report of this one in its resource.
                 if (due) {
@@ -229,15 +232,15 @@ final class TaskMethod {
                 cancellation(resource, current, now); // schedules the deadline
                 throw new ArgumentResolver.UnresolvedArgumentException(failure.problem());
             }
-            lastArguments = digest;
+            lastArgumentsDigest = digest;
             pendingArguments = resolved;
             announced |=
                     storedCondition(resource).filter(TaskCondition::isRunning).isEmpty();
             condition = current.running(true);
         }
         problems.add(ExternalMethod.inProgress(step));
-        if (current.message().startsWith(STOPPED)) {
-            problems.add(new Problem(null, Severity.WAITING, RESTARTED, current.message()));
+        if (current.message().startsWith(STOPPED_MESSAGE)) {
+            problems.add(new Problem(null, Severity.WAITING, RESTARTED_REASON, current.message()));
         }
         throw new ArgumentResolver.UnresolvedArgumentException(ExternalMethod.inProgress(step));
     }
@@ -252,7 +255,7 @@ final class TaskMethod {
     }
 
     /** Returns what an {@code Optional} parameter receives. */
-    Optional<Object> latest(HasMetadata resource) {
+    Optional<Object> latestResult(HasMetadata resource) {
         return step.isVoid()
                 ? storedCondition(resource).filter(TaskCondition::hasSucceeded).map(any -> Done.INSTANCE)
                 : reportedStatus().or(() -> Optional.ofNullable(((CustomResource<?, ?>) resource).getStatus()));
@@ -261,7 +264,7 @@ final class TaskMethod {
     TaskState<Object> state(HasMetadata resource) {
         Optional<TaskCondition> current = Optional.ofNullable(condition);
         return new TaskState<>(
-                step.isVoid() ? Optional.empty() : latest(resource),
+                step.isVoid() ? Optional.empty() : latestResult(resource),
                 current.map(TaskCondition::failedAttempts).orElse(0),
                 current.flatMap(TaskCondition::failure));
     }
@@ -298,6 +301,6 @@ final class TaskMethod {
     }
 
     private Optional<TaskCondition> storedCondition(HasMetadata resource) {
-        return TaskCondition.find(step, operator.status().conditions(resource));
+        return TaskCondition.find(step, operator.statusWriter().conditions(resource));
     }
 }

@@ -24,7 +24,7 @@ final class Tasks<P extends HasMetadata> {
     private final Now now;
     private final Problems problems;
     private final Map<Step, TaskMethod> advancedTasks = new LinkedHashMap<>();
-    private final Map<Step, Problem> broken = new HashMap<>();
+    private final Map<Step, Problem> problemsByStep = new HashMap<>();
 
     /** Advances the tasks, so that their checkpoints and outcomes are stored even if no method can run. */
     Tasks(OperatorContext<P> operator, ExternalState state, P resource, Now now, Problems problems) {
@@ -37,7 +37,7 @@ final class Tasks<P extends HasMetadata> {
                     state.task(step).advance(resource, now);
                     advancedTasks.put(step, state.task(step));
                 } catch (Exception e) {
-                    broken.put(step, problems.thrown(step.name(), e));
+                    problemsByStep.put(step, problems.addException(step.name(), e));
                 }
             });
         }
@@ -47,13 +47,13 @@ final class Tasks<P extends HasMetadata> {
     StepResult result(Step step, P resource, Callable<Object[]> arguments) {
         TaskMethod task = advancedTasks.get(step);
         if (task == null) {
-            return new StepResult.None(Objects.requireNonNull(broken.get(step)));
+            return new StepResult.None(Objects.requireNonNull(problemsByStep.get(step)));
         }
         StepResult result;
         try {
             result = new StepResult.Value(task.result(resource, arguments, now, problems));
         } catch (Exception e) {
-            result = new StepResult.None(problems.thrown(step.name(), e));
+            result = new StepResult.None(problems.addException(step.name(), e));
         }
         return new StepResult.OfTask(result, task.state(resource));
     }
@@ -73,19 +73,19 @@ final class Tasks<P extends HasMetadata> {
             try {
                 task.verify(resource, reported);
             } catch (Exception e) {
-                problems.thrown(each.getKey().name(), e);
+                problems.addException(each.getKey().name(), e);
             }
         }
         conditions.addAll(others);
-        int previousProblemCount = problems.all().size();
-        Optional<P> written = operator.status()
-                .write(resource, status, conditions, problems.all(), now.instant(), problems::addRetried);
-        boolean accepted = problems.all().size() == previousProblemCount;
+        int previousProblemCount = problems.problems().size();
+        Optional<P> written = operator.statusWriter()
+                .write(resource, status, conditions, problems.problems(), now.instant(), problems::addRetried);
+        boolean accepted = problems.problems().size() == previousProblemCount;
         advancedTasks.forEach((step, task) -> {
             try {
                 task.onStatusWritten(resource, written.orElse(resource), accepted);
             } catch (InvalidResultException e) {
-                problems.thrown(step.name(), e);
+                problems.addException(step.name(), e);
             }
         });
         return written;

@@ -50,7 +50,8 @@ final class UnwatchedResources<P extends HasMetadata> {
     private Stream<Key> keysWithFinalizer(Set<String> namespaces) {
         return operator.api()
                 .list(operator.kind(), namespaces)
-                .filter(it -> finalizer.isPresentOn(it) || finalizer.teardown().isPresentOn(it))
+                .filter(it -> finalizer.isPresentOn(it)
+                        || finalizer.teardownFinalizer().isPresentOn(it))
                 .map(Key::of);
     }
 }

@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 public final class LocalShards {
 
     private final BooleanSupplier hasLease;
-    private final int[] running = new int[Shards.COUNT];
+    private final int[] runningCounts = new int[Shards.COUNT];
     private Shards owned;
     private Shards loading = Shards.NONE;
     private volatile Shards cached;
@@ -31,7 +31,7 @@ public final class LocalShards {
     }
 
     /** Returns the state of a replica that is not sharded: every shard is always open. */
-    public static LocalShards all() {
+    public static LocalShards unsharded() {
         return new LocalShards(Shards.ALL, () -> true);
     }
 
@@ -76,12 +76,12 @@ public final class LocalShards {
         if (!hasLease.getAsBoolean()) {
             throw new NotLeadingException();
         }
-        running[shard]++;
+        runningCounts[shard]++;
         return true;
     }
 
     private synchronized void exit(int shard) {
-        if (--running[shard] == 0 && !open.contains(shard)) {
+        if (--runningCounts[shard] == 0 && !open.contains(shard)) {
             notifyAll();
         }
     }
@@ -92,7 +92,7 @@ public final class LocalShards {
 
     /** Returns whether no reconciliation is running. */
     synchronized boolean isIdle() {
-        return Arrays.stream(running).allMatch(count -> count == 0);
+        return Arrays.stream(runningCounts).allMatch(count -> count == 0);
     }
 
     /** Returns whether exactly the held shards are cached and open. */
@@ -101,7 +101,7 @@ public final class LocalShards {
     }
 
     /** Sets the held shards, and closes all others immediately. */
-    synchronized void hold(Shards shards) {
+    synchronized void setOwned(Shards shards) {
         owned = shards;
         open = open.intersect(shards);
         loading = loading.intersect(shards);
@@ -114,20 +114,20 @@ public final class LocalShards {
      */
     synchronized Shards closeIdle(Shards candidates, int count, Shards reluctantly) {
         Shards closed = Shards.of(candidates.stream()
-                .filter(shard -> running[shard] == 0)
+                .filter(shard -> runningCounts[shard] == 0)
                 .boxed()
                 .sorted(Comparator.<Integer, Boolean>comparing(reluctantly::contains)
                         .thenComparing(shard -> open.contains(shard))
                         .thenComparing(Comparator.<Integer>reverseOrder()))
                 .limit(count)
                 .mapToInt(Integer::intValue));
-        hold(owned.minus(closed));
+        setOwned(owned.minus(closed));
         return closed;
     }
 
     /** Blocks until the caches need to change and no reconciliation is running in a closed shard. */
     synchronized void awaitChange() throws InterruptedException {
-        while (isSettled() || Shards.ALL.minus(open).stream().anyMatch(shard -> running[shard] > 0)) {
+        while (isSettled() || Shards.ALL.minus(open).stream().anyMatch(shard -> runningCounts[shard] > 0)) {
             wait();
         }
     }

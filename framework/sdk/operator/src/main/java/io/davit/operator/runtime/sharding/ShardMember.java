@@ -25,15 +25,15 @@ final class ShardMember implements LeaseHolder {
     static final String GROUP = "sharded-replicas";
 
     /** When a replica's renewal counter was first seen with this value, on the local monotonic clock. */
-    private record Sighting(long renewals, long at) {}
+    private record Observation(long renewals, long observedAt) {}
 
     private final String identity;
     private final LeaseTimes times;
     private final LongSupplier nanoTime;
-    private final LocalShards local;
+    private final LocalShards localShards;
     private final ShardedWork work;
     private final Listener listener;
-    private final Map<String, Sighting> sightings = new HashMap<>();
+    private final Map<String, Observation> observations = new HashMap<>();
     private Set<String> knownReplicas = Set.of();
     private long joinedAt;
     private long renewals;
@@ -53,13 +53,13 @@ final class ShardMember implements LeaseHolder {
             String identity,
             LeaseTimes times,
             LongSupplier nanoTime,
-            LocalShards local,
+            LocalShards localShards,
             ShardedWork work,
             Listener listener) {
         this.identity = identity;
         this.times = times;
         this.nanoTime = nanoTime;
-        this.local = local;
+        this.localShards = localShards;
         this.work = work;
         this.listener = listener;
     }
@@ -80,8 +80,8 @@ final class ShardMember implements LeaseHolder {
         ShardTable table = renewal ? withoutExpired(ShardTable.of(lease).orElseThrow()) : ShardTable.EMPTY;
         Replica before = table.replicas().get(identity);
         if (listener.isMember()
-                ? before == null || !local.owned().minus(before.shards()).isEmpty()
-                : !local.isIdle()) {
+                ? before == null || !localShards.owned().minus(before.shards()).isEmpty()
+                : !localShards.isIdle()) {
             // This replica was removed, or a reconciliation of its previous term could still write.
             return false;
         }
@@ -104,7 +104,7 @@ final class ShardMember implements LeaseHolder {
     /** The entry of a replica that is still reconciling is left to expire. */
     @Override
     public boolean withdraw(Lease lease) {
-        if (!local.isIdle()) {
+        if (!localShards.isIdle()) {
             return false;
         }
         ShardTable rest = ShardTable.of(lease).orElseThrow().without(identity::equals);
@@ -124,15 +124,15 @@ final class ShardMember implements LeaseHolder {
 
     private ShardTable withoutExpired(ShardTable table) {
         long now = nanoTime.getAsLong();
-        sightings.keySet().retainAll(table.replicas().keySet());
+        observations.keySet().retainAll(table.replicas().keySet());
         Map<String, Boolean> expired = new HashMap<>();
         table.replicas().forEach((other, replica) -> {
-            Sighting last = sightings.merge(
+            Observation last = observations.merge(
                     other,
-                    new Sighting(replica.renewals(), now),
+                    new Observation(replica.renewals(), now),
                     (old, fresh) -> old.renewals() == fresh.renewals() ? old : fresh);
             long duration = Duration.ofSeconds(replica.leaseDurationSeconds()).toNanos();
-            expired.put(other, !other.equals(identity) && now - last.at() >= duration);
+            expired.put(other, !other.equals(identity) && now - last.observedAt() >= duration);
         });
         return table.without(other -> expired.getOrDefault(other, false));
     }
@@ -143,7 +143,7 @@ final class ShardMember implements LeaseHolder {
             return owned;
         }
         return missing >= 0
-                ? owned.plus(Shards.of(table.free().stream().limit(missing)))
+                ? owned.plus(Shards.of(table.unassignedShards().stream().limit(missing)))
                 : owned.minus(release(owned, -missing));
     }
 
@@ -154,15 +154,15 @@ final class ShardMember implements LeaseHolder {
             joinedAt = now;
         }
         knownReplicas = Set.copyOf(table.replicas().keySet());
-        return table.free().equals(Shards.ALL)
+        return table.unassignedShards().equals(Shards.ALL)
                 && now - joinedAt < times.retry().multipliedBy(2).toNanos();
     }
 
     /** Returns up to {@code count} shards in which nothing runs any more. One whose background task does not stop is kept. */
     private Shards release(Shards owned, int count) {
-        Shards closed = local.closeIdle(owned, count, shardsOf(work.hardToMove()));
+        Shards closed = localShards.closeIdle(owned, count, shardsOf(work.pinnedResources()));
         work.interrupt(closed::contains, times.retry().dividedBy(4));
-        return closed.minus(shardsOf(work.busy()));
+        return closed.minus(shardsOf(work.busyResources()));
     }
 
     private static Shards shardsOf(Stream<Key> resources) {

@@ -91,7 +91,7 @@ record ShardTable(SortedMap<String, Replica> replicas) {
     }
 
     /** Returns the shards that no replica holds. */
-    Shards free() {
+    Shards unassignedShards() {
         return replicas.values().stream().map(Replica::shards).reduce(Shards.ALL, Shards::minus);
     }
 

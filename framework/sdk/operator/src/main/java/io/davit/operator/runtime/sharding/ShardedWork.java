@@ -24,10 +24,10 @@ public interface ShardedWork {
     void enqueue(Predicate<Key> resources);
 
     /** Returns the resources that have a background task. */
-    Stream<Key> busy();
+    Stream<Key> busyResources();
 
     /** Returns the resources with a background task that would lose its progress, or that ignores an interrupt. */
-    Stream<Key> hardToMove();
+    Stream<Key> pinnedResources();
 
     /** Interrupts the background tasks of these resources, and waits up to the timeout for them to stop. */
     void interrupt(Predicate<Key> resources, Duration timeout);

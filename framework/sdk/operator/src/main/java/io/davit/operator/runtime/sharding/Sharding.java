@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  */
 public final class Sharding implements Leadership {
 
-    private final LocalShards local = new LocalShards(Shards.NONE, this::hasLease);
+    private final LocalShards localShards = new LocalShards(Shards.NONE, this::hasLease);
     private final ShardedWork work;
     private final Runnable onStartLeading;
     private final Runnable onStopLeading;
@@ -45,13 +45,14 @@ public final class Sharding implements Leadership {
         this.work = work;
         this.onStartLeading = onStartLeading;
         this.onStopLeading = onStopLeading;
-        this.election = elect.apply(new ShardMember(identity, times, nanoTime, local, work, new Term()), this::endTerm);
-        this.loader = new ShardLoader(local, work);
+        this.election =
+                elect.apply(new ShardMember(identity, times, nanoTime, localShards, work, new Term()), this::endTerm);
+        this.loader = new ShardLoader(localShards, work);
         this.loaderThread = Thread.ofVirtual().name("shard-loader").unstarted(loader);
     }
 
     public LocalShards shards() {
-        return local;
+        return localShards;
     }
 
     @Override
@@ -77,7 +78,7 @@ public final class Sharding implements Leadership {
 
     /** Returns whether this replica reconciles all the shards that it holds, and has evicted the others. */
     public boolean isSettled() {
-        return local.isSettled();
+        return localShards.isSettled();
     }
 
     /** Gives up the shards, and releases the Lease if this is the last replica. */
@@ -94,12 +95,12 @@ public final class Sharding implements Leadership {
     private void endTerm() {
         member = false;
         replicas = 0;
-        local.hold(Shards.NONE);
+        localShards.setOwned(Shards.NONE);
         work.suspend();
-        lead(false);
+        setLeader(false);
     }
 
-    private void lead(boolean leads) {
+    private void setLeader(boolean leads) {
         if (leads != leader) {
             leader = leads;
             (leads ? onStartLeading : onStopLeading).run();
@@ -117,15 +118,15 @@ public final class Sharding implements Leadership {
         @Override
         public void onRenewed(Replica entry, int count) {
             if (!member) {
-                if (!local.isIdle()) {
+                if (!localShards.isIdle()) {
                     return; // the previous term ended during this renewal
                 }
                 member = true;
                 work.resume();
             }
             replicas = count;
-            local.hold(entry.shards());
-            lead(entry.leader());
+            localShards.setOwned(entry.shards());
+            setLeader(entry.leader());
         }
     }
 }

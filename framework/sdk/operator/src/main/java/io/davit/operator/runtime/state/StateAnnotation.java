@@ -68,7 +68,7 @@ public final class StateAnnotation {
     }
 
     String encrypt(Key resource, StateRecord state) {
-        String key = keys.current();
+        String key = keys.currentKeyName();
         byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
         try {
@@ -93,7 +93,7 @@ public final class StateAnnotation {
     Optional<StateRecord> decrypt(Key resource, String value) {
         Matcher parts = PATTERN.matcher(value);
         if (!parts.matches()) {
-            throw corrupt();
+            throw corruptStateException();
         }
         if (!parts.group(1).equals(owner(resource))) {
             return Optional.empty();
@@ -103,11 +103,11 @@ public final class StateAnnotation {
             return Optional.of(StateRecord.parse(cipher(Cipher.DECRYPT_MODE, parts.group(2), data, resource)
                     .doFinal(data, NONCE_BYTES, data.length - NONCE_BYTES)));
         } catch (GeneralSecurityException | IllegalArgumentException | IOException e) {
-            throw corrupt();
+            throw corruptStateException();
         }
     }
 
-    private Stalled corrupt() {
+    private Stalled corruptStateException() {
         return new Stalled(
                 "StateCorrupt",
                 "the annotation %s was modified; restore its value, or remove it to discard the stored results"

@@ -47,7 +47,7 @@ public final class StateKeys {
     }
 
     /** Returns the name of the key that encrypts. Creates the Secret if it is missing, with the known keys if there are any. */
-    String current() {
+    String currentKeyName() {
         lock.lock();
         try {
             if (!clock.instant().isBefore(refreshAt)) {

@@ -28,7 +28,7 @@ public final class StateRecord {
     private static final String CLEANED = "cleaned";
     private static final String COPIES = "copies";
     private static final String EPOCH = "epoch";
-    private static final String KEY = "idempotencyKey";
+    private static final String IDEMPOTENCY_KEY = "idempotencyKey";
     private static final String RESULT = "result";
     private static final String REVISION = "revision";
 
@@ -77,7 +77,7 @@ public final class StateRecord {
     }
 
     /** Increments the revision, which makes the record differ from the stored one. */
-    public void touch() {
+    public void incrementRevision() {
         json.put(REVISION, revision() + 1);
     }
 
@@ -94,16 +94,16 @@ public final class StateRecord {
     public void markStarted(String method, String uid) {
         if (!hasStarted(method)) {
             String seed = uid + "/" + method + "/" + json.path(EPOCH).asInt();
-            call(method)
+            callNode(method)
                     .put(
-                            KEY,
+                            IDEMPOTENCY_KEY,
                             UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8))
                                     .toString());
         }
     }
 
     public String idempotencyKey(String method) {
-        return json.path(CALLS).path(method).path(KEY).asText();
+        return json.path(CALLS).path(method).path(IDEMPOTENCY_KEY).asText();
     }
 
     /** Returns the JSON of the method's last result. */
@@ -113,7 +113,7 @@ public final class StateRecord {
 
     /** @param result null if the last result cannot be stored, so that an older one does not stand in for it */
     public void setResult(String method, @Nullable String result) {
-        call(method).put(RESULT, result);
+        callNode(method).put(RESULT, result);
     }
 
     /** Returns a copy of something that a cleanup needs, and that may be changed or deleted first. */
@@ -160,7 +160,7 @@ public final class StateRecord {
         }
     }
 
-    private ObjectNode call(String method) {
+    private ObjectNode callNode(String method) {
         return json.withObjectProperty(CALLS).withObjectProperty(method);
     }
 }

@@ -143,7 +143,7 @@ public final class StateStore {
     }
 
     private void write(StateRecord next) {
-        next.touch();
+        next.incrementRevision();
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata")
                 .put("resourceVersion", Long.toString(resourceVersion))

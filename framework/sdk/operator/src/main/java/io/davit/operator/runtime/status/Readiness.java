@@ -63,7 +63,7 @@ public final class Readiness {
      * @param prefix the prefix of the message
      */
     public static Optional<Problem> problem(String method, String prefix, HasMetadata object) {
-        return missing(object).map(notReadyReason -> {
+        return notReadyReason(object).map(notReadyReason -> {
             String subject = prefix + Kind.describe(object) + ": ";
             return failure(object)
                     .map(cause -> new Problem(
@@ -101,48 +101,48 @@ public final class Readiness {
     }
 
     /** Returns why the object is not ready, such as {@code 1 of 3 replicas are available}, or empty if it is. */
-    public static Optional<String> missing(HasMetadata object) {
+    public static Optional<String> notReadyReason(HasMetadata object) {
         if (object.getMetadata().getDeletionTimestamp() != null) {
             return Optional.of("it is being deleted");
         }
         return Optional.ofNullable(
                 switch (object) {
-                    case Deployment deployment -> deployment(deployment);
-                    case StatefulSet set -> statefulSet(set);
-                    case DaemonSet set -> daemonSet(set);
-                    case ReplicaSet set -> replicaSet(set);
-                    case Pod pod -> pod(pod);
-                    case Job job -> job(job);
-                    case PersistentVolumeClaim claim -> claim(claim);
-                    case CustomResourceDefinition definition -> definition(definition);
-                    default -> byConditions(object);
+                    case Deployment deployment -> checkDeployment(deployment);
+                    case StatefulSet set -> checkStatefulSet(set);
+                    case DaemonSet set -> checkDaemonSet(set);
+                    case ReplicaSet set -> checkReplicaSet(set);
+                    case Pod pod -> checkPod(pod);
+                    case Job job -> checkJob(job);
+                    case PersistentVolumeClaim claim -> checkPvc(claim);
+                    case CustomResourceDefinition definition -> checkCrd(definition);
+                    default -> checkConditions(object);
                 });
     }
 
-    private static @Nullable String deployment(Deployment deployment) {
+    private static @Nullable String checkDeployment(Deployment deployment) {
         DeploymentStatus status = deployment.getStatus();
         if (status == null || isStale(deployment, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
         }
-        int desired = or(deployment.getSpec().getReplicas(), 1);
-        int updated = or(status.getUpdatedReplicas(), 0);
-        int available = or(status.getAvailableReplicas(), 0);
+        int desired = orDefault(deployment.getSpec().getReplicas(), 1);
+        int updated = orDefault(status.getUpdatedReplicas(), 0);
+        int available = orDefault(status.getAvailableReplicas(), 0);
         if (updated < desired) {
             return "%d of %d replicas are updated".formatted(updated, desired);
         }
-        if (or(status.getReplicas(), 0) > updated) {
-            return "%d old replicas are still running".formatted(or(status.getReplicas(), 0) - updated);
+        if (orDefault(status.getReplicas(), 0) > updated) {
+            return "%d old replicas are still running".formatted(orDefault(status.getReplicas(), 0) - updated);
         }
         return available < desired ? "%d of %d replicas are available".formatted(available, desired) : null;
     }
 
-    private static @Nullable String statefulSet(StatefulSet set) {
+    private static @Nullable String checkStatefulSet(StatefulSet set) {
         StatefulSetStatus status = set.getStatus();
         if (status == null || isStale(set, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
         }
-        int desired = or(set.getSpec().getReplicas(), 1);
-        int ready = or(status.getReadyReplicas(), 0);
+        int desired = orDefault(set.getSpec().getReplicas(), 1);
+        int ready = orDefault(status.getReadyReplicas(), 0);
         if (ready < desired) {
             return "%d of %d replicas are ready".formatted(ready, desired);
         }
@@ -150,34 +150,34 @@ public final class Readiness {
                 && !status.getUpdateRevision().equals(status.getCurrentRevision())
                 && (set.getSpec().getUpdateStrategy() == null
                         || !"OnDelete".equals(set.getSpec().getUpdateStrategy().getType()));
-        return rolling && or(status.getUpdatedReplicas(), 0) < desired
-                ? "%d of %d replicas are updated".formatted(or(status.getUpdatedReplicas(), 0), desired)
+        return rolling && orDefault(status.getUpdatedReplicas(), 0) < desired
+                ? "%d of %d replicas are updated".formatted(orDefault(status.getUpdatedReplicas(), 0), desired)
                 : null;
     }
 
-    private static @Nullable String daemonSet(DaemonSet set) {
+    private static @Nullable String checkDaemonSet(DaemonSet set) {
         DaemonSetStatus status = set.getStatus();
         if (status == null || isStale(set, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
         }
-        int desired = or(status.getDesiredNumberScheduled(), 0);
-        int available = or(status.getNumberAvailable(), 0);
-        return available < desired || or(status.getUpdatedNumberScheduled(), 0) < desired
+        int desired = orDefault(status.getDesiredNumberScheduled(), 0);
+        int available = orDefault(status.getNumberAvailable(), 0);
+        return available < desired || orDefault(status.getUpdatedNumberScheduled(), 0) < desired
                 ? "%d of %d pods are available".formatted(available, desired)
                 : null;
     }
 
-    private static @Nullable String replicaSet(ReplicaSet set) {
+    private static @Nullable String checkReplicaSet(ReplicaSet set) {
         ReplicaSetStatus status = set.getStatus();
         if (status == null || isStale(set, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
         }
-        int desired = or(set.getSpec().getReplicas(), 1);
-        int available = or(status.getAvailableReplicas(), 0);
+        int desired = orDefault(set.getSpec().getReplicas(), 1);
+        int available = orDefault(status.getAvailableReplicas(), 0);
         return available < desired ? "%d of %d replicas are available".formatted(available, desired) : null;
     }
 
-    private static @Nullable String pod(Pod pod) {
+    private static @Nullable String checkPod(Pod pod) {
         PodStatus status = pod.getStatus();
         if (status == null || status.getPhase() == null) {
             return "it is not scheduled";
@@ -192,7 +192,7 @@ public final class Readiness {
         };
     }
 
-    private static @Nullable String job(Job job) {
+    private static @Nullable String checkJob(Job job) {
         JobStatus status = job.getStatus();
         if (status == null
                 || (status.getStartTime() == null && status.getConditions().isEmpty())) {
@@ -203,12 +203,12 @@ public final class Readiness {
                 : null;
     }
 
-    private static @Nullable String claim(PersistentVolumeClaim claim) {
+    private static @Nullable String checkPvc(PersistentVolumeClaim claim) {
         String phase = claim.getStatus() == null ? null : claim.getStatus().getPhase();
         return "Bound".equals(phase) ? null : "it is not bound to a volume";
     }
 
-    private static @Nullable String definition(CustomResourceDefinition definition) {
+    private static @Nullable String checkCrd(CustomResourceDefinition definition) {
         return definition.getStatus() != null
                         && isTrue(
                                 definition.getStatus().getConditions(),
@@ -219,7 +219,7 @@ public final class Readiness {
                 : "it is not established";
     }
 
-    private static @Nullable String byConditions(HasMetadata object) {
+    private static @Nullable String checkConditions(HasMetadata object) {
         JsonNode status = status(object);
         Optional<JsonNode> ready = conditions(status, ResourceConditions.READY).findFirst();
         if (isOutdated(object, status)
@@ -295,7 +295,7 @@ public final class Readiness {
                         typeOf.apply(each).equals(type) && statusOf.apply(each).equals("True"));
     }
 
-    private static int or(@Nullable Integer number, int other) {
+    private static int orDefault(@Nullable Integer number, int other) {
         return number == null ? other : number;
     }
 }

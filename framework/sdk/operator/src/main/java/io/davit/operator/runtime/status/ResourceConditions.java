@@ -76,7 +76,7 @@ final class ResourceConditions {
                                 .findFirst()
                                 .orElse("Unknown"))
                         .withReason(reason(each.getReason()))
-                        .withMessage(truncated(message, MAX_REPORTED_MESSAGE_LENGTH))
+                        .withMessage(truncateMessage(message, MAX_REPORTED_MESSAGE_LENGTH))
                         .build());
             }
         }
@@ -84,7 +84,7 @@ final class ResourceConditions {
     }
 
     /** Truncates a string without splitting a surrogate pair, which the API server would alter. */
-    private static String truncated(String text, int limit) {
+    private static String truncateMessage(String text, int limit) {
         return text.length() <= limit
                 ? text
                 : text.substring(0, Character.isHighSurrogate(text.charAt(limit - 1)) ? limit - 1 : limit) + "…";
@@ -108,7 +108,7 @@ final class ResourceConditions {
         reported.stream().map(each -> new ConditionBuilder(each).build()).forEach(conditions::add);
         conditions.forEach(each -> {
             each.setObservedGeneration(generation);
-            each.setLastTransitionTime(transition(each, before, now));
+            each.setLastTransitionTime(lastTransitionTime(each, before, now));
         });
         return conditions;
     }
@@ -118,7 +118,7 @@ final class ResourceConditions {
                 problems.stream().limit(MAX_PROBLEMS).map(Problem::toString).collect(Collectors.joining("; "));
         int more = problems.size() - MAX_PROBLEMS;
         String all = more > 0 ? message + "; " + more + " more" : message;
-        return truncated(all, MAX_MESSAGE_LENGTH);
+        return truncateMessage(all, MAX_MESSAGE_LENGTH);
     }
 
     private static Condition condition(String type, boolean status, String reason, String message) {
@@ -131,7 +131,7 @@ final class ResourceConditions {
     }
 
     /** Returns the condition's {@code lastTransitionTime}. */
-    private static String transition(Condition condition, List<Condition> before, Instant now) {
+    private static String lastTransitionTime(Condition condition, List<Condition> before, Instant now) {
         return before.stream()
                 .filter(each -> condition.getType().equals(each.getType())
                         && condition.getStatus().equals(each.getStatus())

@@ -38,10 +38,10 @@ public final class StatusWriter<P extends HasMetadata> {
 
     private final ApiClient api;
     private final Kind<P> kind;
-    private final String manager;
-    private final UndeclaredFields undeclared;
+    private final String fieldManager;
+    private final UndeclaredFields undeclaredFields;
     private final Consumer<? super P> beforeWrite;
-    private final Set<String> durable;
+    private final Set<String> durableConditionTypes;
     private volatile boolean storesConditions;
 
     public StatusWriter(ApiClient api, Kind<P> kind, String manager) {
@@ -50,17 +50,21 @@ public final class StatusWriter<P extends HasMetadata> {
 
     /**
      * @param beforeWrite called with a resource whose status is about to be written
-     * @param durable the types of conditions that cannot be computed again. They are kept if they are not reported, and
+     * @param durableConditionTypes the types of conditions that cannot be computed again. They are kept if they are not reported, and
      *     a write from a stale resource throws {@link StaleObjectException}.
      */
     public StatusWriter(
-            ApiClient api, Kind<P> kind, String manager, Consumer<? super P> beforeWrite, Set<String> durable) {
-        this.durable = durable;
+            ApiClient api,
+            Kind<P> kind,
+            String fieldManager,
+            Consumer<? super P> beforeWrite,
+            Set<String> durableConditionTypes) {
+        this.durableConditionTypes = durableConditionTypes;
         this.beforeWrite = beforeWrite;
         this.api = api;
         this.kind = kind;
-        this.manager = manager;
-        this.undeclared = new UndeclaredFields(kind.plural());
+        this.fieldManager = fieldManager;
+        this.undeclaredFields = new UndeclaredFields(kind.plural());
         this.storesConditions = CustomResource.class.isAssignableFrom(kind.type());
     }
 
@@ -73,7 +77,9 @@ public final class StatusWriter<P extends HasMetadata> {
     public boolean isObserved(HasMetadata resource) {
         long observed = resource.getMetadata() instanceof ObservedMeta meta && meta.observedGeneration() != null
                 ? meta.observedGeneration()
-                : currentStatus(resource).path(UndeclaredFields.GENERATION).asLong();
+                : currentStatus(resource)
+                        .path(UndeclaredFields.OBSERVED_GENERATION)
+                        .asLong();
         return Objects.equals(resource.getMetadata().getGeneration(), observed);
     }
 
@@ -143,7 +149,7 @@ public final class StatusWriter<P extends HasMetadata> {
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 if (e instanceof KubernetesClientException rejection && rejection.getCode() == 404) {
                     Optional<Problem> missing = missingSubresource(resource);
-                    if (missing.isEmpty() && !durable.isEmpty()) {
+                    if (missing.isEmpty() && !durableConditionTypes.isEmpty()) {
                         throw new StaleObjectException(Kind.describe(resource));
                     }
                     missing.ifPresent(failures);
@@ -151,7 +157,7 @@ public final class StatusWriter<P extends HasMetadata> {
                 }
                 if (e instanceof KubernetesClientException conflict
                         && conflict.getCode() == 409
-                        && !durable.isEmpty()) {
+                        && !durableConditionTypes.isEmpty()) {
                     throw new StaleObjectException(Kind.describe(resource));
                 }
                 boolean isInvalid = !(e instanceof KubernetesClientException rejected) || ApiClient.isInvalid(rejected);
@@ -168,11 +174,11 @@ public final class StatusWriter<P extends HasMetadata> {
     }
 
     private boolean isDurable(Condition condition) {
-        return durable.contains(String.valueOf(condition.getType()));
+        return durableConditionTypes.contains(String.valueOf(condition.getType()));
     }
 
     private List<Condition> withDurable(P resource, List<Condition> reported) {
-        if (durable.isEmpty()) {
+        if (durableConditionTypes.isEmpty()) {
             return reported;
         }
         Stream<Condition> retained = conditions(resource).stream()
@@ -203,30 +209,30 @@ public final class StatusWriter<P extends HasMetadata> {
         ObjectNode existing = currentStatus(resource);
         long generation = Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
         ObjectNode desired = status == null ? existing.deepCopy() : (ObjectNode) api.valueTree(status);
-        desired.put(UndeclaredFields.GENERATION, generation);
+        desired.put(UndeclaredFields.OBSERVED_GENERATION, generation);
         desired.set(
                 UndeclaredFields.CONDITIONS,
                 api.valueTree(ResourceConditions.of(problems, reported, conditions(existing), generation, now)));
         for (int attempt = 1; ; attempt++) {
-            undeclared.removeFrom(desired, now);
+            undeclaredFields.removeFrom(desired, now);
             if (!desired.has(UndeclaredFields.CONDITIONS)) {
                 storesConditions = false;
             }
-            if (comparable(desired, reported).equals(comparable(existing, reported))) {
+            if (normalize(desired, reported).equals(normalize(existing, reported))) {
                 return Optional.empty();
             }
             beforeWrite.accept(resource);
             try {
-                P response = api.applyStatus(kind, body(resource, desired), manager);
+                P response = api.applyStatus(kind, body(resource, desired), fieldManager);
                 storesConditions = (response.getMetadata() instanceof ObservedMeta meta
                                 && !meta.conditions().isEmpty())
                         || !currentStatus(response).path("conditions").isEmpty();
                 if (!storesConditions && desired.has(UndeclaredFields.CONDITIONS)) {
-                    undeclared.add(UndeclaredFields.CONDITIONS, now);
+                    undeclaredFields.add(UndeclaredFields.CONDITIONS, now);
                 }
                 return Optional.of(response);
             } catch (KubernetesClientException e) {
-                if (attempt == MAX_ATTEMPTS || !undeclared.recordRejection(String.valueOf(e.getMessage()), now)) {
+                if (attempt == MAX_ATTEMPTS || !undeclaredFields.recordRejection(String.valueOf(e.getMessage()), now)) {
                     throw e;
                 }
             }
@@ -244,7 +250,7 @@ public final class StatusWriter<P extends HasMetadata> {
         // Built-in kinds reject the write if the resource was replaced. Custom resources accept it, until the new
         // resource is reconciled.
         metadata.put("uid", resource.getMetadata().getUid());
-        if (!durable.isEmpty()) {
+        if (!durableConditionTypes.isEmpty()) {
             metadata.put("resourceVersion", resource.getMetadata().getResourceVersion());
         }
         body.set("status", status);
@@ -278,7 +284,7 @@ public final class StatusWriter<P extends HasMetadata> {
     }
 
     /** Normalizes a status for comparison, ignoring other managers' conditions and the order of the operator's own. */
-    private ObjectNode comparable(ObjectNode status, List<Condition> reported) {
+    private ObjectNode normalize(ObjectNode status, List<Condition> reported) {
         Set<String> ours = Stream.concat(
                         MANAGED_CONDITIONS.stream(), reported.stream().map(Condition::getType))
                 .collect(Collectors.toSet());

@@ -17,11 +17,11 @@ import org.slf4j.LoggerFactory;
 final class UndeclaredFields {
 
     static final String CONDITIONS = "conditions";
-    static final String GENERATION = "observedGeneration";
+    static final String OBSERVED_GENERATION = "observedGeneration";
 
     private static final Logger LOG = LoggerFactory.getLogger(UndeclaredFields.class);
     private static final Duration TTL = Duration.ofMinutes(1);
-    private static final Pattern REJECTED = Pattern.compile(
+    private static final Pattern REJECTED_FIELD_PATTERN = Pattern.compile(
             "\\.status\\.(?:(conditions|observedGeneration)"
                     + "|conditions\\[[^\\]]*]\\.(observedGeneration|lastTransitionTime|reason|message)): field not declared in schema");
 
@@ -36,7 +36,8 @@ final class UndeclaredFields {
 
     /** Records the fields that an API server error names, and returns whether there are any. */
     boolean recordRejection(String rejection, Instant now) {
-        List<String> fields = REJECTED.matcher(rejection)
+        List<String> fields = REJECTED_FIELD_PATTERN
+                .matcher(rejection)
                 .results()
                 .map(match -> match.group(1) != null ? match.group(1) : CONDITIONS + "." + match.group(2))
                 .toList();

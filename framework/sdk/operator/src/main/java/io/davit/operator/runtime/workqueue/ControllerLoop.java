@@ -37,7 +37,7 @@ public final class ControllerLoop implements AutoCloseable {
         void reconcile(Key key) throws Exception;
 
         /** Called before a scheduled requeue. */
-        default void due(Key key) {}
+        default void onRequeueDue(Key key) {}
 
         /** Runs the reconciliation, unless it must be skipped or postponed. Only one that runs counts in the metrics. */
         default void admit(Key key, Runnable reconciliation) {
@@ -70,7 +70,7 @@ public final class ControllerLoop implements AutoCloseable {
         this.meters = new QueueMeters(name, telemetry);
         this.queue = new WorkQueue<>(name, workers, meters, this::process);
         this.timer = new RequeueTimer<>(clock, key -> {
-            handler.due(key);
+            handler.onRequeueDue(key);
             queue.add(key);
         });
     }

@@ -27,7 +27,7 @@ public final class RequeueTimer<K> implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("operator-alarms").factory());
     private final Runnable onDue = this::onDue;
-    private @Nullable ScheduledFuture<?> next;
+    private @Nullable ScheduledFuture<?> nextWakeUp;
 
     public RequeueTimer(OperatorClock clock, Consumer<K> enqueue) {
         this.clock = clock;
@@ -61,10 +61,10 @@ public final class RequeueTimer<K> implements AutoCloseable {
     }
 
     private void onDue() {
-        due().forEach(enqueue);
+        pollDue().forEach(enqueue);
     }
 
-    private synchronized List<K> due() {
+    private synchronized List<K> pollDue() {
         List<K> due = new ArrayList<>();
         Instant now = clock.now();
         while (!queue.isEmpty() && !queue.firstKey().isAfter(now)) {
@@ -86,12 +86,12 @@ public final class RequeueTimer<K> implements AutoCloseable {
     }
 
     private void scheduleNext() {
-        if (next != null) {
-            next.cancel(false);
+        if (nextWakeUp != null) {
+            nextWakeUp.cancel(false);
         }
         if (!queue.isEmpty() && !timer.isShutdown()) {
             long wait = Duration.between(clock.now(), queue.firstKey()).toMillis() + 1;
-            next = timer.schedule(onDue, Math.clamp(wait, 0, MAX_WAIT_MILLIS), TimeUnit.MILLISECONDS);
+            nextWakeUp = timer.schedule(onDue, Math.clamp(wait, 0, MAX_WAIT_MILLIS), TimeUnit.MILLISECONDS);
         }
     }
 }

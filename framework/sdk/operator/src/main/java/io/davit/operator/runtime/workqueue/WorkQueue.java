@@ -40,7 +40,7 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
         this.workerPool = workerPool;
         this.meters = meters;
         this.handler = handler;
-        meters.show(this);
+        meters.registerGauges(this);
     }
 
     /** Enqueues the key ahead of the backlog. */
@@ -64,7 +64,7 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
     }
 
     @Override
-    public synchronized long[] running() {
+    public synchronized long[] startTimes() {
         return running.values().stream().mapToLong(Long::longValue).toArray();
     }
 

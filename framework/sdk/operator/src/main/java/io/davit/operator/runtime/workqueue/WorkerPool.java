@@ -11,9 +11,9 @@ import java.time.Duration;
 public final class WorkerPool {
 
     /** After this many changes in a row, the backlog gets a turn, so that constant changes cannot starve it. */
-    private static final int MAX_OVERTAKES = 4;
+    private static final int MAX_BACKLOG_SKIPS = 4;
 
-    private final int max;
+    private final int maxWorkers;
     private final FairQueue<Work> live = new FairQueue<>();
     private final FairQueue<Work> backlog = new FairQueue<>();
     private int activeWorkers;
@@ -21,8 +21,8 @@ public final class WorkerPool {
     private boolean open;
     private boolean finished;
 
-    public WorkerPool(int max) {
-        this.max = max;
+    public WorkerPool(int maxWorkers) {
+        this.maxWorkers = maxWorkers;
     }
 
     private record Work(String queue, Object resource, Runnable action) {}
@@ -35,7 +35,7 @@ public final class WorkerPool {
     synchronized void add(String queue, Object resource, boolean fromBacklog, Runnable action) {
         if (!finished) {
             (fromBacklog ? backlog : live).add(queue, resource, new Work(queue, resource, action));
-            admit();
+            startWorkers();
         }
     }
 
@@ -54,7 +54,7 @@ public final class WorkerPool {
 
     public synchronized void open() {
         open = true;
-        admit();
+        startWorkers();
     }
 
     /** Discards the queued actions and waits up to the timeout for the running ones. */
@@ -76,13 +76,13 @@ public final class WorkerPool {
         return live.size() + backlog.size();
     }
 
-    public synchronized int running() {
+    public synchronized int activeWorkers() {
         return activeWorkers;
     }
 
-    private void admit() {
-        while (open && activeWorkers < max && queueDepth() > 0) {
-            boolean fromBacklog = backlog.size() > 0 && (live.size() == 0 || backlogSkips == MAX_OVERTAKES);
+    private void startWorkers() {
+        while (open && activeWorkers < maxWorkers && queueDepth() > 0) {
+            boolean fromBacklog = backlog.size() > 0 && (live.size() == 0 || backlogSkips == MAX_BACKLOG_SKIPS);
             backlogSkips = fromBacklog || backlog.size() == 0 ? 0 : backlogSkips + 1;
             Work next = (fromBacklog ? backlog : live).next();
             activeWorkers++;
@@ -100,7 +100,7 @@ public final class WorkerPool {
 
     private synchronized void releaseWorker() {
         activeWorkers--;
-        admit();
+        startWorkers();
         notifyAll();
     }
 }

@@ -12,31 +12,31 @@ class AppliedFieldsTest {
 
     private final ObjectMapper json = new ObjectMapper();
 
-    private String part(String object, String fields) throws JsonProcessingException {
+    private String extract(String object, String fields) throws JsonProcessingException {
         Map<String, Object> parsed = json.readValue(fields, new TypeReference<>() {});
         return new AppliedFields(json)
-                .part(json.readTree(object), parsed)
+                .extract(json.readTree(object), parsed)
                 .toString()
                 .replace('"', '\'');
     }
 
     @Test
     void keepsNothingButTheAppliedFields() throws JsonProcessingException {
-        assertThat(part("""
+        assertThat(extract("""
                         {"spec": {"replicas": 2, "paused": false}, "status": {"replicas": 1}}""", """
                         {"f:spec": {"f:replicas": {}}}""")).isEqualTo("{'spec':{'replicas':2}}");
     }
 
     @Test
     void keepsItemsOfKeyedListsWithTheirKeys() throws JsonProcessingException {
-        assertThat(part("""
+        assertThat(extract("""
                         {"ports": [{"containerPort": 80, "protocol": "TCP", "name": "web"}, {"containerPort": 81, "protocol": "TCP"}]}""", """
                         {"f:ports": {".": {}, "k:{\\"containerPort\\":80,\\"protocol\\":\\"TCP\\"}": {".": {}, "f:containerPort": {}}}}""")).isEqualTo("{'ports':[{'containerPort':80}]}");
     }
 
     @Test
     void keepsItemsOfSetsAndAtomicLists() throws JsonProcessingException {
-        assertThat(part("""
+        assertThat(extract("""
                         {"finalizers": ["a", "b"], "command": ["x", "y"]}""", """
                         {"f:finalizers": {"v:\\"b\\"": {}}, "f:command": {}}""")).isEqualTo("{'finalizers':['b'],'command':['x','y']}");
     }

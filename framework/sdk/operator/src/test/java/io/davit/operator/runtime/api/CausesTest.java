@@ -35,7 +35,7 @@ class CausesTest {
     }
 
     @Test
-    void explainsAnUnresolvedHostBelowAWrapperThatPrintsNull() {
+    void explainsAnUnresolvedHostInAWrappedException() {
         Throwable cause = new ConnectException().initCause(new UnresolvedAddressException());
 
         assertThat(Causes.summarize(new IllegalStateException("I/O error on GET: null", cause)))

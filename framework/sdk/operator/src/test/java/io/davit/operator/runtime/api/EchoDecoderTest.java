@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 
 class EchoDecoderTest {
 
-    private final EchoDecoder<String> echoes =
+    private final EchoDecoder<String> decoder =
             new EchoDecoder<>((source, offset, length) -> new String(source, offset, length, UTF_8));
 
     private String decode(String json) {
         try {
-            return echoes.decode(json.getBytes(UTF_8), 0, json.length());
+            return decoder.decode(json.getBytes(UTF_8), 0, json.length());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -22,28 +22,28 @@ class EchoDecoderTest {
 
     @Test
     void reusesTheResponseOnlyForAnIdenticalEvent() {
-        String response = echoes.write(() -> decode("[1]\n"));
+        String response = decoder.write(() -> decode("[1]\n"));
 
         assertThat(decode("[2]")).isEqualTo("[2]");
         assertThat(decode("[1]")).isSameAs(response);
-        assertThat(echoes.isExpecting()).isFalse();
+        assertThat(decoder.isExpecting()).isFalse();
     }
 
     @Test
     void reusesAnEventThatOvertakesTheResponse() {
-        echoes.write(() -> {
+        decoder.write(() -> {
             String event = decode("[1]");
             assertThat(decode("[1]\n")).isSameAs(event);
             return event;
         });
 
-        assertThat(echoes.isExpecting()).isFalse();
+        assertThat(decoder.isExpecting()).isFalse();
     }
 
     @Test
     void evictsResponsesWithoutAnEvent() {
-        String response = echoes.write(() -> decode("[1]"));
-        echoes.write(() -> decode("1".repeat(EchoDecoder.MAX_BYTES)));
+        String response = decoder.write(() -> decode("[1]"));
+        decoder.write(() -> decode("1".repeat(EchoDecoder.MAX_BYTES)));
 
         assertThat(decode("[1]")).isNotSameAs(response);
     }

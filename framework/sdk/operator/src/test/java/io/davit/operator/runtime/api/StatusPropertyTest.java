@@ -25,12 +25,12 @@ class StatusPropertyTest {
     }
 
     @Test
-    void theDefaultStatusIsNoStatus() throws Exception {
+    void readsTheDefaultStatusAsAbsent() throws Exception {
         Door door = read("{\"observedGeneration\": -1}");
 
         assertThat(door.getStatus()).isNull();
         assertThat(StandardStatus.of(door).observedGeneration()).isNull();
-        assertThat(Readiness.missing(door)).contains("its operator has not observed the latest generation");
+        assertThat(Readiness.notReadyReason(door)).contains("its operator has not observed the latest generation");
         assertThat(read("null").getStatus()).isNull();
     }
 

@@ -25,7 +25,7 @@ class ClusterConfigsTest {
     Path directory;
 
     @BeforeEach
-    void enterAPod() throws IOException {
+    void simulatePodEnvironment() throws IOException {
         set("kubeconfig", directory.resolve("config"));
         set("KUBERNETES_SERVICE_HOST", "127.0.0.1");
         set("KUBERNETES_SERVICE_PORT", 1);
@@ -34,7 +34,7 @@ class ClusterConfigsTest {
     }
 
     @AfterEach
-    void leave() {
+    void clearProperties() {
         properties.forEach(System::clearProperty);
     }
 

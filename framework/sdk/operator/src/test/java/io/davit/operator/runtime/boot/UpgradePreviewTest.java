@@ -197,7 +197,7 @@ class UpgradePreviewTest {
     }
 
     @Test
-    void whatDependsOnAnExternalMethodIsUnknown() {
+    void reportsDependentsOfAnExternalMethodAsUnknown() {
         assertThat(preview(WithExternal.class, 4))
                 .contains("unknown bucket: not called", "unknown account: depends on bucket");
     }

@@ -16,7 +16,7 @@ class AsciiWatchEventsTest {
     void anHttpWatchDeliversLargeNonAsciiObjectsIntact() {
         Map<String, String> data = Map.of("text", "é’⚓😀.".repeat(30_000));
         try (TestServer server = new TestServer();
-                KubernetesClient client = Connections.to(
+                KubernetesClient client = Connections.connect(
                                 new ConfigBuilder(server.client().getConfiguration())
                                         .withOnlyHttpWatches(true)
                                         .build(),

@@ -21,23 +21,23 @@ class RetryAfterTest {
 
     @AutoClose
     private final KubernetesClient client =
-            Connections.to(server.config(), json).build();
+            Connections.connect(server.config(), json).build();
 
     private final ApiClient api = new ApiClient(client, json, Duration.ofSeconds(30));
 
     @Test
-    void aRequestIsRepeatedAfterTheDelay() {
+    void retriesAfterTheDelay() {
         server.retryAfter.add("1");
 
         api.tell("PATCH", "/version", "application/json", null);
 
-        assertThat(server.requests).hasSize(2);
-        assertThat(Duration.ofNanos(server.requests.get(1) - server.requests.get(0)))
+        assertThat(server.requestTimes).hasSize(2);
+        assertThat(Duration.ofNanos(server.requestTimes.get(1) - server.requestTimes.get(0)))
                 .isGreaterThanOrEqualTo(Duration.ofSeconds(1));
     }
 
     @Test
-    void aDelayBeyondTheTimeoutFailsTheRequestAndItsRepetitionsButNoOthers() {
+    void aDelayBeyondTheTimeoutFailsOnlyIdenticalRequests() {
         server.retryAfter.add("120");
 
         for (int attempt = 0; attempt < 2; attempt++) {
@@ -47,7 +47,7 @@ class RetryAfterTest {
                             e -> assertThat(e.getCode()).isEqualTo(429));
         }
 
-        assertThat(server.requests).hasSize(1);
+        assertThat(server.requestTimes).hasSize(1);
         assertThat(client.configMaps().inAnyNamespace().list().getItems()).isEmpty();
     }
 }

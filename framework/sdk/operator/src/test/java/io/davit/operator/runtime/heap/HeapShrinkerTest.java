@@ -15,7 +15,7 @@ class HeapShrinkerTest {
     private static final int MEBIBYTE = 1 << 20;
 
     @Test
-    void returnsTheMemoryOfABurst() throws Exception {
+    void shrinksTheHeapAfterAnAllocationBurst() throws Exception {
         Process jvm = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:+UseSerialGC",

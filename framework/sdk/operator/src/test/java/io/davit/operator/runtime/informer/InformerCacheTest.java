@@ -42,7 +42,8 @@ class InformerCacheTest {
     void reportsTheDeletionOfAnOwnWriteThatNoWatchHasSeen() throws Exception {
         KubernetesJson json = new KubernetesJson();
         try (ScriptedServer server = new ScriptedServer(100);
-                KubernetesClient client = Connections.to(server.config(), json).build();
+                KubernetesClient client =
+                        Connections.connect(server.config(), json).build();
                 InformerFactory informerFactory =
                         new InformerFactory(new ApiClient(client, json, Duration.ofMinutes(1)))) {
             InformerCache<ConfigMap> cache = informerFactory.of(WatchScope.all(Kind.of(ConfigMap.class), Set.of()));
@@ -54,9 +55,9 @@ class InformerCacheTest {
             cache.wrote(configMap("listed", 9));
             cache.wrote(configMap("newer", 10));
             server.objects.put("listed", 9);
-            server.forget();
+            server.expireWatches();
 
-            TestServer.await("the watch after the relist", () -> server.watches.size() == 2);
+            TestServer.await("the watch after the relist", () -> server.watchQueries.size() == 2);
             assertThat(changes).containsExactly("deleted was deleted");
             assertThat(cache.all())
                     .extracting(each -> each.getMetadata().getName())
@@ -68,7 +69,8 @@ class InformerCacheTest {
     void aWriteNotifiesOtherControllers() throws Exception {
         KubernetesJson json = new KubernetesJson();
         try (ScriptedServer server = new ScriptedServer(100);
-                KubernetesClient client = Connections.to(server.config(), json).build();
+                KubernetesClient client =
+                        Connections.connect(server.config(), json).build();
                 InformerFactory informerFactory =
                         new InformerFactory(new ApiClient(client, json, Duration.ofMinutes(1)))) {
             WatchScope<ConfigMap> scope = WatchScope.all(Kind.of(ConfigMap.class), Set.of());
@@ -88,7 +90,7 @@ class InformerCacheTest {
             TestServer.await("both changes", () -> others.size() == 2 && own.size() == 1);
             assertThat(others).containsExactly("7", "8");
             assertThat(own).containsExactly("8");
-            assertThat(server.watches).hasSize(1);
+            assertThat(server.watchQueries).hasSize(1);
         }
     }
 }

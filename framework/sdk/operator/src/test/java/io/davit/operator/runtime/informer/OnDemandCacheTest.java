@@ -113,13 +113,13 @@ class OnDemandCacheTest {
         assertThat(unrelated.getMetadata().getAnnotations()).isEmpty();
 
         apply("login", "a", "BBBB");
-        TestServer.await("the change", informers::matchServer);
+        TestServer.await("the change", informers::cachesMatchServer);
         assertThat(values(cache, FIRST, login)).containsExactly("BBBB");
         assertThat(values(cache, SECOND, login)).containsExactly("BBBB");
         assertThat(requested).containsExactly("login", "login");
 
         server.client().secrets().inNamespace("default").withName("login").delete();
-        TestServer.await("the deletion", informers::matchServer);
+        TestServer.await("the deletion", informers::cachesMatchServer);
         assertThat(values(cache, FIRST, login)).isEmpty();
     }
 

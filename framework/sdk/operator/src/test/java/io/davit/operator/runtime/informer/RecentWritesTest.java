@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class RecentWritesTest {
 
-    private final RecentWrites<ConfigMap> recent = new RecentWrites<>(key -> 8);
+    private final RecentWrites<ConfigMap> recentWrites = new RecentWrites<>(key -> 8);
     private final ConfigMap object = new ConfigMapBuilder()
             .withNewMetadata()
             .withName("page")
@@ -20,20 +20,20 @@ class RecentWritesTest {
             .build();
 
     @Test
-    void keepsNothingOfAWriteWhoseResponseFollowsTheDeletion() {
-        recent.isAlreadyObserved(new ObjectChange<>(object, null));
-        recent.wrote(object);
+    void dropsAWriteResponseThatArrivesAfterTheDeletion() {
+        recentWrites.isAlreadyObserved(new ObjectChange<>(object, null));
+        recentWrites.recordWrite(object);
 
-        assertThat(recent.isEmpty()).isTrue();
+        assertThat(recentWrites.isEmpty()).isTrue();
     }
 
     @Test
     void recognizesAnEventThatWasHeldForTheResponse() {
-        recent.beginWrite(Key.of(object));
-        recent.holds(new ObjectChange<>(null, object));
-        recent.wrote(object);
+        recentWrites.beginWrite(Key.of(object));
+        recentWrites.deferIfInFlight(new ObjectChange<>(null, object));
+        recentWrites.recordWrite(object);
 
-        assertThat(recent.endWrite(Key.of(object))).singleElement().matches(recent::isAlreadyObserved);
-        assertThat(recent.isEmpty()).isTrue();
+        assertThat(recentWrites.endWrite(Key.of(object))).singleElement().matches(recentWrites::isAlreadyObserved);
+        assertThat(recentWrites.isEmpty()).isTrue();
     }
 }

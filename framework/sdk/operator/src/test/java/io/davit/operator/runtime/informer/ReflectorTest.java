@@ -25,11 +25,11 @@ import org.junit.jupiter.api.Test;
 class ReflectorTest {
 
     private final List<String> changes = new CopyOnWriteArrayList<>();
-    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
 
     @AfterEach
     void close() throws Exception {
-        for (AutoCloseable each : open) {
+        for (AutoCloseable each : closeables) {
             each.close();
         }
     }
@@ -49,7 +49,7 @@ class ReflectorTest {
     }
 
     @Test
-    void eachHasItsOwnConnectionWithoutHttp2() {
+    void eachWatchHasItsOwnConnectionWithoutHttp2() {
         ScriptedServer server = serve(0);
         watch(server, 10);
         assertThat(server.connections()).isBetween(10, 20);
@@ -63,10 +63,10 @@ class ReflectorTest {
         server.sendEvent("MODIFIED", "a", 7);
         server.sendEvent("BOOKMARK", "", 9);
         TestServer.await("the change", () -> changes.contains("a changed"));
-        server.hangUp();
-        TestServer.await("another watch", () -> server.watches.size() == 2);
-        assertThat(server.watches.get(0)).contains("resourceVersion=5&");
-        assertThat(server.watches.get(1)).contains("resourceVersion=9&");
+        server.closeConnections();
+        TestServer.await("another watch", () -> server.watchQueries.size() == 2);
+        assertThat(server.watchQueries.get(0)).contains("resourceVersion=5&");
+        assertThat(server.watchQueries.get(1)).contains("resourceVersion=9&");
     }
 
     @Test
@@ -80,7 +80,7 @@ class ReflectorTest {
         server.objects.remove("gone");
         server.objects.put("other", 8);
         server.objects.put("new", 9);
-        server.forget();
+        server.expireWatches();
         TestServer.await("a new list", () -> changes.size() == 3);
         assertThat(changes).containsExactlyInAnyOrder("gone was deleted", "other changed", "new was added");
     }
@@ -115,25 +115,25 @@ class ReflectorTest {
         watch(server, 1);
         for (int round = 1; round <= 15; round++) {
             String name = "object-" + round;
-            int watches = server.watches.size();
+            int watches = server.watchQueries.size();
             server.sendEvent("ADDED", name, 100 + round);
             TestServer.await(name, () -> changes.contains(name + " was added"));
-            server.forget();
-            TestServer.await("another watch", () -> server.watches.size() > watches);
+            server.expireWatches();
+            TestServer.await("another watch", () -> server.watchQueries.size() > watches);
         }
-        assertThat(server.watches).hasSize(16);
+        assertThat(server.watchQueries).hasSize(16);
     }
 
     private ScriptedServer serve(int streams) {
         ScriptedServer server = new ScriptedServer(streams);
-        open.push(server);
+        closeables.push(server);
         return server;
     }
 
     private void watch(ScriptedServer server, int count) {
         KubernetesJson json = new KubernetesJson();
-        KubernetesClient client = Connections.to(server.config(), json).build();
-        open.push(client);
+        KubernetesClient client = Connections.connect(server.config(), json).build();
+        closeables.push(client);
         ApiClient api = new ApiClient(client, json, Duration.ofSeconds(5));
         CompletableFuture.allOf(IntStream.range(0, count)
                         .mapToObj(any -> watch(api).start())
@@ -144,7 +144,7 @@ class ReflectorTest {
     private Reflector<ConfigMap> watch(ApiClient api) {
         Reflector<ConfigMap> watch = new Reflector<>(
                 api, "/api/v1/configmaps", ConfigMap.class, UnaryOperator.identity(), this::recordChange);
-        open.push(watch);
+        closeables.push(watch);
         return watch;
     }
 

@@ -40,7 +40,7 @@ class KubeconfigFilesTest {
     }
 
     @Test
-    void sendsNoOtherServersTokenToTheServer() throws IOException {
+    void neverSendsTheTokenOfAnotherServer() throws IOException {
         KubeconfigContext context = context(write(SERVER, "token: old"));
         assertThat(context.credentials().token()).isEqualTo("old");
 
@@ -82,7 +82,7 @@ class KubeconfigFilesTest {
             proxy-url: ''                             | token: 's3cret                 | not valid YAML at line
             proxy-url: ''                             | client-certificate-data: eA==  | without a client-key
             """)
-    void rejectsWhatItCannotHonorWithoutShowingCredentials(String cluster, String user, String message)
+    void rejectsUnsupportedSettingsWithoutLeakingCredentials(String cluster, String user, String message)
             throws IOException {
         Path file = write(SERVER + ", " + cluster, user);
 

@@ -21,20 +21,20 @@ import org.junit.jupiter.api.Test;
 
 class BackgroundWorkTest {
 
-    private static final Key GARDEN = new Key("default", "garden");
+    private static final Key KEY = new Key("default", "garden");
 
     @Operator(name = "gardeners")
     static class Gardeners {
 
         private final AtomicInteger started = new AtomicInteger();
-        private final CountDownLatch rain = new CountDownLatch(1);
+        private final CountDownLatch latch = new CountDownLatch(1);
 
         @External(keep = true)
         String water(ConfigMap garden, Progress<String> progress) {
             started.incrementAndGet();
             progress.report("waters");
             try {
-                rain.await();
+                latch.await();
                 return "done";
             } catch (InterruptedException e) {
                 return "failed";
@@ -52,21 +52,20 @@ class BackgroundWorkTest {
                 new ConfigMapBuilder().withNewMetadata().endMetadata().build();
         Call.Body body = call -> methods.callForValue(water, new Object[] {garden, (Progress<Object>) call::report});
         BackgroundWork work = new BackgroundWork();
-        Call first = work.start(GARDEN, water, Instant.EPOCH, body);
+        Call first = work.start(KEY, water, Instant.EPOCH, body);
         TestServer.await("the report", () -> first.value().isPresent());
 
-        work.endAll();
+        work.stopAll();
 
         assertThat(first.isFinished()).isTrue();
         assertThat(first.value()).isEmpty();
-        assertThatThrownBy(() -> work.start(GARDEN, water, Instant.EPOCH, body))
-                .isInstanceOf(NotLeadingException.class);
+        assertThatThrownBy(() -> work.start(KEY, water, Instant.EPOCH, body)).isInstanceOf(NotLeadingException.class);
         assertThat(work.isIdle()).isTrue();
         assertThat(gardeners.started).hasValue(1);
 
         work.open();
-        gardeners.rain.countDown();
-        Call second = work.start(GARDEN, water, Instant.EPOCH, body);
+        gardeners.latch.countDown();
+        Call second = work.start(KEY, water, Instant.EPOCH, body);
         TestServer.await("the result", second::isFinished);
         assertThat(second.value()).contains("done");
     }

@@ -16,7 +16,7 @@ class ReferenceIndexTest {
 
     private final ReferenceIndex referenceIndex = new ReferenceIndex();
 
-    private static ConfigMap map(String name, Map<String, String> labels) {
+    private static ConfigMap configMap(String name, Map<String, String> labels) {
         return new ConfigMapBuilder()
                 .withNewMetadata()
                 .withNamespace("a")
@@ -31,13 +31,13 @@ class ReferenceIndexTest {
         referenceIndex.registerNames(ONE, new Key("a", "ca"));
         referenceIndex.registerNames(OTHER, new Key("a", "cb"));
 
-        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, map("ca", Map.of()))))
+        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, configMap("ca", Map.of()))))
                 .containsExactly(ONE);
 
         referenceIndex.registerNames(ONE, new Key("a", "cb"));
-        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, map("ca", Map.of()))))
+        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, configMap("ca", Map.of()))))
                 .isEmpty();
-        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, map("cb", Map.of()))))
+        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, configMap("cb", Map.of()))))
                 .containsExactlyInAnyOrder(ONE, OTHER);
     }
 
@@ -46,11 +46,11 @@ class ReferenceIndexTest {
         referenceIndex.registerLabels(ONE, Map.of("app", "web", "tier", "front"));
         referenceIndex.registerLabels(OTHER, Map.of());
 
-        ConfigMap labelled = map("x", Map.of("app", "web", "tier", "front"));
+        ConfigMap labelled = configMap("x", Map.of("app", "web", "tier", "front"));
 
-        assertThat(referenceIndex.affectedBy(new ObjectChange<>(labelled, map("x", Map.of()))))
+        assertThat(referenceIndex.affectedBy(new ObjectChange<>(labelled, configMap("x", Map.of()))))
                 .containsExactlyInAnyOrder(ONE, OTHER);
-        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, map("y", Map.of("app", "db")))))
+        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, configMap("y", Map.of("app", "db")))))
                 .containsExactly(OTHER);
 
         referenceIndex.forget(ONE);

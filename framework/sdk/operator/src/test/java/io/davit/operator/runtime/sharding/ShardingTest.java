@@ -108,7 +108,7 @@ class ShardingTest {
             assertExclusive();
         }
 
-        List<Key> reconciles() {
+        List<Key> reconciledKeys() {
             return sharding.hasLease()
                     ? KEYS.stream().filter(sharding.shards()::isOpen).toList()
                     : List.of();
@@ -130,12 +130,12 @@ class ShardingTest {
         public void enqueue(Predicate<Key> resources) {}
 
         @Override
-        public Stream<Key> busy() {
+        public Stream<Key> busyResources() {
             return stuck.stream();
         }
 
         @Override
-        public Stream<Key> hardToMove() {
+        public Stream<Key> pinnedResources() {
             return stuck.stream();
         }
 
@@ -155,7 +155,7 @@ class ShardingTest {
 
     private void assertExclusive() {
         List<Key> all = Stream.concat(
-                        replicas.stream().flatMap(each -> each.reconciles().stream()),
+                        replicas.stream().flatMap(each -> each.reconciledKeys().stream()),
                         elected.stream().filter(LeaderElection::isLeading).flatMap(any -> KEYS.stream()))
                 .toList();
         assertThat(new HashSet<>(all)).as("no resource has two replicas").hasSameSizeAs(all);
@@ -169,8 +169,8 @@ class ShardingTest {
         }
     }
 
-    private static List<Integer> shares(Replica... running) {
-        return Stream.of(running).map(each -> each.reconciles().size()).toList();
+    private static List<Integer> shardCounts(Replica... running) {
+        return Stream.of(running).map(each -> each.reconciledKeys().size()).toList();
     }
 
     @Test
@@ -180,9 +180,9 @@ class ShardingTest {
         Replica c = new Replica();
         for (int i = 0; i < 5; i++) {
             run(1, a, b, c);
-            assertThat(shares(a, b, c)).allMatch(share -> share <= 86);
+            assertThat(shardCounts(a, b, c)).allMatch(share -> share <= 86);
         }
-        assertThat(shares(a, b, c)).containsExactly(86, 85, 85);
+        assertThat(shardCounts(a, b, c)).containsExactly(86, 85, 85);
         assertThat(a.sharding.isLeading()).isTrue();
         assertThat(c.sharding.replicas()).isEqualTo(3);
     }
@@ -192,12 +192,12 @@ class ShardingTest {
         Replica a = new Replica();
         Replica b = new Replica();
         run(5, a, b);
-        List<Key> before = a.reconciles();
+        List<Key> before = a.reconciledKeys();
         Replica c = new Replica();
         run(2, a, b, c);
-        assertThat(shares(a, b, c)).containsExactly(86, 85, 85);
-        assertThat(before).containsAll(a.reconciles());
-        assertThat(KEYS.stream().filter(a.sharding.shards()::isCached)).containsExactlyElementsOf(a.reconciles());
+        assertThat(shardCounts(a, b, c)).containsExactly(86, 85, 85);
+        assertThat(before).containsAll(a.reconciledKeys());
+        assertThat(KEYS.stream().filter(a.sharding.shards()::isCached)).containsExactlyElementsOf(a.reconciledKeys());
     }
 
     @Test
@@ -217,8 +217,8 @@ class ShardingTest {
         run(4, a);
         Replica b = new Replica();
         assertThat(a.sharding.shards().run(KEYS.getLast(), () -> run(3, a, b))).isTrue();
-        assertThat(shares(a, b)).containsExactly(128, 128);
-        assertThat(a.reconciles()).contains(KEYS.getLast());
+        assertThat(shardCounts(a, b)).containsExactly(128, 128);
+        assertThat(a.reconciledKeys()).contains(KEYS.getLast());
     }
 
     @Test
@@ -228,11 +228,11 @@ class ShardingTest {
         a.stuck.addAll(KEYS);
         Replica b = new Replica();
         run(3, a, b);
-        assertThat(shares(a, b)).containsExactly(256, 0);
+        assertThat(shardCounts(a, b)).containsExactly(256, 0);
         a.stuck.retainAll(Set.of(KEYS.getLast()));
         run(1, a, b);
-        assertThat(shares(a, b)).containsExactly(128, 128);
-        assertThat(a.reconciles()).contains(KEYS.getLast());
+        assertThat(shardCounts(a, b)).containsExactly(128, 128);
+        assertThat(a.reconciledKeys()).contains(KEYS.getLast());
     }
 
     @Test
@@ -240,15 +240,15 @@ class ShardingTest {
         Replica a = new Replica();
         Replica b = new Replica();
         run(5, a, b);
-        Key resource = a.reconciles().getFirst();
+        Key resource = a.reconciledKeys().getFirst();
         run(7, b);
-        assertThat(shares(a, b)).containsExactly(0, 128);
+        assertThat(shardCounts(a, b)).containsExactly(0, 128);
         assertThatThrownBy(() -> a.sharding.shards().run(resource, () -> {})).isInstanceOf(NotLeadingException.class);
         run(1, b);
-        assertThat(shares(a, b)).containsExactly(0, 256);
+        assertThat(shardCounts(a, b)).containsExactly(0, 256);
         assertThat(b.sharding.isLeading()).isTrue();
         run(3, a, b);
-        assertThat(shares(a, b)).containsExactly(128, 128);
+        assertThat(shardCounts(a, b)).containsExactly(128, 128);
     }
 
     @Test
@@ -261,7 +261,7 @@ class ShardingTest {
             assertThat(a.sharding.hasLease()).isFalse();
         });
         run(1, a);
-        assertThat(shares(a)).containsExactly(256);
+        assertThat(shardCounts(a)).containsExactly(256);
     }
 
     @Test
@@ -272,20 +272,20 @@ class ShardingTest {
             old.tryAcquireOrRenew();
             run(1, a);
         }
-        assertThat(shares(a)).containsExactly(0);
+        assertThat(shardCounts(a)).containsExactly(0);
         run(10, a);
         for (int i = 0; i < 10; i++) {
             old.tryAcquireOrRenew();
             run(1, a);
         }
-        assertThat(shares(a)).containsExactly(256);
+        assertThat(shardCounts(a)).containsExactly(256);
         seconds += 16;
         old.tryAcquireOrRenew();
         seconds += 16;
         old.tryAcquireOrRenew();
         run(1, a);
         assertThat(old.isLeading()).isTrue();
-        assertThat(shares(a)).containsExactly(0);
+        assertThat(shardCounts(a)).containsExactly(0);
     }
 
     @Test
@@ -296,9 +296,9 @@ class ShardingTest {
         edited.getMetadata().getAnnotations().put(ShardTable.ANNOTATION, "{\"x\": {\"shards\": \"9-999\"}}");
         server.client().resource(edited).update();
         run(7, a);
-        assertThat(shares(a)).containsExactly(0);
+        assertThat(shardCounts(a)).containsExactly(0);
         run(5, a);
-        assertThat(shares(a)).containsExactly(256);
+        assertThat(shardCounts(a)).containsExactly(256);
     }
 
     @Test
@@ -316,7 +316,7 @@ class ShardingTest {
             }
         }
         run(6, all);
-        assertThat(shares(all)).containsOnly(64);
+        assertThat(shardCounts(all)).containsOnly(64);
     }
 
     @Test

@@ -16,7 +16,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class SampleDefinitionsTest {
+class SampleCrdsTest {
 
     private static final List<CustomResourceDefinition> DEFINITIONS = CrdGenerator.of(List.of(
             Certificate.class,

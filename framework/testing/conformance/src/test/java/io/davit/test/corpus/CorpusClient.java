@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
 /** The administrator's way to the server: plain requests, whole answers. A request that is not answered in time is a failure. */
-final class Wire {
+final class CorpusClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -31,11 +31,11 @@ final class Wire {
     private final URI url;
     private final String token;
 
-    Wire(RunningDavit davit) {
+    CorpusClient(RunningDavit davit) {
         url = davit.url();
         token = davit.tokenOf("admin");
         http = HttpClient.newBuilder()
-                .sslContext(trusting(davit.config("admin").getCaCertData()))
+                .sslContext(sslContext(davit.config("admin").getCaCertData()))
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
     }
@@ -71,7 +71,7 @@ final class Wire {
                 .method(method, body.map(BodyPublishers::ofString).orElseGet(BodyPublishers::noBody))
                 .build();
         HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
-        return new Reply(response.statusCode(), warnings(response), tree(response.body()));
+        return new Reply(response.statusCode(), warnings(response), parseBody(response.body()));
     }
 
     private static List<String> warnings(HttpResponse<String> response) {
@@ -82,11 +82,11 @@ final class Wire {
                 .toList();
     }
 
-    private static JsonNode tree(String body) {
+    private static JsonNode parseBody(String body) {
         return body.startsWith("{") ? Json.parse(body) : StringNode.valueOf(body);
     }
 
-    private static SSLContext trusting(String authority) {
+    private static SSLContext sslContext(String authority) {
         try {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null);

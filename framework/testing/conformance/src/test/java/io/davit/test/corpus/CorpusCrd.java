@@ -14,21 +14,25 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A folder of the corpus: {@code crd.yaml}, the cases, and {@code crd-before.yaml} where objects were made under a laxer schema.
  *
- * @param unused files that are neither
+ * @param unusedFiles files that are neither
  */
-record Definition(
-        String name, ObjectNode crd, Optional<ObjectNode> before, List<CorpusCase> cases, List<String> unused) {
+record CorpusCrd(
+        String name,
+        ObjectNode crd,
+        Optional<ObjectNode> previousCrd,
+        List<CorpusCase> cases,
+        List<String> unusedFiles) {
 
-    static Definition read(Path folder) throws IOException {
+    static CorpusCrd read(Path folder) throws IOException {
         List<CorpusCase> cases = new ArrayList<>();
         List<String> unused = new ArrayList<>();
         Optional<ObjectNode> before = Optional.empty();
         for (Path file : list(folder)) {
             String name = file.getFileName().toString();
             if (name.matches("(accepted|rejected)-[a-z0-9-]+\\.yaml")) {
-                cases.add(new CorpusCase(name.substring(0, name.length() - ".yaml".length()), yaml(file)));
+                cases.add(new CorpusCase(name.substring(0, name.length() - ".yaml".length()), readYaml(file)));
             } else if (name.equals("crd-before.yaml")) {
-                before = Optional.of(yaml(file));
+                before = Optional.of(readYaml(file));
             } else if (!name.equals("crd.yaml")) {
                 unused.add(name);
             }
@@ -36,7 +40,8 @@ record Definition(
         if (before.isPresent() && cases.stream().noneMatch(CorpusCase::createdUnderLaxerSchema)) {
             unused.add("crd-before.yaml");
         }
-        return new Definition(folder.getFileName().toString(), yaml(folder.resolve("crd.yaml")), before, cases, unused);
+        return new CorpusCrd(
+                folder.getFileName().toString(), readYaml(folder.resolve("crd.yaml")), before, cases, unused);
     }
 
     static List<Path> list(Path folder) throws IOException {
@@ -45,7 +50,7 @@ record Definition(
         }
     }
 
-    static ObjectNode yaml(Path file) throws IOException {
+    static ObjectNode readYaml(Path file) throws IOException {
         return (ObjectNode) PlainYaml.parse(Files.readString(file));
     }
 

@@ -23,10 +23,10 @@ import tools.jackson.databind.JsonNode;
 
 /** Watchers share the bytes of an event, and small and large events are sent by different threads. Neither shows to a client. */
 @ExtendWith(DavitExtension.class)
-class WatchFormsTest {
+class WatchFormatsTest {
 
     private static final String METADATA = ";as=PartialObjectMetadata;v=v1;g=meta.k8s.io";
-    private static final int OBJECTS = 120;
+    private static final int OBJECT_COUNT = 120;
 
     @Test
     @Timeout(60)
@@ -39,11 +39,11 @@ class WatchFormsTest {
                 DataInputStream protobuf = new DataInputStream(watch(http, davit, Protobuf.MEDIA_TYPE));
                 DataInputStream binaryMetadata =
                         new DataInputStream(watch(http, davit, Protobuf.MEDIA_TYPE + METADATA))) {
-            for (int number = 0; number < OBJECTS; number++) {
+            for (int number = 0; number < OBJECT_COUNT; number++) {
                 create(client, number);
             }
 
-            for (int number = 0; number < OBJECTS; number++) {
+            for (int number = 0; number < OBJECT_COUNT; number++) {
                 String line = json.readLine();
                 JsonNode whole = Json.parse(line).path("object");
                 assertThat(whole.at("/metadata/name").asString()).isEqualTo(name(number));
@@ -53,8 +53,8 @@ class WatchFormsTest {
                 assertThat(partial.path("kind").asString()).isEqualTo("PartialObjectMetadata");
                 assertThat(partial.path("metadata")).isEqualTo(whole.path("metadata"));
 
-                assertThat(frame(protobuf)).contains("ConfigMap", name(number), value(number));
-                assertThat(frame(binaryMetadata))
+                assertThat(readFrame(protobuf)).contains("ConfigMap", name(number), value(number));
+                assertThat(readFrame(binaryMetadata))
                         .contains("PartialObjectMetadata", name(number))
                         .doesNotContain(value(number));
             }
@@ -97,7 +97,7 @@ class WatchFormsTest {
         return new BufferedReader(new InputStreamReader(stream, UTF_8));
     }
 
-    private static String frame(DataInputStream stream) throws IOException {
+    private static String readFrame(DataInputStream stream) throws IOException {
         return new String(stream.readNBytes(stream.readInt()), UTF_8);
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** With {@code rbac-example.yaml} jane may read the pods of a namespace, and nothing else. */
 @Tag("e2e")
-class RightsTest {
+class KubectlRbacTest {
 
     @RegisterExtension
     static final DavitExtension davit = new DavitExtension();
@@ -31,9 +31,9 @@ class RightsTest {
     @BeforeAll
     static void start() throws IOException {
         kubectl = KubectlSession.of(davit.running(), folder);
-        try (InputStream in = RightsTest.class.getResourceAsStream("/manifests/rbac-example.yaml")) {
+        try (InputStream in = KubectlRbacTest.class.getResourceAsStream("/manifests/rbac-example.yaml")) {
             String manifest = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-            kubectl.withStdin(manifest, "apply", "-f", "-").ok();
+            kubectl.withStdin(manifest, "apply", "-f", "-").assertSuccess();
         }
     }
 
@@ -53,48 +53,48 @@ class RightsTest {
         "get /metrics, no"
     })
     void authCanIReportsAUsersAccess(String description, String response) {
-        assertThat(as("jane", "auth can-i " + description).out().strip()).isEqualTo(response);
+        assertThat(runAs("jane", "auth can-i " + description).out().strip()).isEqualTo(response);
     }
 
     @Test
-    void janeReadsPods() {
-        kubectl.run("run", "web", "--image=nginx").ok();
+    void aRoleBindingLetsAUserReadPods() {
+        kubectl.run("run", "web", "--image=nginx").assertSuccess();
 
-        assertThat(as("jane", "get pods -o name").ok().strip()).isEqualTo("pod/web");
-        assertThat(as("jane", "delete pod web").err())
+        assertThat(runAs("jane", "get pods -o name").assertSuccess().strip()).isEqualTo("pod/web");
+        assertThat(runAs("jane", "delete pod web").err())
                 .contains("Error from server (Forbidden): pods \"web\" is forbidden: User \"jane\" cannot delete"
                         + " resource \"pods\" in API group \"\" in the namespace \"default\"");
-        assertThat(as("jane", "get secrets").err()).contains("User \"jane\" cannot list resource \"secrets\"");
-        assertThat(as("jane", "get pods -n kube-system").err()).contains("in the namespace \"kube-system\"");
-        assertThat(as("joe", "get pods").err()).contains("User \"joe\" cannot list resource \"pods\"");
+        assertThat(runAs("jane", "get secrets").err()).contains("User \"jane\" cannot list resource \"secrets\"");
+        assertThat(runAs("jane", "get pods -n kube-system").err()).contains("in the namespace \"kube-system\"");
+        assertThat(runAs("joe", "get pods").err()).contains("User \"joe\" cannot list resource \"pods\"");
     }
 
     @Test
-    void janeCanListHerPermissions() {
-        assertThat(as("jane", "auth can-i --list").lines())
+    void aUserCanListOwnPermissions() {
+        assertThat(runAs("jane", "auth can-i --list").lines())
                 .contains("pods|[]|[]|[get watch list]")
                 .noneMatch(line -> line.contains("*.*"));
-        assertThat(as("jane", "auth whoami").lines()).contains("Username|jane", "Groups|[system:authenticated]");
+        assertThat(runAs("jane", "auth whoami").lines()).contains("Username|jane", "Groups|[system:authenticated]");
     }
 
     @Test
     void aUserCannotEscalatePrivileges() {
-        assertThat(as("jane", "create rolebinding more --clusterrole=cluster-admin --user=jane")
+        assertThat(runAs("jane", "create rolebinding more --clusterrole=cluster-admin --user=jane")
                         .err())
                 .contains("User \"jane\" cannot create resource \"rolebindings\"");
         kubectl.run("create", "role", "binder", "--verb=create", "--resource=rolebindings")
-                .ok();
+                .assertSuccess();
         kubectl.run("create", "rolebinding", "binder", "--role=binder", "--user=jane")
-                .ok();
-        assertThat(as("jane", "create rolebinding more --clusterrole=cluster-admin --user=jane")
+                .assertSuccess();
+        assertThat(runAs("jane", "create rolebinding more --clusterrole=cluster-admin --user=jane")
                         .err())
                 .contains("is attempting to grant RBAC permissions not currently held:")
                 .contains("{APIGroups:[\"*\"], Resources:[\"*\"], Verbs:[\"*\"]}");
-        as("jane", "create rolebinding others --role=pod-reader --user=ann").ok();
-        assertThat(as("ann", "auth can-i get pods").ok().strip()).isEqualTo("yes");
+        runAs("jane", "create rolebinding others --role=pod-reader --user=ann").assertSuccess();
+        assertThat(runAs("ann", "auth can-i get pods").assertSuccess().strip()).isEqualTo("yes");
     }
 
-    private static KubectlSession.Printed as(String user, String command) {
+    private static KubectlSession.Output runAs(String user, String command) {
         return kubectl.run((command + " --as=" + user).split(" "));
     }
 }

@@ -29,10 +29,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Timeout(60)
 @Tag("e2e")
-class HostileTest {
+class HostileInputTest {
 
-    private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-    private static final String OBJECTS = "/apis/hostile.example.com/v1/namespaces/default/";
+    private static final String CRDS_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    private static final String OBJECTS_PATH = "/apis/hostile.example.com/v1/namespaces/default/";
     private static final String JSON = "application/json";
     private static final String APPLY = "application/apply-patch+yaml";
 
@@ -51,21 +51,21 @@ class HostileTest {
 
     @Test
     void prunesOrReportsManyUnknownFields() throws Exception {
-        define("Unknown", "'spec':{'type':'object','properties':{'a':{'type':'string'}}}");
+        createCrd("Unknown", "'spec':{'type':'object','properties':{'a':{'type':'string'}}}");
         String body = object("Unknown", "{" + join(100_000, i -> "'f" + i + "':1") + "}");
 
-        Reply dropped = sendConcurrently("POST", OBJECTS + "unknowns", JSON, body);
+        Reply dropped = sendConcurrently("POST", OBJECTS_PATH + "unknowns", JSON, body);
         assertThat(dropped.code()).as(dropped.message()).isEqualTo(201);
         assertThat(dropped.body().path("spec")).isEmpty();
 
-        Reply strict = sendConcurrently("POST", OBJECTS + "unknowns?fieldValidation=Strict", JSON, body);
+        Reply strict = sendConcurrently("POST", OBJECTS_PATH + "unknowns?fieldValidation=Strict", JSON, body);
         assertThat(strict.code()).isEqualTo(400);
         assertThat(strict.message()).contains("unknown field \"spec.f0\"");
     }
 
     @Test
     void rejectsHugeKeyedLists() throws Exception {
-        define(
+        createCrd(
                 "Keyed",
                 "'spec':{'type':'object','properties':{'l':{'type':'array','x-kubernetes-list-type':'map',"
                         + "'x-kubernetes-list-map-keys':['n'],'items':{'type':'object','required':['n'],"
@@ -73,13 +73,13 @@ class HostileTest {
         String many = object("Keyed", "{'l':[" + join(40_000, i -> "{'n':'element-of-a-long-list-" + i + "'}") + "]}");
         String some = object("Keyed", "{'l':[" + join(3_000, i -> "{'n':'" + i + "'}") + "]}");
 
-        Reply rejected = sendConcurrently("PATCH", OBJECTS + "keyeds/a?fieldManager=one", APPLY, many);
+        Reply rejected = sendConcurrently("PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=one", APPLY, many);
         assertThat(rejected.code()).isEqualTo(413);
         assertThat(rejected.message()).contains("Request entity too large").contains("limit is");
-        assertThat(sendConcurrently("PATCH", OBJECTS + "keyeds/a?fieldManager=one", APPLY, some)
+        assertThat(sendConcurrently("PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=one", APPLY, some)
                         .code())
                 .isEqualTo(201);
-        assertThat(sendConcurrently("PATCH", OBJECTS + "keyeds/a?fieldManager=two", APPLY, some)
+        assertThat(sendConcurrently("PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=two", APPLY, some)
                         .code())
                 .isEqualTo(200);
     }
@@ -87,7 +87,7 @@ class HostileTest {
     /** Texts of one hash: a set that only hashes them compares each with each. */
     @Test
     void distinguishesValuesWithCollidingHashes() throws Exception {
-        define(
+        createCrd(
                 "Colliding",
                 "'spec':{'type':'object','properties':{'s':{'type':'array','x-kubernetes-list-type':'set',"
                         + "'items':{'type':'string'}}}}");
@@ -103,19 +103,22 @@ class HostileTest {
                                         + "'")
                         + "]}");
 
-        Reply reply = sendConcurrently("POST", OBJECTS + "collidings", JSON, body);
+        Reply reply = sendConcurrently("POST", OBJECTS_PATH + "collidings", JSON, body);
         assertThat(reply.code()).as(reply.message()).isEqualTo(201);
     }
 
     @Test
     void abortsExponentialAlternatives() throws Exception {
-        define(
+        createCrd(
                 "Alternating",
                 "'spec':{'type':'object','properties':{'l':{'type':'array','items':{'type':'integer','allOf':["
                         + join(2_000, i -> "{'minimum':" + (1_000_000 + i) + "}") + "]}}}}");
 
         Reply reply = sendConcurrently(
-                "POST", OBJECTS + "alternatings", JSON, object("Alternating", "{'l':[" + join(5_000, i -> "1") + "]}"));
+                "POST",
+                OBJECTS_PATH + "alternatings",
+                JSON,
+                object("Alternating", "{'l':[" + join(5_000, i -> "1") + "]}"));
 
         assertThat(reply.code()).isEqualTo(413);
         assertThat(reply.message()).startsWith("the object is too large to be validated");
@@ -123,21 +126,21 @@ class HostileTest {
 
     @Test
     void truncatesErrorsForLongEnums() throws Exception {
-        define(
+        createCrd(
                 "Enumerated",
                 "'spec':{'type':'object','properties':{'l':{'type':'array','items':{'type':'string','enum':["
                         + join(20_000, i -> "'value-" + i + "'") + "]}}}}");
 
         Reply fine = sendConcurrently(
                 "POST",
-                OBJECTS + "enumerateds",
+                OBJECTS_PATH + "enumerateds",
                 JSON,
                 object("Enumerated", "{'l':[" + join(20_000, i -> "'value-19999'") + "]}"));
         assertThat(fine.code()).isEqualTo(201);
 
         Reply reply = sendConcurrently(
                 "POST",
-                OBJECTS + "enumerateds",
+                OBJECTS_PATH + "enumerateds",
                 JSON,
                 object("Enumerated", "{'l':[" + join(2_000, i -> "'none'") + "]}")
                         .replace("'a'", "'b'"));
@@ -147,21 +150,21 @@ class HostileTest {
     }
 
     @Test
-    void explosiveColumnPathsPrintNothing() throws Exception {
+    void tooExpensivePrinterColumnsAreEmpty() throws Exception {
         String columns = IntStream.range(1, 9)
                 .mapToObj(i -> "{'name':'c" + i + "','type':'string','jsonPath':'.spec" + "..b".repeat(i) + "'}")
                 .collect(Collectors.joining(","));
-        define(
+        createCrd(
                 "Everywhere",
                 "'spec':{'type':'object','x-kubernetes-preserve-unknown-fields':true}",
                 ",'additionalPrinterColumns':[" + columns + "]");
         String nested = "{'a':1,'b':".repeat(60) + "1" + "}".repeat(60);
-        assertThat(sendConcurrently("POST", OBJECTS + "everywheres", JSON, object("Everywhere", nested))
+        assertThat(sendConcurrently("POST", OBJECTS_PATH + "everywheres", JSON, object("Everywhere", nested))
                         .code())
                 .isEqualTo(201);
 
         HttpResponse<byte[]> table = http.send(
-                request("GET", OBJECTS + "everywheres", JSON, "")
+                request("GET", OBJECTS_PATH + "everywheres", JSON, "")
                         .setHeader("Accept", "application/json;as=Table;v=v1;g=meta.k8s.io")
                         .build(),
                 BodyHandlers.ofByteArray());
@@ -171,8 +174,8 @@ class HostileTest {
 
     @Test
     void rulesThatCostTooMuchAreRejected() throws Exception {
-        Reply reply = define(
-                DEFINITIONS + "?dryRun=All",
+        Reply reply = createCrd(
+                CRDS_PATH + "?dryRun=All",
                 "Costly",
                 "'spec':{'type':'object','properties':{'a':{'type':'array','items':{'type':'string'}}},"
                         + "'x-kubernetes-validations':[{'rule':'self.a.all(x, self.a.all(y, self.a.all(z, x + y != z)))'},"
@@ -196,13 +199,14 @@ class HostileTest {
 
     @Test
     void rejectsAmplifyingPatches() throws Exception {
-        define("Growing", "'spec':{'type':'object','x-kubernetes-preserve-unknown-fields':true}");
-        assertThat(sendConcurrently("POST", OBJECTS + "growings", JSON, object("Growing", "{'a':{'x':'yyyyyyyyyy'}}"))
+        createCrd("Growing", "'spec':{'type':'object','x-kubernetes-preserve-unknown-fields':true}");
+        assertThat(sendConcurrently(
+                                "POST", OBJECTS_PATH + "growings", JSON, object("Growing", "{'a':{'x':'yyyyyyyyyy'}}"))
                         .code())
                 .isEqualTo(201);
         String patch = "[" + join(40, i -> "{'op':'copy','from':'/spec','path':'/spec/c" + i + "'}") + "]";
 
-        assertThat(sendConcurrently("PATCH", OBJECTS + "growings/a", "application/json-patch+json", patch)
+        assertThat(sendConcurrently("PATCH", OBJECTS_PATH + "growings/a", "application/json-patch+json", patch)
                         .code())
                 .isEqualTo(422);
     }
@@ -226,10 +230,10 @@ class HostileTest {
 
     @Test
     void matchesLongStringsAgainstExponentialPatterns() throws Exception {
-        define("Patterned", "'spec':{'type':'object','properties':{'s':{'type':'string','pattern':'^(a+)+$'}}}");
+        createCrd("Patterned", "'spec':{'type':'object','properties':{'s':{'type':'string','pattern':'^(a+)+$'}}}");
 
         Reply reply = sendConcurrently(
-                "POST", OBJECTS + "patterneds", JSON, object("Patterned", "{'s':'" + "a".repeat(500_000) + "!'}"));
+                "POST", OBJECTS_PATH + "patterneds", JSON, object("Patterned", "{'s':'" + "a".repeat(500_000) + "!'}"));
 
         assertThat(reply.code()).isEqualTo(422);
         assertThat(reply.message()).endsWith("spec.s in body should match '^(a+)+$'");
@@ -261,19 +265,19 @@ class HostileTest {
                         body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body.replace('\'', '"')));
     }
 
-    private void define(String kind, String properties) throws Exception {
-        define(kind, properties, "");
+    private void createCrd(String kind, String properties) throws Exception {
+        createCrd(kind, properties, "");
     }
 
-    private void define(String kind, String properties, String more) throws Exception {
-        assertThat(define(DEFINITIONS, kind, properties, more).code()).isEqualTo(201);
-        HttpRequest list = request("GET", OBJECTS + plural(kind), JSON, "").build();
+    private void createCrd(String kind, String properties, String more) throws Exception {
+        assertThat(createCrd(CRDS_PATH, kind, properties, more).code()).isEqualTo(201);
+        HttpRequest list = request("GET", OBJECTS_PATH + plural(kind), JSON, "").build();
         Await.atMost(Duration.ofMinutes(1))
                 .alias(kind + " is served")
                 .until(() -> http.send(list, BodyHandlers.ofByteArray()).statusCode(), code -> code == 200);
     }
 
-    private Reply define(String path, String kind, String properties, String more) throws Exception {
+    private Reply createCrd(String path, String kind, String properties, String more) throws Exception {
         ObjectNode definition = Json.object();
         definition.putObject("metadata").put("name", plural(kind) + ".hostile.example.com");
         ObjectNode spec =

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Everyday manifests through everyday commands, with the kubectl on the PATH. */
 @Tag("e2e")
-class SeedManifestsTest {
+class ExampleManifestsTest {
 
     @RegisterExtension
     static final DavitExtension davit = new DavitExtension();
@@ -55,7 +55,7 @@ class SeedManifestsTest {
                 "crd-example | customresourcedefinition.apiextensions.k8s.io/backups.example.com"
             })
     void manifestsWorkWithCommonCommands(String manifest, String names) throws IOException {
-        String file = kubectl.file(manifest + ".yaml", read(manifest)).toString();
+        String file = kubectl.writeFile(manifest + ".yaml", read(manifest)).toString();
         List<String> objects = List.of(names.split(" "));
         // A list without merge keys is sent again whenever it differs, and claim templates come back with their
         // defaults.
@@ -67,7 +67,7 @@ class SeedManifestsTest {
         assertThat(kubectl.run("apply", "-f", file).lines())
                 .containsExactlyElementsOf(
                         objects.stream().map(each -> each + again).toList());
-        assertThat(kubectl.run("diff", "-f", file).ok()).isEmpty();
+        assertThat(kubectl.run("diff", "-f", file).assertSuccess()).isEmpty();
 
         for (String object : objects) {
             String name = object.substring(object.indexOf('/') + 1);
@@ -77,10 +77,10 @@ class SeedManifestsTest {
             assertThat(table.get(1)).startsWith(name + "|");
             assertThat(kubectl.run("get", object, "-o", "wide").lines()).hasSize(2);
             assertThat(kubectl.run("get", object, "-o", "name").lines()).containsExactly(object);
-            assertThat(kubectl.run("get", object, "-o", "yaml").ok())
+            assertThat(kubectl.run("get", object, "-o", "yaml").assertSuccess())
                     .contains("\n  name: " + name + "\n")
                     .contains("kubectl.kubernetes.io/last-applied-configuration");
-            assertThat(kubectl.run("describe", object).ok()).containsPattern("Name: +" + name);
+            assertThat(kubectl.run("describe", object).assertSuccess()).containsPattern("Name: +" + name);
             assertThat(kubectl.run("label", object, "checked=yes").lines()).containsExactly(object + " labeled");
             assertThat(kubectl.run("annotate", object, "note=seen").lines()).containsExactly(object + " annotated");
             assertThat(kubectl.run(
@@ -88,11 +88,11 @@ class SeedManifestsTest {
                                     object,
                                     "-o",
                                     "jsonpath={.metadata.labels.checked} {.metadata.annotations.note}")
-                            .ok())
+                            .assertSuccess())
                     .isEqualTo("yes seen");
         }
 
-        String deleted = kubectl.run("delete", "--wait=false", "-f", file).ok();
+        String deleted = kubectl.run("delete", "--wait=false", "-f", file).assertSuccess();
         for (String object : objects) {
             assertThat(deleted)
                     .contains("\"" + object.substring(object.indexOf('/') + 1) + "\"")
@@ -102,29 +102,34 @@ class SeedManifestsTest {
 
     @Test
     void customResourcesWorkWithCommonCommands() throws IOException {
-        kubectl.run("apply", "-f", kubectl.file("crd.yaml", read("crd-example")).toString())
-                .ok();
+        kubectl.run(
+                        "apply",
+                        "-f",
+                        kubectl.writeFile("crd.yaml", read("crd-example")).toString())
+                .assertSuccess();
         kubectl.run("wait", "crd/backups.example.com", "--for=condition=Established", "--timeout=10s")
-                .ok();
-        String file =
-                kubectl.file("backup.yaml", read("custom-resource-example")).toString();
+                .assertSuccess();
+        String file = kubectl.writeFile("backup.yaml", read("custom-resource-example"))
+                .toString();
         assertThat(kubectl.run("apply", "-f", file).lines())
                 .containsExactly("backup.example.com/database-backup created");
         assertThat(kubectl.run("apply", "-f", file).lines())
                 .containsExactly("backup.example.com/database-backup unchanged");
         assertThat(kubectl.run("get", "bk").lines().getFirst()).isEqualTo("NAME|AGE");
         assertThat(kubectl.run("get", "backups", "-o", "jsonpath={.items[0].spec.retention}")
-                        .ok())
+                        .assertSuccess())
                 .isEqualTo("7");
-        assertThat(kubectl.run("describe", "backup", "database-backup").ok()).contains("Source:     mysql-database");
-        assertThat(kubectl.run("explain", "backup.spec").ok())
+        assertThat(kubectl.run("describe", "backup", "database-backup").assertSuccess())
+                .contains("Source:     mysql-database");
+        assertThat(kubectl.run("explain", "backup.spec").assertSuccess())
                 .contains("retention")
                 .contains("<integer>");
-        KubectlSession.Printed rejected = kubectl.withStdin(
+        KubectlSession.Output rejected = kubectl.withStdin(
                 read("custom-resource-example").replace("retention: 7", "retention: week"), "apply", "-f", "-");
-        assertThat(rejected.exit()).isEqualTo(1);
+        assertThat(rejected.exitCode()).isEqualTo(1);
         assertThat(rejected.err()).contains("spec.retention: Invalid value: \"string\"");
-        assertThat(kubectl.run("delete", "backup", "database-backup").ok()).contains("deleted");
+        assertThat(kubectl.run("delete", "backup", "database-backup").assertSuccess())
+                .contains("deleted");
     }
 
     @ParameterizedTest
@@ -144,31 +149,31 @@ class SeedManifestsTest {
         assertThat(kubectl.withStdin(pod, "apply", "-f", "-").lines())
                 .containsExactly("pod/with-" + fragment + " created");
         assertThat(kubectl.run("get", "pod", "with-" + fragment, "-o", "jsonpath={" + path + "}")
-                        .ok())
+                        .assertSuccess())
                 .isEqualTo(value);
     }
 
     @Test
     void nodesCanBeTainted() {
         kubectl.withStdin("apiVersion: v1\nkind: Node\nmetadata: {name: node1}\n", "create", "-f", "-")
-                .ok();
+                .assertSuccess();
         assertThat(kubectl.run("taint", "nodes", "node1", "key=value:NoSchedule")
                         .lines())
                 .containsExactly("node/node1 tainted");
-        assertThat(kubectl.run("describe", "node", "node1").ok()).contains("key=value:NoSchedule");
+        assertThat(kubectl.run("describe", "node", "node1").assertSuccess()).contains("key=value:NoSchedule");
     }
 
     @Test
     void rejectsAnInvalidCertificate() throws IOException {
-        KubectlSession.Printed rejected = kubectl.withStdin(read("webhook-example"), "create", "-f", "-");
-        assertThat(rejected.exit()).isEqualTo(1);
+        KubectlSession.Output rejected = kubectl.withStdin(read("webhook-example"), "create", "-f", "-");
+        assertThat(rejected.exitCode()).isEqualTo(1);
         assertThat(rejected.err()).contains("BadRequest").contains("illegal base64 data at input byte 0");
         String repaired = read("webhook-example").replace("<base64-encoded-ca-cert>", "");
         assertThat(kubectl.withStdin(repaired, "create", "-f", "-").lines())
                 .containsExactly(
                         "validatingwebhookconfiguration.admissionregistration.k8s.io/pod-policy-validator created");
         kubectl.run("delete", "validatingwebhookconfiguration", "pod-policy-validator")
-                .ok();
+                .assertSuccess();
     }
 
     /** The manifest's part that is YAML: some begin with commands. */
@@ -183,7 +188,7 @@ class SeedManifestsTest {
     }
 
     private static String read(String manifest) throws IOException {
-        try (InputStream in = SeedManifestsTest.class.getResourceAsStream("/manifests/" + manifest + ".yaml")) {
+        try (InputStream in = ExampleManifestsTest.class.getResourceAsStream("/manifests/" + manifest + ".yaml")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

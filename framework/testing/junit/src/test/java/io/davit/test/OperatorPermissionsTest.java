@@ -20,7 +20,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 
 @OperatorTest
-class OperatorRightsTest {
+class OperatorPermissionsTest {
 
     @SpringBootConfiguration
     @EnableAutoConfiguration
@@ -69,15 +69,16 @@ class OperatorRightsTest {
         }
     }
 
-    private static final String SENTENCE = "Curious.look \\(OperatorRightsTest.java:\\d+\\) may not get endpoints:"
-            + " no method returns or references them; reference them in a @Related method,"
-            + " or add @RbacRule\\(resources = \"endpoints\", verbs = \"get\"\\) to Curious";
+    private static final String DENIAL_PATTERN =
+            "Curious.look \\(OperatorPermissionsTest.java:\\d+\\) may not get endpoints:"
+                    + " no method returns or references them; reference them in a @Related method,"
+                    + " or add @RbacRule\\(resources = \"endpoints\", verbs = \"get\"\\) to Curious";
 
     @Test
     void namesTheMissingPermission(@Autowired Curious curious, @Autowired TestRun run) {
         curious.look();
 
-        assertThat(run.operators().rejections()).singleElement().asString().matches(SENTENCE);
+        assertThat(run.operators().rejections()).singleElement().asString().matches(DENIAL_PATTERN);
         assertThat(run.operators().rejections()).isEmpty();
     }
 
@@ -93,7 +94,7 @@ class OperatorRightsTest {
     @Test
     void exploredRunsLeaveNoPermissionsBehind(
             @Autowired Curious curious, @Autowired TestRun run, @Autowired ConfigurableApplicationContext context) {
-        ExploredApplication.of(OperatorRightsTest.class, context).close();
+        ExploredApplication.of(OperatorPermissionsTest.class, context).close();
 
         curious.lookElsewhere();
         assertThat(run.operators().rejections())

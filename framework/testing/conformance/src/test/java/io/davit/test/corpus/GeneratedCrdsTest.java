@@ -21,10 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Definitions of the corpus that are not written but generated from annotated classes, as users of fabric8 do it. */
-class GeneratedDefinitionsTest {
+class GeneratedCrdsTest {
 
     @TempDir
-    Path made;
+    Path outputDirectory;
 
     static Stream<List<Class<? extends HasMetadata>>> kinds() {
         return Stream.of(List.of(Fleet.class), List.of(Voyage.class, VoyageBeta.class), List.of(Shipyard.class));
@@ -34,7 +34,7 @@ class GeneratedDefinitionsTest {
     @MethodSource("kinds")
     void theCorpusMatchesTheGeneratedCrds(List<Class<? extends HasMetadata>> versions) throws Exception {
         int count = new CRDGenerator()
-                .inOutputDir(made.toFile())
+                .inOutputDir(outputDirectory.toFile())
                 .forCRDVersions("v1")
                 .customResourceClasses(versions)
                 .generate();
@@ -44,7 +44,8 @@ class GeneratedDefinitionsTest {
         Path recorded = Path.of(Objects.requireNonNull(
                         getClass().getResource("/corpus/generated-" + kind + "/crd.yaml"), "no folder of " + kind)
                 .toURI());
-        Path generated = Arrays.stream(Objects.requireNonNull(made.toFile().listFiles()))
+        Path generated = Arrays.stream(
+                        Objects.requireNonNull(outputDirectory.toFile().listFiles()))
                 .findFirst()
                 .orElseThrow()
                 .toPath();

@@ -14,15 +14,15 @@ import tools.jackson.databind.node.ObjectNode;
  * Status the reason, the message and the causes. Kubernetes tells several causes in an order that changes from call to call, also within
  * the message: there the same letters in any order are the same message.
  */
-final class Recorded {
+final class ResponseComparison {
 
     /** What Kubernetes answers to some mistakes of clients. Any code that says whose mistake it is does better. */
     private static final int UNCLASSIFIED = 500;
 
-    private static final List<String> CHANGING =
+    private static final List<String> VOLATILE_FIELDS =
             List.of("uid", "resourceVersion", "creationTimestamp", "managedFields");
 
-    private Recorded() {}
+    private ResponseComparison() {}
 
     /** What differs, in words; nothing where all is as recorded. */
     static List<String> differences(JsonNode response, Reply reply) {
@@ -36,21 +36,21 @@ final class Recorded {
         response.path("warnings").forEach(each -> warnings.add(each.asString()));
         compare("warnings", warnings, reply.warnings(), found);
         if (response.has("object")) {
-            trees("object", response.path("object"), steady(reply.body()), found);
+            compareTrees("object", response.path("object"), withoutVolatileFields(reply.body()), found);
         } else if (response.has("status")) {
-            status(response.path("status"), reply.body(), found);
+            compareStatus(response.path("status"), reply.body(), found);
         } else {
             compare("body", response.path("raw").asString(), reply.body().asString(), found);
         }
         return found;
     }
 
-    private static void status(JsonNode recorded, JsonNode body, List<String> found) {
+    private static void compareStatus(JsonNode recorded, JsonNode body, List<String> found) {
         compare("reason", recorded.path("reason"), body.path("reason"), found);
         String desired = recorded.path("message").asString();
         String said = body.path("message").asString("");
         boolean many = recorded.path("causes").size() > 1;
-        if (!(many ? letters(desired).equals(letters(said)) : desired.equals(said))) {
+        if (!(many ? sortCharacters(desired).equals(sortCharacters(said)) : desired.equals(said))) {
             found.add("message\n      recorded " + desired + "\n      now      " + said);
         }
         compare(
@@ -60,7 +60,7 @@ final class Recorded {
                 found);
     }
 
-    private static String letters(String text) {
+    private static String sortCharacters(String text) {
         char[] all = text.toCharArray();
         Arrays.sort(all);
         return new String(all);
@@ -77,10 +77,10 @@ final class Recorded {
         return all;
     }
 
-    private static JsonNode steady(JsonNode body) {
+    private static JsonNode withoutVolatileFields(JsonNode body) {
         JsonNode copy = body.deepCopy();
         if (copy.path("metadata") instanceof ObjectNode metadata) {
-            metadata.remove(CHANGING);
+            metadata.remove(VOLATILE_FIELDS);
         }
         return copy;
     }
@@ -91,22 +91,22 @@ final class Recorded {
         }
     }
 
-    private static void trees(String path, JsonNode recorded, JsonNode now, List<String> found) {
+    private static void compareTrees(String path, JsonNode recorded, JsonNode now, List<String> found) {
         if (recorded.isObject() && now.isObject()) {
             Set<String> names = new TreeSet<>(recorded.propertyNames());
             names.addAll(now.propertyNames());
-            names.forEach(name -> trees(path + "." + name, recorded.path(name), now.path(name), found));
+            names.forEach(name -> compareTrees(path + "." + name, recorded.path(name), now.path(name), found));
         } else if (recorded.isArray() && now.isArray() && recorded.size() == now.size()) {
             for (int i = 0; i < recorded.size(); i++) {
-                trees(path + "[" + i + "]", recorded.path(i), now.path(i), found);
+                compareTrees(path + "[" + i + "]", recorded.path(i), now.path(i), found);
             }
-        } else if (!Json.parse("[" + text(recorded) + "]").equals(Json.parse("[" + text(now) + "]"))) {
-            found.add(path + "\n      recorded " + text(recorded) + "\n      now      " + text(now));
+        } else if (!Json.parse("[" + format(recorded) + "]").equals(Json.parse("[" + format(now) + "]"))) {
+            found.add(path + "\n      recorded " + format(recorded) + "\n      now      " + format(now));
         }
     }
 
     /** Written out, a missing value is told from null. */
-    private static String text(JsonNode value) {
+    private static String format(JsonNode value) {
         return value.isMissingNode() ? "\"(missing)\"" : value.toString();
     }
 }

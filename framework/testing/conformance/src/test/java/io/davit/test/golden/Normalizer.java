@@ -25,7 +25,7 @@ import tools.jackson.databind.node.StringNode;
  * Replaces what differs from run to run by placeholders that keep what must be equal equal: names, uids, addresses, versions in their
  * order, times near now.
  */
-final class Normaliser {
+final class Normalizer {
 
     private static final Pattern UUID =
             Pattern.compile("\\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\\b");
@@ -39,7 +39,7 @@ final class Normaliser {
 
     private static final Pattern DIGITS = Pattern.compile("\\d+");
     private static final Pattern GENERATE_NAME = Pattern.compile("\"generateName\":\"([^\"$]+)\"");
-    private static final Set<String> AGES =
+    private static final Set<String> AGE_COLUMNS =
             Set.of("Age", "Last Seen", "First Seen", "Last Schedule", "Duration", "AGE");
 
     private final String caseText;
@@ -48,7 +48,7 @@ final class Normaliser {
     private final List<Pattern> prefixes = new ArrayList<>();
     private final Map<String, String> uids = new LinkedHashMap<>();
     private final Map<String, String> addresses = new LinkedHashMap<>();
-    private final Map<String, String> generated = new LinkedHashMap<>();
+    private final Map<String, String> generatedNames = new LinkedHashMap<>();
     private final Map<Long, String> ports = new LinkedHashMap<>();
     private final TreeSet<Long> versions = new TreeSet<>();
 
@@ -57,7 +57,7 @@ final class Normaliser {
      * @param names the names made for the case, with their placeholders
      * @param server host and port of the server
      */
-    Normaliser(String caseText, Map<String, String> names, String server) {
+    Normalizer(String caseText, Map<String, String> names, String server) {
         this.caseText = caseText;
         this.names = names;
         this.server = server;
@@ -89,7 +89,7 @@ final class Normaliser {
         String stem = generateName.substring(0, Math.min(58, generateName.length()));
         boolean created = !generateName.isEmpty() && !name.isEmpty() && name.startsWith(stem);
         if (created && !name.equals(generateName) && !caseText.contains(name)) {
-            generated.putIfAbsent(name, stem + "<rand:" + (generated.size() + 1) + ">");
+            generatedNames.putIfAbsent(name, stem + "<rand:" + (generatedNames.size() + 1) + ">");
         }
     }
 
@@ -98,13 +98,13 @@ final class Normaliser {
         return !value.has("items") && !value.has("rows") && (meta.has("uid") || meta.has("name"));
     }
 
-    JsonNode value(JsonNode value, boolean keepManaged) {
+    JsonNode normalize(JsonNode value, boolean keepManaged) {
         if (value.isString()) {
-            return StringNode.valueOf(string(value.stringValue()));
+            return StringNode.valueOf(normalizeString(value.stringValue()));
         }
         if (value instanceof ArrayNode array) {
             ArrayNode out = Json.array();
-            array.forEach(each -> out.add(value(each, keepManaged)));
+            array.forEach(each -> out.add(normalize(each, keepManaged)));
             return out;
         }
         if (!(value instanceof ObjectNode object)) {
@@ -114,21 +114,23 @@ final class Normaliser {
         for (Map.Entry<String, JsonNode> each : object.properties()) {
             String key = each.getKey();
             if (!key.equals("managedFields") || keepManaged || !each.getValue().isArray()) {
-                out.set(string(key), field(object, key, each.getValue(), keepManaged));
+                out.set(normalizeString(key), normalizeField(object, key, each.getValue(), keepManaged));
             }
         }
         if (object.path("kind").asString("").equals("Table")) {
-            ages(out);
+            normalizeAges(out);
         }
         return out;
     }
 
-    private JsonNode field(ObjectNode owner, String key, JsonNode value, boolean keepManaged) {
+    private JsonNode normalizeField(ObjectNode owner, String key, JsonNode value, boolean keepManaged) {
         JsonNode existing = value;
         if (key.equals("metadata") && value.path("resourceVersion").isString()) {
             ObjectNode copy = Json.object();
             copy.setAll((ObjectNode) value);
-            copy.put("resourceVersion", version(value.path("resourceVersion").stringValue(), owner));
+            copy.put(
+                    "resourceVersion",
+                    normalizeVersion(value.path("resourceVersion").stringValue(), owner));
             existing = copy;
         }
         if (key.equals("continue") && value.isString() && value.stringValue().length() > 8) {
@@ -140,40 +142,42 @@ final class Normaliser {
                     ports.computeIfAbsent(value.longValue(), p -> "<port:" + (ports.size() + 1) + ">"));
         }
         return key.equals("message") && existing.isString()
-                ? StringNode.valueOf(message(existing.stringValue()))
-                : value(existing, keepManaged);
+                ? StringNode.valueOf(normalizeMessage(existing.stringValue()))
+                : normalize(existing, keepManaged);
     }
 
-    private String version(String version, ObjectNode owner) {
+    private String normalizeVersion(String version, ObjectNode owner) {
         if (!DIGITS.matcher(version).matches() || version.equals("0")) {
             return version;
         }
-        return isObject(owner) && versions.contains(Long.parseLong(version)) ? rank(Long.parseLong(version)) : "<rv>";
+        return isObject(owner) && versions.contains(Long.parseLong(version))
+                ? versionPlaceholder(Long.parseLong(version))
+                : "<rv>";
     }
 
-    private String rank(long version) {
+    private String versionPlaceholder(long version) {
         return "<rv:" + (versions.headSet(version).size() + 1) + ">";
     }
 
     /** A text for people: numbers in it that are versions of the case become placeholders too. */
-    private String message(String text) {
-        return string(replace(
+    private String normalizeMessage(String text) {
+        return normalizeString(replace(
                 NUMBER,
                 text,
                 m -> DIGITS.matcher(m.group()).matches()
                                 && m.group().length() < 19
                                 && versions.contains(Long.parseLong(m.group()))
                                 && !caseText.contains(m.group())
-                        ? rank(Long.parseLong(m.group()))
+                        ? versionPlaceholder(Long.parseLong(m.group()))
                         : m.group()));
     }
 
-    String string(String text) {
+    String normalizeString(String text) {
         String s = text;
-        List<String> longestFirst = new ArrayList<>(generated.keySet());
+        List<String> longestFirst = new ArrayList<>(generatedNames.keySet());
         longestFirst.sort(Comparator.comparingInt(String::length).reversed());
         for (String name : longestFirst) {
-            s = s.replace(name, generated.getOrDefault(name, name));
+            s = s.replace(name, generatedNames.getOrDefault(name, name));
         }
         for (Pattern prefix : prefixes) {
             s = prefix.matcher(s).replaceAll("$1<rand>");
@@ -181,18 +185,18 @@ final class Normaliser {
         for (Map.Entry<String, String> name : names.entrySet()) {
             s = s.replace(name.getKey(), name.getValue());
         }
-        s = numbered(UUID, s, uids, "uid");
+        s = replaceWithNumbered(UUID, s, uids, "uid");
         s = JWT.matcher(s).replaceAll("<jwt>");
-        s = replace(TIME, s, m -> near(m.group()) ? "<time>" : m.group());
+        s = replace(TIME, s, m -> isNearNow(m.group()) ? "<time>" : m.group());
         s = s.replaceAll("kube-api-access-[a-z0-9]{5}", "kube-api-access-<rand>");
         s = s.replaceAll("too old resource version: \\d+ \\(\\d+\\)", "too old resource version: <n> (<n>)");
         s = s.replaceAll(
                 "Too large resource version: (\\d+), current: \\d+", "Too large resource version: $1, current: <n>");
-        s = numbered(ADDRESS, s, addresses, "ip");
+        s = replaceWithNumbered(ADDRESS, s, addresses, "ip");
         return s.replace(server, "<server>");
     }
 
-    private String numbered(Pattern pattern, String text, Map<String, String> known, String word) {
+    private String replaceWithNumbered(Pattern pattern, String text, Map<String, String> known, String word) {
         return replace(
                 pattern,
                 text,
@@ -205,7 +209,7 @@ final class Normaliser {
         return pattern.matcher(text).replaceAll(m -> Matcher.quoteReplacement(with.apply(m)));
     }
 
-    private static boolean near(String time) {
+    private static boolean isNearNow(String time) {
         try {
             Instant at = OffsetDateTime.parse(time).toInstant();
             return Duration.between(at, Instant.now()).abs().toSeconds() < 7200;
@@ -214,14 +218,14 @@ final class Normaliser {
         }
     }
 
-    private static void ages(ObjectNode table) {
+    private static void normalizeAges(ObjectNode table) {
         List<String> columns = new ArrayList<>();
         table.path("columnDefinitions").forEach(c -> columns.add(c.path("name").asString("")));
         for (JsonNode row : table.path("rows")) {
             if (row.get("cells") instanceof ArrayNode cells) {
                 for (int i = 0; i < Math.min(cells.size(), columns.size()); i++) {
                     JsonNode cell = cells.get(i);
-                    if (AGES.contains(columns.get(i))
+                    if (AGE_COLUMNS.contains(columns.get(i))
                             && cell.isString()
                             && AGE.matcher(cell.stringValue()).matches()) {
                         cells.set(i, "<age>");
